@@ -46,7 +46,7 @@ struct campaign_run {
     bool has_worker; /* a worker is executing the run */
 
     /* Input to execute(). */
-    bool is_replay; /* a second execution; private_data is left from the first */
+    bool is_rerun; /* a second execution; private_data is left from the first */
     struct run_result result;
     struct scratch scratch;
 };
@@ -100,8 +100,8 @@ struct campaign {
     /* Set by campaign_execute().  Another call with a higher count resumes from here. */
     int64_t start_us;
     uint64_t positions_started, positions_skipped, parts_started;
-    uint64_t executed, failed;
-    uint64_t remaining; /* runs left in this shard, if a bounded campaign ended early */
+    uint64_t runs_executed, runs_failed;
+    uint64_t runs_remaining; /* runs left in this shard, if a bounded campaign ended early */
     enum campaign_ending ending;
 };
 
@@ -111,11 +111,11 @@ struct executor;
 struct campaign_limits {
     struct shard_number shard;
     uint64_t repeats;
-    int jobs;               /* 0: as many as the machine can sustain */
+    int max_parallel_runs;  /* 0: as many as the machine can sustain */
     int64_t deadline_us;    /* on the clock of clock_now_us() */
     long scratch_bytes_max; /* size limit of each run's trace */
     bool hides_progress;
-    const struct executor *executor[CAMPAIGN_MODE_COUNT]; /* NULL: execute runs sequentially */
+    const struct executor *executors[CAMPAIGN_MODE_COUNT]; /* NULL: execute runs sequentially */
 };
 
 /* Executes the campaign and prints the errors of its runs.  Main thread only. */

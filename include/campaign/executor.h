@@ -20,8 +20,8 @@ struct job {
     /* Used by the executor. */
     struct job *next_queued;
     bool has_result;
-    bool is_fatal;         /* the job's error would also prevent all other jobs from starting */
-    char *output, *errors; /* owned, or NULL: stdout and stderr of a worker process */
+    bool is_fatal; /* the job's error would also prevent all other jobs from starting */
+    char *stdout_text, *stderr_text; /* owned, or NULL: stdout and stderr of a worker process */
 
     /* Used by the campaign. */
     struct job *next;

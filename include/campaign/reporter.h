@@ -31,7 +31,7 @@ struct reporter_request {
 
     /* Optional path for the trace of each group's first run with the worst verdict.  Ignored if the
      * run wrote spec.trace itself.  A % is replaced with the group name. */
-    const char *trace;
+    const char *trace_path;
 };
 
 /* Do not copy or move an open reporter. */
@@ -40,7 +40,7 @@ struct reporter {
 
     struct reporter_request request;
     struct save_dir save;
-    int error_exit; /* exit code for a requested file that could not be written */
+    int write_error_exit; /* exit code for a requested file that could not be written */
 };
 
 /* Initializes empty results and checks that the reports are writable.  Returns EXIT_PASS, or prints

@@ -3,11 +3,12 @@
  *
  *     struct entry *entry = results_add(results, "model check", "model check");
  *     if (entry != NULL)
- *         entry->reason = results_copy(results, text_temp("%d states", states));
+ *         entry->reason = results_copy_string(results, text_temp("%d states", states));
  *     results->total[TOTAL_STATES] += states;
  *
- * Strings are never NULL, and are static or come from results_copy().  Members marked "lines" hold
- * newline-terminated lines.  An allocation failure sets is_out_of_memory, which fails the command.
+ * Strings are never NULL, and are static or come from results_copy_string().  Members marked
+ * "lines" hold newline-terminated lines.  An allocation failure sets is_out_of_memory, which fails
+ * the command.
  */
 #pragma once
 
@@ -35,16 +36,17 @@ struct entry {
     struct run_order order;
     uint64_t seed;
 
-    int exit;
+    int exit_code;
     enum run_cause cause;
     bool is_skipped;  /* nothing was tested, and the exit code is ignored */
     bool is_measured; /* a run that reached a verdict, so its metrics are shown */
     int64_t duration_us;
-    int64_t fault_us;       /* duration of the run's only fault, or 0 */
-    struct summary summary; /* `longest`, `source` and private data are not loaded from JSON */
-    bool has_store;
-    struct summary store; /* see summary_of_store(); loaded like `summary` */
-    int64_t metric[ENTRY_METRICS_MAX];
+    int64_t fault_duration_us; /* duration of the run's only fault, or 0 */
+    struct summary
+        summary; /* `longest`, `scenario_operand` and private data are not loaded from JSON */
+    bool has_store_summary;
+    struct summary store_summary; /* see summary_of_store(); loaded like `summary` */
+    int64_t metrics[ENTRY_METRICS_MAX];
 
     /* Human-readable text. */
     const char *reason;
@@ -59,10 +61,10 @@ struct entry {
 
     /* For reports and saved runs; not written to JSON.  The pointers may be NULL. */
     struct run_record *record;       /* owned */
-    const struct scenario *scenario; /* borrowed, as are `source` and `configuration` */
-    const char *source;              /* the operand that names the scenario */
+    const struct scenario *scenario; /* borrowed, as are `scenario_operand` and `configuration` */
+    const char *scenario_operand;    /* the operand that names the scenario */
     const char *configuration;       /* the argument of --with */
-    int64_t axis_us;                 /* minimum length of the timeline */
+    int64_t min_timeline_us;         /* minimum length of the timeline */
     struct unchecked unchecked;
 };
 
@@ -79,21 +81,22 @@ struct results {
 
     struct shard_number shard;
     enum campaign_ending ending;
-    uint64_t executed, remaining; /* numbers of runs, with or without an entry */
+    uint64_t runs_executed, runs_remaining; /* numbers of runs, with or without an entry */
     const char *missing_shards; /* shards that are missing or incomplete after merging: "2/8 5/8" */
 
-    struct entry **entry;
+    struct entry **entries;
     size_t count;
-    int64_t total[RESULTS_TOTALS_MAX];     /* never negative */
-    bool has_checked;                      /* results_add_checked() has been called */
-    const char *unchecked[PROPERTY_COUNT]; /* the reason why no run checked the property, or "" */
-    const char *setup;                     /* lines; see subject_report.describe_setup */
-    const char *notes;                     /* lines */
-    const char *saved_dirs;                /* lines */
-    const char *show_command;              /* command that replays the first saved failure */
+    int64_t totals[RESULTS_TOTALS_MAX]; /* never negative */
+    bool has_checked;                   /* results_add_checked() has been called */
+    const char
+        *unchecked_reasons[PROPERTY_COUNT]; /* the reason why no run checked the property, or "" */
+    const char *setup;                      /* lines; see subject_report.describe_setup */
+    const char *notes;                      /* lines */
+    const char *saved_dirs;                 /* lines */
+    const char *show_command;               /* command that replays the first saved failure */
 
     /* Set by results_conclude(). */
-    int exit;
+    int exit_code;
     const char *reason;
 
     bool is_out_of_memory;
@@ -106,11 +109,15 @@ enum audience { FOR_QUIET, FOR_TERMINAL, FOR_VERBOSE, FOR_REPORT };
 /* The command-specific part of the results. */
 struct results_kind {
     const char *name;
-    const char *metric[ENTRY_METRICS_MAX]; /* JSON keys of entry.metric */
+    const char *metric_keys[ENTRY_METRICS_MAX]; /* JSON keys of entry.metric */
     struct total_info {
         const char *key;
-        enum { TOTAL_IS_SUM, TOTAL_IS_MAXIMUM, TOTAL_IS_BITS } rule; /* how shards are merged */
-    } total[RESULTS_TOTALS_MAX];
+        enum {
+            TOTAL_IS_SUM,
+            TOTAL_IS_MAXIMUM,
+            TOTAL_IS_BITS
+        } merge_rule; /* how shards are merged */
+    } totals[RESULTS_TOTALS_MAX];
 
     /* Appends the overall reason.  Returns an exit code, which replaces results->exit if worse. */
     int (*conclude)(const struct results *results, struct text *reason);
@@ -130,10 +137,10 @@ void results_init(struct results *self, const struct results_kind *kind);
 void results_free(struct results *self);
 
 /* Returns a copy of `string` owned by the results, or "" if out of memory. */
-const char *results_copy(struct results *self, const char *string);
+const char *results_copy_string(struct results *self, const char *string);
 /* Returns the command line that produced the results, with `changes` applied.  The string is owned
  * by the results. */
-const char *results_command(struct results *self, const struct command_line_edits *changes);
+const char *results_format_command(struct results *self, const struct command_line_edits *changes);
 
 /* Adds a passing entry without metrics.  Returns NULL if out of memory. */
 struct entry *results_add(struct results *self, const char *name, const char *group);

@@ -32,7 +32,7 @@
 struct run_spec {
     struct trace_header header;
     const struct scenario *scenario;
-    const char *source;             /* file name of the scenario or trace, for messages */
+    const char *source_name;        /* file name of the scenario or trace, for messages */
     struct trace_source *recording; /* an open trace with this header, to recheck without nodes */
 
     int64_t min_duration_us;  /* TIME_NEVER: run until run_end() */
@@ -40,18 +40,19 @@ struct run_spec {
     bool observes_last_fault; /* see observation.h; false if the caller times the end itself */
     bool skips_member_check;  /* the caller does its own health check of the members */
     uint32_t speed_permille;  /* speed of the cluster's clock */
-    uint64_t required;        /* properties that must be checked; see unchecked_any() */
-    bool collects_details;    /* fill in run_result.details */
-    bool skips_messages;      /* faster; see struct state */
+    uint64_t
+        required_properties; /* properties that must be checked; see unchecked_any_required() */
+    bool collects_details;   /* fill in run_result.details */
+    bool skips_messages;     /* faster; see struct state */
 
-    const char *trace; /* the user's trace file; a write error ends the run */
+    const char *trace_path; /* the user's trace file; a write error ends the run */
     struct overwrite_policy overwrite;
 
     /* Set by the campaign. */
-    const char *scratch_trace; /* a second trace file; write errors do not end the run */
-    long scratch_bytes_max;    /* a larger scratch trace is discarded; 0: no limit */
-    const char *scratch_logs;  /* directory for the programs' stderr; see scratch_save_logs() */
-    int64_t deadline_us;       /* on the clock of clock_now_us(); 0: none */
+    const char *scratch_trace_path; /* a second trace file; write errors do not end the run */
+    long scratch_bytes_max;         /* a larger scratch trace is discarded; 0: no limit */
+    const char *scratch_log_dir; /* directory for the programs' stderr; see scratch_save_logs() */
+    int64_t deadline_us;         /* on the clock of clock_now_us(); 0: none */
     const atomic_bool *is_cancelled; /* may be set by another thread */
     bool is_known_to_fail;           /* ignore stop requests until the first failure */
 
@@ -74,9 +75,9 @@ struct run_failure {
 /* Data for a full description of a run.  It is costly, so it stays empty unless
  * run_spec.collects_details is set. */
 struct run_details {
-    struct incident_summary incident; /* the steps that led to the failures */
-    char hint[RUN_LINE_BYTES];        /* see monitor_hint() */
-    char idle_faults[RUN_LINE_BYTES]; /* warning about faults that had no effect */
+    struct incident_summary incident;        /* the steps that led to the failures */
+    char hint[RUN_LINE_BYTES];               /* see monitor_hint() */
+    char ineffective_faults[RUN_LINE_BYTES]; /* warning about faults that had no effect */
     /* The subject's private data in the final state. */
     PRIVATE_STORAGE(sizeof((struct state *)0)->private_data);
 };
@@ -98,7 +99,7 @@ struct run_result {
     struct availability availability;
 
     int failure_count; /* total; only the first RUN_FAILURES_MAX are stored */
-    struct run_failure failure[RUN_FAILURES_MAX];
+    struct run_failure failures[RUN_FAILURES_MAX];
     unsigned unmet_requirements; /* one bit for each extra requirement of the scenario */
     struct run_details details;
 };
@@ -107,20 +108,20 @@ struct run_result {
 
 struct run;
 
-/* Optional callbacks.  For a recording, only `before` and `end` are called. */
+/* Optional callbacks.  For a recording, only `before_event` and `on_end` are called. */
 struct run_observer {
     void *context;
 
     /* Called for each event, before and after it is applied to the state. */
-    void (*before)(void *context, const struct run *run, const struct event *event);
-    void (*after)(void *context, struct run *run, const struct event *event);
+    void (*before_event)(void *context, const struct run *run, const struct event *event);
+    void (*after_event)(void *context, struct run *run, const struct event *event);
 
     /* Called before each step until the nodes are stopped.  Returns the cluster time of the next
      * call if no event comes first, or TIME_NEVER. */
     int64_t (*before_step)(void *context, struct run *run);
 
     /* Called with the result, which it may modify.  Not called if the run could not start. */
-    void (*end)(void *context, struct run *run, struct run_result *result);
+    void (*on_end)(void *context, struct run *run, struct run_result *result);
 
     /* Enables the much faster session_stream_step().  Until the time it requested, before_step()
      * may then be called only between simulator steps.  after() must not control the run, or rely
@@ -152,7 +153,7 @@ const struct session *run_session(const struct run *self);
 uint64_t run_trace_line(const struct run *self, const struct event *event);
 
 /* Returns the scenario's next narration text, or NULL. */
-const char *run_next_text(struct run *self);
+const char *run_next_narration(struct run *self);
 
 /* Switches to `scenario`, which is borrowed, may be NULL, and must be valid for this run. */
 void run_switch_scenario(struct run *self, const struct scenario *scenario);

@@ -24,11 +24,11 @@ void run_entry_add_setup(struct results *results, const struct campaign_run *run
 /* Appends the subject's advice for a failed run, if any, as a clause. */
 void run_describe_advice(const struct campaign_run *run, struct text *out);
 /* Appends the subject's explanation of the run, as lines. */
-void run_explain(const struct campaign_run *run, struct text *out);
+void run_describe_explanation(const struct campaign_run *run, struct text *out);
 /* Appends the location, time and description of a failure. */
 void run_failure_describe(const struct run_failure *failure, const struct run_spec *spec,
                           struct text *out);
 
 /* Returns the time at which a replay shows the first failure (the next full millisecond), or the
  * end time if there is no failure. */
-int64_t run_failure_shown_us(const struct run_result *result);
+int64_t run_failure_replay_time_us(const struct run_result *result);

@@ -10,8 +10,8 @@ struct engine;
 
 /* Zero-initialize.  An empty path means that there is no such file, which is not an error. */
 struct scratch {
-    char stem[224];
-    char trace[256], logs[256];
+    char path_prefix[224];
+    char trace_path[256], log_dir[256];
 };
 
 /* Reserves a unique file name.  Call only from the main thread of the main process. */
@@ -20,12 +20,12 @@ void scratch_reserve(struct scratch *self);
 /* Points `spec` at the scratch files, if a name was reserved.  The paths include the process ID. */
 void scratch_prepare(struct scratch *self, struct run_spec *spec);
 
-/* Copies the programs' stderr to spec->scratch_logs, before another run reuses their processes.
+/* Copies the programs' stderr to spec->scratch_log_dir, before another run reuses their processes.
  * The directory is created only if there is output. */
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine);
 
 /* Copies a file.  Errors: ERR_READ, ERR_WRITE. */
-enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const char *to,
-                      struct err_info *info);
+enum err scratch_copy_file(const char *from, struct overwrite_policy overwrite, const char *to,
+                           struct err_info *info);
 
 void scratch_remove(const struct scratch *self);

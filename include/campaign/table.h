@@ -15,7 +15,7 @@
 #include "report/document.h"
 
 struct entry_group {
-    struct entry *const *entry;
+    struct entry *const *entries;
     size_t count;
     /* First entry with the worst verdict; a skipped one only if all are. */
     const struct entry *worst;
@@ -24,7 +24,7 @@ struct entry_group {
 /* Advances *group, which starts zeroed, to the next group.  Returns false after the last. */
 bool table_next_group(const struct results *results, struct entry_group *group);
 /* Returns whether all runs of the group were interrupted before their verdict. */
-bool table_is_interrupted(const struct entry_group *group);
+bool table_group_is_interrupted(const struct entry_group *group);
 
 /* Returns the sort key of a metric (higher is worse), or SUMMARY_UNMEASURED.  A duration that was
  * still ongoing ranks above all finished ones. */
@@ -35,19 +35,19 @@ struct short_text table_format_fault_duration(int64_t us);
 
 /* Columns that follow those of enum summary_metric. */
 enum table_column {
-    APP_COLUMN = SUMMARY_METRIC_COUNT,
-    REPEATED_COLUMN,
-    SKIPPED_COLUMN,
+    APP_DOWNTIME_COLUMN = SUMMARY_METRIC_COUNT,
+    REPEATED_JOBS_COLUMN,
+    SKIPPED_JOBS_COLUMN,
     LOST_JOBS_COLUMN,
     DUPLICATE_JOBS_COLUMN,
     EXTRA_COLUMN,
-    TABLE_COLUMNS
+    TABLE_COLUMN_COUNT
 };
 
 struct table_style {
     const char *heading; /* heading of the name column */
     bool has_verdicts;
-    bool omits_interrupted; /* see table_is_interrupted() */
+    bool omits_interrupted; /* see table_group_is_interrupted() */
 
     /* Optional: an extra column for entry.metric[extra_metric], where higher is worse. */
     const char *extra_heading;
@@ -55,8 +55,8 @@ struct table_style {
     struct short_text (*format_extra)(int64_t value);
 
     /* Only for table_stream_*(), which need the layout before the rows are known. */
-    unsigned columns; /* one bit per visible column */
-    int name_cols;    /* width of the name column, including labels */
+    unsigned visible_columns; /* one bit per visible column */
+    int name_width;           /* width of the name column, including labels */
 };
 
 /* Adds the table: for each group a row of medians and, if it has several runs, a row of worst

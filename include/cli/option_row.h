@@ -102,6 +102,6 @@ const char *option_row_prefix(const struct option_row *row);
 /* Returns the row's choice `i`, or NULL past the last. */
 const char *option_row_choice(const struct option_row *row, int i);
 /* Stores the allowed values of an option or setting in `choices`, and returns their number. */
-int option_row_choices(const struct option_row *row, const char *choices[OPTION_CHOICES_MAX]);
+int option_row_get_choices(const struct option_row *row, const char *choices[OPTION_CHOICES_MAX]);
 /* Appends the row's choices as "text, json or tap". */
-void option_row_join_choices(const struct option_row *row, struct text *out);
+void option_row_append_choices(const struct option_row *row, struct text *out);

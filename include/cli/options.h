@@ -41,7 +41,7 @@ struct options {
     const char *command;      /* command name; "" for the dashboard */
     struct settings settings; /* the options that are run settings */
     int value_count;
-    struct option_value value[OPTIONS_MAX]; /* all other options that were given */
+    struct option_value values[OPTIONS_MAX]; /* all other options that were given */
     int repeated_count;
     const char *repeated[OPTIONS_REPEATED_MAX]; /* the values of the command's repeatable option */
     int given_count;
@@ -61,7 +61,7 @@ const char *options_text(const struct options *self, const char *name);
 /* Return the value, or `fallback` if the option was not given.  The option must have the matching
  * type.  Use options_value() for other types and for a row's default. */
 uint64_t options_number(const struct options *self, const char *name, uint64_t fallback);
-int64_t options_us(const struct options *self, const char *name, int64_t fallback);
+int64_t options_duration_us(const struct options *self, const char *name, int64_t fallback);
 uint64_t options_choice_bits(const struct options *self, const char *name, uint64_t fallback);
 
 /* Sets the only operand to the demo scenario for the chosen nodes. */

@@ -17,7 +17,7 @@ struct subcommand {
     uint64_t settings;                   /* SETTING_BIT()s */
     struct {
         uint64_t settings;
-        unsigned operands_help;
+        unsigned needs;
     } restricted;       /* settings that this command accepts only if `operands_help` is met */
     bool takes_program; /* after `--` */
     bool has_verdict;   /* --help lists the exit codes */
@@ -55,11 +55,12 @@ const struct subcommand *subcommand_find(const char *name);
 struct line_text subcommand_invocation(const struct subcommand *self);
 
 /* Stores the command's options and settings in `rows`, in --help order.  Returns their number. */
-int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);
+int subcommand_get_options(const struct subcommand *self,
+                           const struct option_row *rows[OPTIONS_MAX]);
 /* Returns the option or setting called `name`, or NULL. */
-const struct option_row *subcommand_row(const struct subcommand *self, const char *name);
+const struct option_row *subcommand_find_row(const struct subcommand *self, const char *name);
 /* Returns the option for "--name" or "-x", or NULL. */
-const struct option_row *subcommand_option(const struct subcommand *self, const char *word);
+const struct option_row *subcommand_find_option(const struct subcommand *self, const char *word);
 /* Returns a "did you mean" hint for a misspelt operand.  The command must have operand_choice. */
 struct line_text subcommand_suggest(const struct subcommand *self, const char *word);
 

@@ -10,15 +10,15 @@ struct settings;
 enum { COMMAND_LINE_BYTES = 16384, PARSED_OPTIONS_MAX = 256, COMMAND_LINE_EDITS_MAX = 6 };
 
 struct parsed_option {
-    const char *name; /* the long name, as in --help; static */
-    const char *text; /* borrowed from argv; "" for a flag */
-    bool has_text;
+    const char *name;  /* the long name, as in --help; static */
+    const char *value; /* borrowed from argv; "" for a flag */
+    bool has_value;
     bool is_setting; /* passed through --set */
     unsigned needs;  /* see report/option_needs.h */
 };
 
 struct command_line {
-    const char *command;
+    const char *subcommand;
     const struct parsed_option *options;
     int option_count;
     char *const *operands;

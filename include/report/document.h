@@ -2,7 +2,7 @@
  * report/terminal.c render it.
  *
  * Blocks hold plain text, never markup, so each renderer escapes everything.  Format strings are
- * those of text_addf(): tabs and newlines are preserved in the format, but escaped in arguments.
+ * those of text_appendf(): tabs and newlines are preserved in the format, but escaped in arguments.
  * So a tab safely separates cells, even if their content is untrusted.
  *
  * Adding a block never fails.  If memory runs out, the document records that, and is not written.
@@ -70,9 +70,9 @@ bool block_is_row(const struct block *block);
 struct document {
     struct block *first; /* owned */
     struct block *last;
-    bool adds_minor;    /* set by the caller to mark new blocks as minor */
-    bool is_ascii;      /* set by the caller to force ASCII regardless of the locale */
-    bool has_busy_note; /* a block already explains the busy-machine mark */
+    bool marks_new_blocks_minor; /* set by the caller to mark new blocks as minor */
+    bool is_ascii;               /* set by the caller to force ASCII regardless of the locale */
+    bool has_busy_note;          /* a block already explains the busy-machine mark */
     bool is_out_of_memory;
 };
 

@@ -31,25 +31,27 @@ struct incident_collector {
     /* The last incident's steps that are not in `all`. */
     struct incident_step previous[INCIDENT_STEPS_MAX];
     int previous_count;
-    bool has_failed;  /* the current incident includes a failure */
-    uint64_t dropped; /* dropped steps that matter only if the incident fails */
+    bool has_failed;        /* the current incident includes a failure */
+    uint64_t dropped_count; /* dropped steps that matter only if the incident fails */
 };
 
-/* Initializes the collector.  `out` is borrowed, and is complete after incident_collector_end(). */
+/* Initializes the collector.  `out` is borrowed, and is complete after incident_collector_finish().
+ */
 void incident_collector_init(struct incident_collector *self, struct incident_summary *out);
 /* Handles an event; `before` is the state that precedes it. */
-void incident_collector_on_event(struct incident_collector *self, const struct state *before,
-                                 const struct event *event);
+void incident_collector_handle_event(struct incident_collector *self, const struct state *before,
+                                     const struct event *event);
 /* Marks the last event as a failure of the run. */
-void incident_collector_on_failure(struct incident_collector *self);
+void incident_collector_mark_failure(struct incident_collector *self);
 /* Completes the summary with the run's final state. */
-void incident_collector_end(struct incident_collector *self, const struct state *state);
+void incident_collector_finish(struct incident_collector *self, const struct state *state);
 
 /* Appends line `number` (from 0): a step with its time or, at the end, the number of omitted steps.
  * Returns false if there is no such line. */
-bool incident_summary_line(const struct incident_summary *self, int number, struct text *out);
+bool incident_summary_append_line(const struct incident_summary *self, int number,
+                                  struct text *out);
 /* Appends a step with its time. */
-void incident_step_add_line(const struct incident_step *step, struct text *out);
+void incident_step_append_line(const struct incident_step *step, struct text *out);
 /* Writes a step as a JSON object: its time, its sentences, its kind, and the `seq` of its
  * evidence. */
 void incident_step_write_json(const struct incident_step *step, struct writer *out);

@@ -13,6 +13,6 @@ struct names {
 enum { NAME_COLS_MIN = 3 };
 /* Shortens the names to `cols` columns, keeping them distinct.  Common prefixes and suffixes are
  * dropped first.  If the names have to be numbered, they get at most 12 columns. */
-void names_fit(struct names *out, const struct names *full, int cols);
+void names_shorten(struct names *out, const struct names *full, int cols);
 /* Returns the width of the longest name, in columns. */
-int names_cols(const struct names *self);
+int names_max_cols(const struct names *self);

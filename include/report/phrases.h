@@ -39,6 +39,6 @@ struct report_phrases {
 /* Returns the phrases for a run with this header. */
 struct report_phrases phrases_of(const struct trace_header *header);
 /* Appends ", with the rule vote-once switched off" for each broken rule, to follow `name`. */
-void phrases_add_broken_rules(const struct trace_header *header, struct text *out);
+void phrases_append_broken_rules(const struct trace_header *header, struct text *out);
 /* Appends the default `description`, for a system called `name`. */
 void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out);

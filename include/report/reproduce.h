@@ -26,11 +26,11 @@ void reproduce_add_recorded(struct document *document, const struct run_record *
 
 /* Appends the command line for one scenario, one --with configuration (or NULL), and one seed.
  * `program` is as in struct command_line_edits. */
-void reproduce_describe_seed(const struct command_line *line, const char *source,
-                             const char *configuration, uint64_t seed,
-                             const struct settings *program, struct text *out);
-/* Adds the command of reproduce_describe_seed() with the scenario's text, or with its steps if it
- * is built in. */
+void reproduce_format_seed_command(const struct command_line *line, const char *source,
+                                   const char *configuration, uint64_t seed,
+                                   const struct settings *program, struct text *out);
+/* Adds the command of reproduce_format_seed_command() with the scenario's text, or with its steps
+ * if it is built in. */
 void reproduce_add_scenario(struct document *document, const struct command_line *line,
                             const char *source, const char *configuration,
                             const struct scenario *scenario, const struct trace_header *header);
@@ -51,6 +51,6 @@ bool reproduce_print_scenario(FILE *out, const struct scenario *scenario,
                               const struct trace_header *header);
 void reproduce_print_recorded(FILE *out, const struct run_record *record);
 
-/* Appends the command that runs such a file for at least `for_us`. */
-void reproduce_describe_file(const struct trace_header *header, const char *path, int64_t for_us,
-                             struct text *out);
+/* Appends the command that runs such a file for at least `duration_us`. */
+void reproduce_format_file_command(const struct trace_header *header, const char *path,
+                                   int64_t duration_us, struct text *out);

@@ -50,7 +50,7 @@ struct run_record {
     struct record_list contexts; /* of struct command_context, one for each action */
     struct record_list steps;    /* of struct incident_step */
     int64_t from_us;             /* 0, unless the earliest events are unknown */
-    struct summary summary;      /* after run_record_end() */
+    struct summary summary;      /* after run_record_finish() */
 
     enum lane_state
         polled_state[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
@@ -64,10 +64,10 @@ void run_record_free(struct run_record *self);
 /* Starts the record from `state`, for a run whose earlier events are no longer available. */
 void run_record_start_from(struct run_record *self, const struct state *state);
 /* Records the next event.  Does nothing if `self` is NULL. */
-void run_record_on_event(struct run_record *self, const struct event *event);
+void run_record_handle_event(struct run_record *self, const struct event *event);
 /* Completes the record at `now_us`, or at the last event if that is later.  Does nothing if `self`
  * is NULL. */
-void run_record_end(struct run_record *self, int64_t now_us);
+void run_record_finish(struct run_record *self, int64_t now_us);
 
 /* Returns the lane state for a node's role at `now_us`. */
 enum lane_state run_record_lane_state(const struct run_record *self, uint8_t node, int64_t now_us);

@@ -43,7 +43,7 @@ void sections_add_busy_note(struct document *document, enum block_kind kind,
 void sections_add_overlap_note(struct document *document, const struct summary *summary,
                                const struct trace_header *header);
 /* Adds the definitions of the metrics. */
-void sections_define_metrics(struct document *document, const struct trace_header *header);
+void sections_add_metric_definitions(struct document *document, const struct trace_header *header);
 
 /* Adds the timeline up to `until_us`, which may lie beyond its end, and any close-ups. */
 void sections_add_timeline(struct document *document, const struct run_record *record,
@@ -53,7 +53,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
 /* Adds the timeline, the actions and the incident summary, with headings. */
 void sections_add_history(struct document *document, const struct run_record *record);
 /* Adds the actions and the incident summary in a collapsed section, for one of several runs. */
-void sections_add_folded_history(struct document *document, const struct run_record *record);
+void sections_add_collapsed_history(struct document *document, const struct run_record *record);
 
 /* Adds a row for each relevant setting: name, value and meaning. */
 void sections_add_setting_rows(struct document *document, const struct trace_header *header);

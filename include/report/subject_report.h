@@ -72,7 +72,7 @@ struct subject_report {
      * followed by a line of advice that starts with QUOTE_ADVICE_INDENT. */
     void (*quote_logs)(const struct finished_run *run, struct text *out);
     /* Appends a clause on how to avoid the violation, if there is a way. */
-    void (*add_advice)(const struct finished_run *run, enum property violated, struct text *out);
+    void (*append_advice)(const struct finished_run *run, enum property violated, struct text *out);
     /* Adds fields to the run's JSON object. */
     void (*write_result)(const struct finished_run *run, struct writer *out);
     /* Omit role-based outages from the JSON, because they would be misleading. */

@@ -84,14 +84,14 @@ struct timeline_mark {
 /* The counters of the user's application. */
 enum app_series { SERIES_SUCCESSES, SERIES_ERRORS, SERIES_COUNT };
 
-struct write_bin {
+struct rate_bin {
     uint64_t acknowledged, lost;
     uint64_t app[SERIES_COUNT];
 };
 
 /* Maps the times of a log-file timeline to calendar time. */
 struct wall_clock {
-    int64_t began_us; /* time 0, since 1970 in the time zone of the logs */
+    int64_t origin_us; /* time 0, since 1970 in the time zone of the logs */
     bool has_year;
     struct short_text zone;
     uint8_t node; /* the node whose clock is used */
@@ -106,12 +106,12 @@ struct timeline {
     struct buffer lane[TIMELINE_LANES]; /* of struct lane_interval, chronological */
     struct buffer marks;                /* of struct timeline_mark, chronological */
     int64_t bin_us;                     /* the width of a bin; the first begins at time 0 */
-    struct write_bin bin[TIMELINE_BINS];
-    uint64_t acknowledged, lost; /* totals over all bins */
-    int writes_per_s_max;        /* upper bound on the write rate; 0 if unknown */
-    uint64_t app[SERIES_COUNT];  /* totals over all bins */
-    int64_t app_from_us;         /* time of the first application sample */
-    double app_baseline_per_s;   /* success rate before any fault, set by the owner; 0 if unknown */
+    struct rate_bin bin[TIMELINE_BINS];
+    uint64_t acknowledged, lost;      /* totals over all bins */
+    int writes_per_s_max;             /* upper bound on the write rate; 0 if unknown */
+    uint64_t app_total[SERIES_COUNT]; /* totals over all bins */
+    int64_t app_from_us;              /* time of the first application sample */
+    double app_baseline_per_s; /* success rate before any fault, set by the owner; 0 if unknown */
     bool is_out_of_memory;
 };
 
@@ -122,10 +122,10 @@ void timeline_free(struct timeline *self);
 
 /* Appends a time in the run or, for log files, the time of day, with the date if the timeline spans
  * several days. */
-void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *out);
+void timeline_append_time(const struct timeline *self, int64_t t_us, struct text *out);
 
 /* Starts a new interval in a lane.  A start time before the lane's last interval is clamped. */
-void timeline_set(struct timeline *self, int lane, struct lane_interval interval);
+void timeline_begin_interval(struct timeline *self, int lane, struct lane_interval interval);
 /* Adds a mark, which must not be earlier than the last.  A long label is shortened. */
 void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind, const char *label);
 /* Counts writes, spread evenly from `first_us` to `last_us`.  Lost writes must also have been
@@ -133,7 +133,8 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
 void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_us, uint32_t count,
                          bool lost);
 /* Counts successes or errors of the application at t_us. */
-void timeline_add_app(struct timeline *self, enum app_series series, int64_t t_us, uint32_t count);
+void timeline_add_app_count(struct timeline *self, enum app_series series, int64_t t_us,
+                            uint32_t count);
 
 /* Return the intervals of a lane, or the marks, and their number in *count. */
 const struct lane_interval *timeline_intervals(const struct timeline *self, int lane, int *count);
@@ -149,5 +150,5 @@ enum { TIMELINE_CLOSE_UPS_MAX = 4 };
 
 /* Finds windows around the longest periods of downtime or split brain that are too short to be
  * legible in `whole`.  Stores them chronologically, and returns their number. */
-int timeline_close_ups(struct timeline_window whole,
-                       struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]);
+int timeline_find_close_ups(struct timeline_window whole,
+                            struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]);

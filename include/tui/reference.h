@@ -6,4 +6,4 @@
 /* Returns choice `i` of --view, or NULL past the last. */
 const char *reference_view_name(int i);
 /* Lists the keys of every page. */
-void reference_keys(struct manual *out);
+void reference_print_keys(struct manual *out);

@@ -39,7 +39,7 @@
     X(OTHER_CLUSTER_HELP, "Type a program's command, or settings: python3 node.py, lease 4s")
 
 enum tui_phrase {
-#define X(symbol, words) PHRASE_##symbol,
+#define X(symbol, text) PHRASE_##symbol,
     PHRASES(X)
 #undef X
     PHRASE_COUNT
@@ -58,7 +58,7 @@ struct node_appearance {
 struct run_title {
     const char *product;         /* the software under test, or "" */
     char name[STRIP_TEXT_BYTES]; /* the product as shown in the title bar, or "" */
-    struct short_text size;      /* cluster size as text; "": show the number of nodes */
+    struct short_text size_text; /* cluster size as text; "": show the number of nodes */
     const char *command;         /* the part of the node command that `name` does not cover */
     const char *verdict_name;    /* name in the final verdict, or "" */
 };
@@ -72,7 +72,7 @@ struct key_targets {
 };
 
 /* Extra parameters for saving a run as a scenario. */
-struct saved_run {
+struct saved_run_params {
     int64_t overlap_us;  /* a limit that the run's split brain exceeded; 0: no split brain */
     bool expects_leader; /* expect a leader at the end */
 };
@@ -86,7 +86,7 @@ struct node_job {
     /* Returns the job's exit status, or -1 while it runs. */
     int (*poll)(void *job);
     /* Appends the path of the job's output file. */
-    void (*add_path)(const void *job, struct text *out);
+    void (*append_output_path)(const void *job, struct text *out);
     /* Stops the job if it is still running, and frees it. */
     void (*close)(void *job);
 };
@@ -94,12 +94,12 @@ struct node_job {
 struct subject_tui {
     /* ---- display ---- */
 
-    /* Adds lines to a node's panel, above the standard ones: panel_add(panel, STYLE_PLAIN,
+    /* Adds lines to a node's panel, above the standard ones: panel_add_line(panel, STYLE_PLAIN,
      * "hello"). */
     void (*add_panel_lines)(struct panel *panel);
     /* Appends newline-terminated lines above the standard headline.  Returns the style of the
      * first. */
-    enum style (*add_headline)(const struct view *view, int64_t now_us, struct text *out);
+    enum style (*append_headline)(const struct view *view, int64_t now_us, struct text *out);
     /* Adds items to the status line, after the standard ones.  The leader item has weight 20. */
     void (*add_status)(const struct view *view, int64_t now_us, struct strip *strip);
     /* Hides the standard lines and items, and everything else about terms, votes and leadership
@@ -126,12 +126,12 @@ struct subject_tui {
     void (*offer_faults)(const struct fault_menu *menu);
     /* Sets *out to the command that undoes a subject-specific fault (key z).  Returns false if
      * there is none. */
-    bool (*undo)(const struct command *fault, struct command *out);
+    bool (*invert_fault)(const struct command *fault, struct command *out);
     /* Fills in the zeroed *out when the run is saved (key w).  `state` is the final state. */
-    void (*describe_saved)(const struct state *state, struct saved_run *out);
+    void (*describe_saved_run)(const struct state *state, struct saved_run_params *out);
     /* Fills a header that has only the subject with the most capable setup.  The examples menu runs
      * a scenario on the subject if that header supports it. */
-    void (*assume_setup)(struct trace_header *header);
+    void (*fill_most_capable_header)(struct trace_header *header);
 
     const struct node_job *job;
 };

@@ -38,18 +38,18 @@ struct tui_options {
 
     /* Behaviour. */
     bool has_speed;
-    uint32_t speed_permille; /* 0: automatic */
-    size_t history_bytes;    /* memory limit of the history; 0: HISTORY_BYTES_MAX */
-    bool readonly;           /* disable the keys that change the cluster */
-    const char *keys;        /* key script file */
-    bool no_terminal;        /* run the key script without a terminal */
+    uint32_t speed_permille;  /* 0: automatic */
+    size_t history_bytes_max; /* memory limit of the history; 0: HISTORY_BYTES_MAX */
+    bool readonly;            /* disable the keys that change the cluster */
+    const char *key_script;   /* key script file */
+    bool no_terminal;         /* run the key script without a terminal */
 
     /* Output. */
-    const char *trace;
-    const char *keep;     /* a directory for the nodes' logs */
-    const char *record;   /* an asciicast of the screen */
-    const char *progress; /* overrides the default progress file */
-    bool force;           /* allow overwriting files of another type */
+    const char *trace_path;
+    const char *log_dir;       /* a directory for the nodes' logs */
+    const char *record_path;   /* an asciicast of the screen */
+    const char *progress_path; /* overrides the default progress file */
+    bool force;                /* allow overwriting files of another type */
 };
 
 /* Returns the overwrite policy for the dashboard's outputs. */
@@ -58,7 +58,7 @@ static inline struct overwrite_policy tui_options_overwrite_policy(const struct 
         .force = self->force,
         .inputs = self->sources,
         .input_count = self->source_count,
-        .key_script = self->keys,
-        .trace = self->trace,
+        .key_script = self->key_script,
+        .trace_path = self->trace_path,
     };
 }

@@ -68,8 +68,8 @@ void campaign_run_release(struct campaign_run *run) {
         return;
 
     scratch_remove(&run->scratch);
-    free(job->output);
-    free(job->errors);
+    free(job->stdout_text);
+    free(job->stderr_text);
     free(job);
 }
 
@@ -90,13 +90,13 @@ struct campaign_run *campaign_execute_one(const struct campaign *self,
 }
 
 /* Executes a simulated run again to fill its scratch files. */
-static enum err record_again(struct campaign_run *run, struct err_info *info) {
+static enum err rerun_to_record(struct campaign_run *run, struct err_info *info) {
     struct job *rerun = job_new(((struct job *)run)->campaign, run);
     if (rerun == NULL)
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
-    rerun->run.is_replay = true;
-    rerun->run.spec.trace = NULL;
+    rerun->run.is_rerun = true;
+    rerun->run.spec.trace_path = NULL;
     rerun->run.spec.deadline_us = 0;
     rerun->run.spec.is_cancelled = NULL;
     rerun->run.spec.is_known_to_fail = run->result.failure_count > 0;
@@ -115,7 +115,7 @@ static enum err record_again(struct campaign_run *run, struct err_info *info) {
 }
 
 enum err campaign_run_ensure_trace(struct campaign_run *run, struct err_info *info) {
-    const enum err err = run->is_recorded ? ERR_NONE : record_again(run, info);
+    const enum err err = run->is_recorded ? ERR_NONE : rerun_to_record(run, info);
     run->is_recorded = true;
     if (err != ERR_NONE || run->result.has_scratch_trace)
         return err;
@@ -158,7 +158,7 @@ static void check_limits(struct scheduler *self) {
 
 /* ---- requesting runs ---- */
 
-static struct job *new_job_or_end(struct scheduler *self, const struct campaign_run *run) {
+static struct job *new_job_or_end_campaign(struct scheduler *self, const struct campaign_run *run) {
     struct job *job = job_new(self->campaign, run);
     if (job == NULL)
         end_on_error(self, ERR_NO_MEMORY, NULL);
@@ -169,7 +169,7 @@ static struct job *new_job_or_end(struct scheduler *self, const struct campaign_
 static struct job *request_job(struct scheduler *self) {
     struct campaign *campaign = self->campaign;
     const struct shard_number shard = self->limits.shard;
-    struct job *job = new_job_or_end(self, NULL);
+    struct job *job = new_job_or_end_campaign(self, NULL);
     if (job == NULL)
         return NULL;
 
@@ -199,7 +199,7 @@ static struct job *next_job(struct scheduler *self) {
 
     struct campaign_run *run = &job->run;
     const uint64_t number = run->order.repeat + 1;
-    self->next_repeat = number < self->limits.repeats ? new_job_or_end(self, run) : NULL;
+    self->next_repeat = number < self->limits.repeats ? new_job_or_end_campaign(self, run) : NULL;
     if (self->next_repeat != NULL)
         self->next_repeat->run.order.repeat = number;
 
@@ -256,24 +256,24 @@ static uint64_t count_planned(const struct scheduler *self) {
 static void describe_progress(const struct scheduler *self, struct text *out) {
     const struct campaign *campaign = self->campaign;
 
-    text_add(out, short_count(campaign->executed).data);
+    text_append(out, short_count(campaign->runs_executed).data);
     if (campaign->count != CAMPAIGN_UNBOUNDED)
-        text_addf(out, " of %s", short_count(count_planned(self)).data);
-    text_addf(out, " run%s done",
-              campaign->count == CAMPAIGN_UNBOUNDED ? plural(campaign->executed) : "s");
-    if (campaign->failed > 0)
-        text_addf(out, ", %s failed", short_count(campaign->failed).data);
+        text_appendf(out, " of %s", short_count(count_planned(self)).data);
+    text_appendf(out, " run%s done",
+                 campaign->count == CAMPAIGN_UNBOUNDED ? plural(campaign->runs_executed) : "s");
+    if (campaign->runs_failed > 0)
+        text_appendf(out, ", %s failed", short_count(campaign->runs_failed).data);
 }
 
 /* Extrapolates the remaining time from the average so far.  Returns TIME_NEVER if unknown. */
 static int64_t estimate_left_us(const struct scheduler *self) {
     const struct campaign *campaign = self->campaign;
-    if (campaign->count == CAMPAIGN_UNBOUNDED || campaign->executed == 0)
+    if (campaign->count == CAMPAIGN_UNBOUNDED || campaign->runs_executed == 0)
         return TIME_NEVER;
 
     const double per_run_us =
-        (double)(clock_now_us() - campaign->start_us) / (double)campaign->executed;
-    const double left_us = per_run_us * (double)(count_planned(self) - campaign->executed);
+        (double)(clock_now_us() - campaign->start_us) / (double)campaign->runs_executed;
+    const double left_us = per_run_us * (double)(count_planned(self) - campaign->runs_executed);
     return left_us < (double)TIME_NEVER ? (int64_t)left_us : TIME_NEVER;
 }
 
@@ -335,10 +335,10 @@ static void cancel_unneeded(struct scheduler *self) {
 static void print_output(struct scheduler *self, const struct job *job) {
     const struct run_result *result = &job->run.result;
 
-    if (job->output != NULL)
-        print_lines(stdout, job->output);
-    if (job->errors != NULL)
-        print_lines(stderr, job->errors);
+    if (job->stdout_text != NULL)
+        print_lines(stdout, job->stdout_text);
+    if (job->stderr_text != NULL)
+        print_lines(stderr, job->stderr_text);
     if (result->err != ERR_NONE && !text_equal(result->info.text, self->last_error.text)) {
         (void)exit_code_report(result->err, &result->info);
         self->last_error = result->info;
@@ -361,8 +361,8 @@ static void deliver_result(struct scheduler *self, struct job *job) {
     else if (result->cause == CAUSE_INTERRUPTED && !is_running(self))
         return;
 
-    campaign->executed += !job->is_extra;
-    campaign->failed += !job->is_extra && result->verdict.exit == EXIT_VIOLATED;
+    campaign->runs_executed += !job->is_extra;
+    campaign->runs_failed += !job->is_extra && result->verdict.exit == EXIT_VIOLATED;
     print_output(self, job);
     campaign->on_result(campaign, &job->run);
 
@@ -405,7 +405,7 @@ static void execute_all(struct scheduler *self) {
 }
 
 void campaign_execute(struct campaign *campaign, const struct campaign_limits *limits) {
-    struct scheduler self = { campaign, *limits, .executor = limits->executor[campaign->mode] };
+    struct scheduler self = { campaign, *limits, .executor = limits->executors[campaign->mode] };
     if (limits->shard.count == 0)
         self.limits.shard = (struct shard_number){ 1, 1 };
     if (limits->repeats == 0)
@@ -428,5 +428,5 @@ void campaign_execute(struct campaign *campaign, const struct campaign_limits *l
     free(self.next_repeat);
 
     const bool has_remaining = !is_running(&self) && campaign->count != CAMPAIGN_UNBOUNDED;
-    campaign->remaining = has_remaining ? count_planned(&self) - campaign->executed : 0;
+    campaign->runs_remaining = has_remaining ? count_planned(&self) - campaign->runs_executed : 0;
 }

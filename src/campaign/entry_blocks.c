@@ -19,16 +19,17 @@ static void add_lines(struct document *document, const char *lines) {
 }
 
 /* Adds a block with the metrics of the entry's store, if it has one. */
-static void add_store(struct document *document, enum block_kind kind, const struct entry *entry) {
-    if (!entry->is_measured || !entry->has_store)
+static void add_store_metrics(struct document *document, enum block_kind kind,
+                              const struct entry *entry) {
+    if (!entry->is_measured || !entry->has_store_summary)
         return;
 
     const bool is_ascii = document->is_ascii || (kind == BLOCK_LINES && !print_is_unicode());
     struct text line = text_local(500);
-    summary_describe_store(&entry->store, is_ascii ? SUMMARY_ASCII : 0, &line);
-    if (summary_has_excess_claims(&entry->store)) {
-        text_add(&line, "; ");
-        summary_describe_claims(&entry->store, &line);
+    summary_describe_store(&entry->store_summary, is_ascii ? SUMMARY_ASCII : 0, &line);
+    if (summary_has_excess_claims(&entry->store_summary)) {
+        text_append(&line, "; ");
+        summary_describe_claims(&entry->store_summary, &line);
     }
 
     document_add_text(document, kind, TONE_PLAIN, line.data);
@@ -36,13 +37,13 @@ static void add_store(struct document *document, enum block_kind kind, const str
 
 void entry_blocks_add(struct document *document, const struct entry *entry,
                       enum audience audience) {
-    document_add_with_tone(document, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
-                           entry_verdict_word(entry), entry->name, entry->reason);
+    document_add_with_tone(document, BLOCK_RESULT, sections_verdict_tone(entry->exit_code),
+                           "%s\t%s: %s", entry_verdict_word(entry), entry->name, entry->reason);
     if (entry->is_measured)
         add_lines(
             document,
             print_format_metrics(&entry->summary, document->is_ascii ? SUMMARY_ASCII : 0).data);
-    add_store(document, BLOCK_LINES, entry);
+    add_store_metrics(document, BLOCK_LINES, entry);
 
     add_lines(document, entry->notes);
     if (audience >= FOR_VERBOSE)
@@ -51,7 +52,7 @@ void entry_blocks_add(struct document *document, const struct entry *entry,
     add_lines(document, entry->incident);
     add_lines(document, entry->log_excerpts);
 
-    if (entry->exit != EXIT_PASS && entry->repeat_command[0] != '\0')
+    if (entry->exit_code != EXIT_PASS && entry->repeat_command[0] != '\0')
         document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat_command);
 }
 
@@ -67,7 +68,7 @@ static void add_verdict(struct document *document, const struct entry *entry) {
     if (entry->is_skipped)
         document_add(document, BLOCK_VERDICT, "%s\t%s", entry_verdict_word(entry), entry->reason);
     else
-        sections_add_verdict(document, entry->exit, entry->reason);
+        sections_add_verdict(document, entry->exit_code, entry->reason);
 
     struct text line = text_local(4000);
     for (const char *at = entry->advice; results_next_line(&at, &line);)
@@ -82,14 +83,14 @@ static void add_repeat_instructions(struct document *document, const struct resu
     if (entry->record->state.has_new_timers)
         effective.elect.timers = entry->record->state.elect.timers;
 
-    if (entry->source == NULL && entry->repeat_command[0] == '\0') {
+    if (entry->scenario_operand == NULL && entry->repeat_command[0] == '\0') {
         reproduce_add_recorded(document, entry->record);
         return;
     }
 
-    if (entry->source != NULL)
-        reproduce_add_scenario(document, results->command_line, entry->source, entry->configuration,
-                               entry->scenario, header);
+    if (entry->scenario_operand != NULL)
+        reproduce_add_scenario(document, results->command_line, entry->scenario_operand,
+                               entry->configuration, entry->scenario, header);
     else
         reproduce_add_command(document, entry->repeat_command, NULL);
     reproduce_add_note(document, header);
@@ -103,14 +104,15 @@ void entry_blocks_add_section(struct document *document, const struct results *r
         return;
     }
 
-    document->adds_minor = entry->exit == EXIT_PASS;
+    document->marks_new_blocks_minor = entry->exit_code == EXIT_PASS;
     document_add(document, BLOCK_HEADING, "%s", entry->name);
-    sections_add_broken_rules(document, record->header.elect.broken);
+    sections_add_broken_rules(document, record->header.elect.broken_rules);
     add_verdict(document, entry);
     sections_add_metrics_line(document, &entry->summary, &record->header);
-    add_store(document, BLOCK_PARAGRAPH, entry);
-    sections_add_timeline(document, record, time_max(record->timeline.end_us, entry->axis_us));
-    sections_add_folded_history(document, record);
+    add_store_metrics(document, BLOCK_PARAGRAPH, entry);
+    sections_add_timeline(document, record,
+                          time_max(record->timeline.end_us, entry->min_timeline_us));
+    sections_add_collapsed_history(document, record);
 
     document_add(document, BLOCK_FOLD, "How to repeat it, and the settings");
     document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).description);
@@ -118,7 +120,7 @@ void entry_blocks_add_section(struct document *document, const struct results *r
     sections_add_settings_table(document, record);
     sections_add_unchecked(document, &entry->unchecked);
     document_add(document, BLOCK_FOLD_END, "%s", "");
-    document->adds_minor = false;
+    document->marks_new_blocks_minor = false;
 }
 
 void entry_blocks_add_report(struct document *document, const struct results *results,
@@ -141,8 +143,8 @@ void entry_blocks_add_report(struct document *document, const struct results *re
     } else {
         sections_add_metrics(document, &entry->summary, &record->header);
     }
-    if (entry->has_store)
-        sections_add_store_metrics(document, &entry->store, &record->header);
+    if (entry->has_store_summary)
+        sections_add_store_metrics(document, &entry->store_summary, &record->header);
     sections_add_history(document, record);
 
     document_add(document, BLOCK_HEADING, "How to repeat it");

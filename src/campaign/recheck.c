@@ -21,7 +21,7 @@
 static void expect_violation(struct monitor *monitor, const struct event *violation,
                              const struct event *cause) {
     if (violation->property == PROPERTY_NODE_PROTOCOL && cause->kind == EVENT_ERROR &&
-        cause->has_exited)
+        cause->has_ended)
         monitor->may_exit = set_with(monitor->may_exit, cause->node);
     else
         monitor->expected_violations |= UINT32_C(1) << violation->property;
@@ -52,14 +52,14 @@ static enum engine_status check_next(struct recheck *self, struct event *next, e
     do {
         last = *next;
         last_line = self->source->lines.line_no;
-        self->events++;
+        self->event_count++;
         if (last.kind == EVENT_VIOLATION && last.expected)
             expect_violation(self->monitor, &last, &event);
         status = trace_source_next(self->source, next, err, info);
     } while (status == ENGINE_EVENT && next->kind == EVENT_VIOLATION);
 
     if (event.kind != EVENT_VIOLATION)
-        monitor_event(self->monitor, &event);
+        monitor_handle_event(self->monitor, &event);
 
     /* A missed deadline has no causing event. */
     self->line = last_line;
@@ -105,11 +105,11 @@ enum err recheck_all(struct recheck *self, struct err_info *info) {
     while (status == ENGINE_EVENT)
         status = check_next(self, &event, &err, info);
 
-    if (self->source->verdict.end_us > self->source->t_us)
+    if (self->source->verdict.end_us > self->source->last_t_us)
         (void)monitor_check_deadlines(self->monitor, self->source->verdict.end_us);
 
     struct trace_verdict *counts = &self->monitor->verdict;
-    counts->events = self->events;
+    counts->events = self->event_count;
     counts->ended_early = self->source->verdict.ended_early;
     counts->expectations_unreached = self->source->verdict.expectations_unreached;
     return err == ERR_NONE ? check_counts(self->source, counts, info) : err;

@@ -11,8 +11,8 @@
 struct recheck {
     struct trace_source *source;
     struct monitor *monitor;
-    uint64_t line;   /* trace line of the event being checked */
-    uint64_t events; /* events read, including recorded violations */
+    uint64_t line;        /* trace line of the event being checked */
+    uint64_t event_count; /* events read, including recorded violations */
 };
 
 /* Checks the trace to its end.  Errors: as trace_source_next(), and ERR_TRACE if the counts in the

@@ -24,8 +24,9 @@
 #include "runtime/session/setup.h"
 #include "runtime/threads/waiting.h"
 
-static void note_error(struct reporter *self, enum err err, const struct err_info *info) {
-    self->error_exit = exit_code_worse(self->error_exit, exit_code_report(err, info));
+static void report_error(struct reporter *self, enum err err, const struct err_info *info) {
+    self->write_error_exit =
+        exit_code_most_severe(self->write_error_exit, exit_code_report(err, info));
 }
 
 int reporter_open(struct reporter *self, const struct results_kind *kind,
@@ -46,7 +47,8 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
         return exit_code_report(ERR_WRITE, &info);
 
     self->results.command_line = &self->request.report.line;
-    self->results.command = results_command(&self->results, &(struct command_line_edits){ 0 });
+    self->results.command =
+        results_format_command(&self->results, &(struct command_line_edits){ 0 });
     if (request->shard.count > 0)
         self->results.shard = request->shard;
     return EXIT_PASS;
@@ -91,11 +93,11 @@ static enum err export_run(const struct reporter_request *request, struct entry 
                            struct campaign_run *run, struct err_info *info) {
     const enum err err =
         request->report.path_count > 0 ? save_load_record(entry, run, info) : ERR_NONE;
-    if (err != ERR_NONE || request->trace == NULL || run->spec.trace != NULL)
+    if (err != ERR_NONE || request->trace_path == NULL || run->spec.trace_path != NULL)
         return err;
 
     struct text path = text_local(PATH_MAX);
-    output_trace_name(request->trace, entry->group, &path);
+    output_expand_trace_path(request->trace_path, entry->group, &path);
     return save_trace(run, request->report.overwrite, path.data, info);
 }
 
@@ -110,7 +112,7 @@ static bool can_have_trace(const struct run_result *result) {
 
 static void save_requested(struct reporter *self, struct entry *entry, struct campaign_run *run) {
     const bool is_worst = results_is_worst_so_far(&self->results, entry);
-    const bool has_failed = entry->exit == EXIT_VIOLATED && !entry->is_skipped;
+    const bool has_failed = entry->exit_code == EXIT_VIOLATED && !entry->is_skipped;
     const bool had_record = entry->record != NULL;
     struct err_info info = { "" };
 
@@ -118,7 +120,7 @@ static void save_requested(struct reporter *self, struct entry *entry, struct ca
         save_run(&self->save, &self->results, entry, run);
 
     if (is_worst) {
-        note_error(self, export_run(&self->request, entry, run, &info), &info);
+        report_error(self, export_run(&self->request, entry, run, &info), &info);
     } else if (!had_record) {
         run_record_free(entry->record);
         entry->record = NULL;
@@ -168,8 +170,8 @@ static void write_reports(struct reporter *self) {
 
     struct document report = { 0 };
     self->results.kind->describe(&self->results, FOR_REPORT, &report);
-    self->error_exit =
-        exit_code_worse(self->error_exit, report_files_write(&self->request.report, &report));
+    self->write_error_exit = exit_code_most_severe(
+        self->write_error_exit, report_files_write(&self->request.report, &report));
     if (has_dir)
         save_campaign_report(&self->save, &report, self->results.shard);
     document_free(&report);
@@ -200,10 +202,10 @@ static int finish(struct reporter *self) {
     write_reports(self);
     print_saved(self);
     if (self->results.is_out_of_memory)
-        note_error(self, ERR_NO_MEMORY, NULL);
+        report_error(self, ERR_NO_MEMORY, NULL);
 
-    const int exit = exit_code_worse(self->results.exit, self->error_exit);
-    if (exit != self->results.exit && self->request.format == RESULTS_TEXT)
+    const int exit = exit_code_most_severe(self->results.exit_code, self->write_error_exit);
+    if (exit != self->results.exit_code && self->request.format == RESULTS_TEXT)
         print(self->request.out, "%s the output is incomplete\n", verdict_label(exit));
 
     results_free(&self->results);
@@ -227,6 +229,6 @@ int reporter_print_loaded(struct results *saved, const struct reporter_request *
     results_conclude(&self.results, 0);
     reporter_print_header(&self);
     for (size_t i = 0; i < self.results.count; i++)
-        print_entry(&self, self.results.entry[i]);
+        print_entry(&self, self.results.entries[i]);
     return finish(&self);
 }

@@ -39,13 +39,13 @@ void results_init(struct results *self, const struct results_kind *kind) {
     self->setup = self->notes = self->saved_dirs = self->show_command = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)
-        self->unchecked[i] = "";
+        self->unchecked_reasons[i] = "";
 }
 
 void results_free(struct results *self) {
     for (size_t i = 0; i < self->count; i++)
-        run_record_free(self->entry[i]->record);
-    free(self->entry);
+        run_record_free(self->entries[i]->record);
+    free(self->entries);
 
     while (self->allocations != NULL) {
         struct allocation *next = self->allocations->next;
@@ -56,17 +56,17 @@ void results_free(struct results *self) {
     results_init(self, self->kind);
 }
 
-const char *results_copy(struct results *self, const char *string) {
+const char *results_copy_string(struct results *self, const char *string) {
     const size_t bytes = strlen(string) + 1;
     char *copy = bytes > 1 ? allocate(self, bytes) : NULL;
 
     return copy != NULL ? memcpy(copy, string, bytes) : "";
 }
 
-const char *results_command(struct results *self, const struct command_line_edits *changes) {
+const char *results_format_command(struct results *self, const struct command_line_edits *changes) {
     struct text command = text_local(COMMAND_LINE_BYTES);
     command_line_format(self->command_line, changes, &command);
-    return results_copy(self, command.data);
+    return results_copy_string(self, command.data);
 }
 
 bool results_next_line(const char **lines, struct text *line) {
@@ -75,7 +75,7 @@ bool results_next_line(const char **lines, struct text *line) {
 
     const size_t bytes = strcspn(*lines, "\n");
     *line = text_init(line->data, line->capacity);
-    text_add_n(line, *lines, bytes);
+    text_append_n(line, *lines, bytes);
     *lines += bytes + ((*lines)[bytes] == '\n');
     return true;
 }
@@ -84,19 +84,19 @@ const char *entry_verdict_word(const struct entry *self) {
     if (self->is_skipped)
         return "SKIP";
 
-    return self->cause == CAUSE_TRUNCATED_TRACE ? "CUT" : verdict_label(self->exit);
+    return self->cause == CAUSE_TRUNCATED_TRACE ? "CUT" : verdict_label(self->exit_code);
 }
 
 /* ---- adding ---- */
 
 static bool append(struct results *self, struct entry *entry) {
-    struct entry **all = realloc(self->entry, (self->count + 1) * sizeof(struct entry *));
+    struct entry **all = realloc(self->entries, (self->count + 1) * sizeof(struct entry *));
     if (all == NULL) {
         self->is_out_of_memory = true;
         return false;
     }
 
-    self->entry = all;
+    self->entries = all;
     all[self->count++] = entry;
     return true;
 }
@@ -106,8 +106,8 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
     if (entry == NULL)
         return NULL;
 
-    *entry = (struct entry){ .name = results_copy(self, name),
-                             .group = results_copy(self, group),
+    *entry = (struct entry){ .name = results_copy_string(self, name),
+                             .group = results_copy_string(self, group),
                              .summary = summary_unmeasured() };
     entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
     entry->log_excerpts = "";
@@ -128,25 +128,25 @@ static bool has_line(const struct text *lines, const char *target, size_t target
 
 void results_add_lines(struct results *self, const char **lines, const char *new_lines) {
     struct text all = text_local(LINES_BYTES);
-    text_add(&all, *lines);
+    text_append(&all, *lines);
 
     for (const char *end = new_lines + strlen(new_lines); new_lines < end;) {
         size_t bytes;
         const char *line = text_next_line(&new_lines, end, &bytes);
         if (bytes > 0 && !has_line(&all, line, bytes)) {
-            text_add_n(&all, line, bytes);
-            text_add_char(&all, '\n');
+            text_append_n(&all, line, bytes);
+            text_append_char(&all, '\n');
         }
     }
 
     if (!text_equal(all.data, *lines))
-        *lines = results_copy(self, all.data);
+        *lines = results_copy_string(self, all.data);
 }
 
 static void intersect_unchecked(struct results *self, const char *const reasons[PROPERTY_COUNT]) {
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (!self->has_checked || reasons[i][0] == '\0')
-            self->unchecked[i] = reasons[i];
+            self->unchecked_reasons[i] = reasons[i];
     }
 
     self->has_checked = true;
@@ -163,27 +163,27 @@ void results_add_checked(struct results *self, const struct unchecked *unchecked
 }
 
 void results_add_campaign(struct results *self, const struct campaign *campaign) {
-    const bool is_complete = campaign->ending == ENDING_TIME_LIMIT && campaign->remaining == 0;
+    const bool is_complete = campaign->ending == ENDING_TIME_LIMIT && campaign->runs_remaining == 0;
 
-    self->executed += campaign->executed;
-    self->remaining += campaign->remaining;
+    self->runs_executed += campaign->runs_executed;
+    self->runs_remaining += campaign->runs_remaining;
     if (!is_complete && campaign->ending > self->ending)
         self->ending = campaign->ending;
 }
 
 static void merge_totals(struct results *self, const struct results *shard) {
     for (int i = 0; i < RESULTS_TOTALS_MAX; i++) {
-        int64_t *total = &self->total[i];
-        if (self->kind->total[i].rule == TOTAL_IS_SUM)
-            *total += shard->total[i] < INT64_MAX - *total ? shard->total[i] : INT64_MAX - *total;
-        else if (self->kind->total[i].rule == TOTAL_IS_BITS)
-            *total |= shard->total[i];
-        else if (shard->total[i] > *total)
-            *total = shard->total[i];
+        int64_t *total = &self->totals[i];
+        if (self->kind->totals[i].merge_rule == TOTAL_IS_SUM)
+            *total += shard->totals[i] < INT64_MAX - *total ? shard->totals[i] : INT64_MAX - *total;
+        else if (self->kind->totals[i].merge_rule == TOTAL_IS_BITS)
+            *total |= shard->totals[i];
+        else if (shard->totals[i] > *total)
+            *total = shard->totals[i];
     }
 
-    self->executed += shard->executed;
-    self->remaining += shard->remaining;
+    self->runs_executed += shard->runs_executed;
+    self->runs_remaining += shard->runs_remaining;
     if (shard->ending > self->ending)
         self->ending = shard->ending;
 }
@@ -196,10 +196,10 @@ void results_merge(struct results *self, struct results *shard) {
     if (self->show_command[0] == '\0')
         self->show_command = shard->show_command;
     if (shard->has_checked)
-        intersect_unchecked(self, shard->unchecked);
+        intersect_unchecked(self, shard->unchecked_reasons);
 
     for (size_t i = 0; i < shard->count; i++)
-        (void)append(self, shard->entry[i]);
+        (void)append(self, shard->entries[i]);
     shard->count = 0;
 
     while (shard->allocations != NULL) {
@@ -216,12 +216,12 @@ void results_merge(struct results *self, struct results *shard) {
 
 bool results_is_worst_so_far(const struct results *self, const struct entry *entry) {
     size_t i = self->count - 1;
-    while (self->entry[i] != entry)
+    while (self->entries[i] != entry)
         i--;
 
     while (i-- > 0) {
-        const struct entry *other = self->entry[i];
-        if (exit_code_worse(other->exit, entry->exit) == other->exit &&
+        const struct entry *other = self->entries[i];
+        if (exit_code_most_severe(other->exit_code, entry->exit_code) == other->exit_code &&
             text_equal(other->group, entry->group))
             return false;
     }
@@ -236,8 +236,8 @@ bool results_are_complete(const struct results *self) {
 int results_worst_exit(const struct results *self) {
     int exit = EXIT_PASS;
     for (size_t i = 0; i < self->count; i++) {
-        if (!self->entry[i]->is_skipped)
-            exit = exit_code_worse(exit, self->entry[i]->exit);
+        if (!self->entries[i]->is_skipped)
+            exit = exit_code_most_severe(exit, self->entries[i]->exit_code);
     }
 
     return exit;
@@ -246,7 +246,7 @@ int results_worst_exit(const struct results *self) {
 size_t results_count_exit(const struct results *self, int exit) {
     size_t count = 0;
     for (size_t i = 0; i < self->count; i++)
-        count += !self->entry[i]->is_skipped && self->entry[i]->exit == exit;
+        count += !self->entries[i]->is_skipped && self->entries[i]->exit_code == exit;
 
     return count;
 }
@@ -272,33 +272,34 @@ static void describe_incomplete(const struct results *self, struct text *out) {
     };
 
     if (self->missing_shards[0] != '\0')
-        text_addf(out, "shards that are missing or incomplete: %s; ", self->missing_shards);
-    else if (self->remaining > 0)
-        text_addf(out, "%s, with %s run%s remaining; ", endings[self->ending],
-                  short_count(self->remaining).data, plural(self->remaining));
+        text_appendf(out, "shards that are missing or incomplete: %s; ", self->missing_shards);
+    else if (self->runs_remaining > 0)
+        text_appendf(out, "%s, with %s run%s remaining; ", endings[self->ending],
+                     short_count(self->runs_remaining).data, plural(self->runs_remaining));
     else
-        text_addf(out, "%s; ", endings[self->ending]);
+        text_appendf(out, "%s; ", endings[self->ending]);
 }
 
 void results_conclude(struct results *self, int signal) {
     struct text reason = text_local(REASON_BYTES);
     if (self->count > 0)
-        qsort(self->entry, self->count, sizeof(struct entry *), compare_entries);
+        qsort(self->entries, self->count, sizeof(struct entry *), compare_entries);
     if (signal != 0)
         self->ending = ENDING_INTERRUPTED;
 
     /* A shard that was ended by a signal only makes the results incomplete. */
-    self->exit = results_worst_exit(self);
-    if (self->exit > EXIT_SIGNAL_BASE)
-        self->exit = EXIT_INCONCLUSIVE;
+    self->exit_code = results_worst_exit(self);
+    if (self->exit_code > EXIT_SIGNAL_BASE)
+        self->exit_code = EXIT_INCONCLUSIVE;
     if (self->ending == ENDING_ERROR || self->is_out_of_memory)
-        self->exit = exit_code_worse(self->exit, EXIT_ENVIRONMENT);
+        self->exit_code = exit_code_most_severe(self->exit_code, EXIT_ENVIRONMENT);
     if (!results_are_complete(self)) {
-        self->exit = exit_code_worse(self->exit, EXIT_INCONCLUSIVE);
+        self->exit_code = exit_code_most_severe(self->exit_code, EXIT_INCONCLUSIVE);
         describe_incomplete(self, &reason);
     }
 
     const int kind_exit = self->kind->conclude(self, &reason);
-    self->exit = signal != 0 ? EXIT_SIGNAL_BASE + signal : exit_code_worse(self->exit, kind_exit);
-    self->reason = results_copy(self, reason.data);
+    self->exit_code =
+        signal != 0 ? EXIT_SIGNAL_BASE + signal : exit_code_most_severe(self->exit_code, kind_exit);
+    self->reason = results_copy_string(self, reason.data);
 }

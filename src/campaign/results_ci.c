@@ -18,7 +18,7 @@ enum { LINE_BYTES = 8192 };
 
 static bool needs_conclusion(const struct results *results) {
     return results->count == 0 || !results_are_complete(results) ||
-           results->exit != results_worst_exit(results);
+           results->exit_code != results_worst_exit(results);
 }
 
 /* ---- JUnit ---- */
@@ -35,7 +35,7 @@ static enum junit_result result_of_exit(int exit) {
 }
 
 static enum junit_result result_of_entry(const struct entry *entry) {
-    return entry->is_skipped ? JUNIT_SKIPPED : result_of_exit(entry->exit);
+    return entry->is_skipped ? JUNIT_SKIPPED : result_of_exit(entry->exit_code);
 }
 
 /* Prints `text` with XML's special characters escaped, between two pieces of markup. */
@@ -60,7 +60,7 @@ static void put_xml_lines(FILE *out, const char *lines) {
 }
 
 /* Ends a tag with the attribute `time`, which is in seconds. */
-static void end_with_time(FILE *out, int64_t us) {
+static void end_tag_with_time(FILE *out, int64_t us) {
     print(out, " time=\"%" PRId64 ".%06" PRId64 "\">\n", us / US_PER_S, us % US_PER_S);
 }
 
@@ -69,18 +69,18 @@ static void begin_suite(FILE *out, const struct results *results) {
     int64_t time_us = 0;
 
     for (size_t i = 0; i < results->count; i++) {
-        count[result_of_entry(results->entry[i])]++;
-        time_us = time_plus(time_us, time_max(results->entry[i]->duration_us, 0));
+        count[result_of_entry(results->entries[i])]++;
+        time_us = time_plus(time_us, time_max(results->entries[i]->duration_us, 0));
     }
     if (needs_conclusion(results))
-        count[result_of_exit(results->exit)]++;
+        count[result_of_exit(results->exit_code)]++;
 
     print(out, "<testsuite name=\"ringleader %s", results->kind->name);
     put_xml(out, results->subject[0] != '\0' ? ": " : "", results->subject, "\"");
     print(out, " tests=\"%d\" failures=\"%d\" errors=\"%d\" skipped=\"%d\"",
           (int)results->count + needs_conclusion(results), count[JUNIT_FAILED], count[JUNIT_ERROR],
           count[JUNIT_SKIPPED]);
-    end_with_time(out, time_us);
+    end_tag_with_time(out, time_us);
 }
 
 /* Writes the failure, error or skipped element of a test case that did not pass. */
@@ -103,10 +103,10 @@ static void put_output(FILE *out, const struct entry *entry) {
     struct text busy = text_local(RUN_LINE_BYTES);
 
     if (entry->is_measured)
-        text_add(&metrics, print_format_metrics(&entry->summary, 0).data);
-    if (entry->is_measured && entry->has_store) {
-        text_add_char(&metrics, '\n');
-        summary_describe_store(&entry->store, SUMMARY_ASCII, &metrics);
+        text_append(&metrics, print_format_metrics(&entry->summary, 0).data);
+    if (entry->is_measured && entry->has_store_summary) {
+        text_append_char(&metrics, '\n');
+        summary_describe_store(&entry->store_summary, SUMMARY_ASCII, &metrics);
     }
     summary_describe_busy(&entry->summary, &busy);
 
@@ -127,9 +127,9 @@ static void put_output(FILE *out, const struct entry *entry) {
 
 static void put_case(FILE *out, const struct entry *entry) {
     put_xml(out, "  <testcase classname=\"ringleader\" name=\"", entry->name, "\"");
-    end_with_time(out, time_max(entry->duration_us, 0));
+    end_tag_with_time(out, time_max(entry->duration_us, 0));
     put_problem(out, result_of_entry(entry), entry->reason, entry->incident, entry->log_excerpts,
-                entry->exit != EXIT_PASS ? entry->repeat_command : "");
+                entry->exit_code != EXIT_PASS ? entry->repeat_command : "");
     put_output(out, entry);
     fputs("  </testcase>\n", out);
 }
@@ -138,11 +138,11 @@ void results_write_junit(const struct results *results, FILE *out) {
     fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n", out);
     begin_suite(out, results);
     for (size_t i = 0; i < results->count; i++)
-        put_case(out, results->entry[i]);
+        put_case(out, results->entries[i]);
 
     if (needs_conclusion(results)) {
         fputs("  <testcase classname=\"ringleader\" name=\"conclusion\">\n", out);
-        put_problem(out, result_of_exit(results->exit), results->reason, "", "", "");
+        put_problem(out, result_of_exit(results->exit_code), results->reason, "", "", "");
         fputs("  </testcase>\n", out);
     }
 
@@ -179,7 +179,7 @@ static void put_verdict(FILE *out, int exit, const char *reason) {
 }
 
 static void put_failure(FILE *out, const struct entry *entry) {
-    put_verdict(out, entry->exit, entry->reason);
+    put_verdict(out, entry->exit_code, entry->reason);
     print(out, "  seed: \"%" PRIu64 "\"\n", entry->seed);
     if (entry->repeat_command[0] != '\0')
         put_yaml(out, "repeat:", entry->repeat_command);
@@ -194,7 +194,7 @@ static void put_comments(FILE *out, const char *indent, const char *lines) {
 }
 
 static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
-    const bool is_ok = entry->exit == EXIT_PASS || entry->is_skipped;
+    const bool is_ok = entry->exit_code == EXIT_PASS || entry->is_skipped;
 
     print(out, "%s %" PRIu64 " - ", is_ok ? "ok" : "not ok", number);
     print_escaped(out, entry->name, "#\\"); /* "x # TODO" would be a directive */
@@ -222,12 +222,12 @@ void results_write_tap(const struct results *results, FILE *out) {
     if (results->subject[0] != '\0')
         print(out, "# under test: %s\n", results->subject);
     for (size_t i = 0; i < results->count; i++)
-        put_test(out, i + 1, results->entry[i]);
+        put_test(out, i + 1, results->entries[i]);
     if (!needs_conclusion(results))
         return;
 
-    print(out, "%s %" PRIu64 " - conclusion\n  ---\n", results->exit == EXIT_PASS ? "ok" : "not ok",
-          count);
-    put_verdict(out, results->exit, results->reason);
+    print(out, "%s %" PRIu64 " - conclusion\n  ---\n",
+          results->exit_code == EXIT_PASS ? "ok" : "not ok", count);
+    put_verdict(out, results->exit_code, results->reason);
     fputs("  ...\n", out);
 }

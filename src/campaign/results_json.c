@@ -49,13 +49,13 @@ struct saved_field {
 };
 
 #define X(symbol, name) name,
-static const char *const causes[] = { RUN_CAUSES(X) NULL };
+static const char *const cause_names[] = { RUN_CAUSES(X) NULL };
 #undef X
 
-static const char *const endings[] = { "complete", "time-up", "interrupted",
-                                       "no-start", "error",   NULL };
-static const char *const leaderships[] = { "unknown", "never",  "stayed", "vacant",
-                                           "moved",   "shared", NULL };
+static const char *const ending_names[] = { "complete", "time-up", "interrupted",
+                                            "no-start", "error",   NULL };
+static const char *const leadership_names[] = { "unknown", "never",  "stayed", "vacant",
+                                                "moved",   "shared", NULL };
 
 #define ALWAYS(owner, member) .offset = offsetof(struct owner, member)
 #define IF_SET(owner, member) ALWAYS(owner, member), .is_optional = true
@@ -67,9 +67,9 @@ static const struct saved_field head_fields[] = {
     { "scenarios_hash", SAVED_SEED, IF_SET(results, scenarios_hash) },
     { "shard", SAVED_COUNT, ALWAYS(results, shard.index) },
     { "shards", SAVED_COUNT, ALWAYS(results, shard.count) },
-    { "ending", SAVED_ENUM, ALWAYS(results, ending), .names = endings },
-    { "played", SAVED_COUNT, ALWAYS(results, executed) },
-    { "unplayed", SAVED_COUNT, IF_SET(results, remaining) },
+    { "ending", SAVED_ENUM, ALWAYS(results, ending), .names = ending_names },
+    { "played", SAVED_COUNT, ALWAYS(results, runs_executed) },
+    { "unplayed", SAVED_COUNT, IF_SET(results, runs_remaining) },
     { "missing", SAVED_STRING, IF_SET(results, missing_shards) },
     { "setup", SAVED_LINES, IF_SET(results, setup) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },
@@ -85,11 +85,11 @@ static const struct saved_field entry_fields[] = {
     { "part", SAVED_COUNT, IF_SET(entry, order.part) },
     { "repetition", SAVED_COUNT, IF_SET(entry, order.repeat) },
     { "seed", SAVED_SEED, ALWAYS(entry, seed) },
-    { "exit", SAVED_EXIT, ALWAYS(entry, exit) },
-    { "cause", SAVED_ENUM, ALWAYS(entry, cause), .names = causes },
+    { "exit", SAVED_EXIT, ALWAYS(entry, exit_code) },
+    { "cause", SAVED_ENUM, ALWAYS(entry, cause), .names = cause_names },
     { "skipped", SAVED_FLAG, IF_SET(entry, is_skipped) },
     { "t_us", SAVED_COUNT, ALWAYS(entry, duration_us) },
-    { "fault_us", SAVED_COUNT, IF_SET(entry, fault_us) },
+    { "fault_us", SAVED_COUNT, IF_SET(entry, fault_duration_us) },
     { "repeat", SAVED_STRING, IF_SET(entry, repeat_command) },
     { "reason", SAVED_STRING, ALWAYS(entry, reason) },
     { 0 },
@@ -116,14 +116,14 @@ static const struct saved_field summary_fields[] = {
 
 /* Additional fields needed to display a loaded summary or entry. */
 static const struct saved_field display_summary_fields[] = {
-    { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .names = leaderships },
-    { "failover_due_us", SAVED_COUNT, IF_SET(summary, failover_due_us) },
-    { "many_leaders", SAVED_FLAG, IF_SET(summary, has_many_leaders) },
+    { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .names = leadership_names },
+    { "failover_due_us", SAVED_COUNT, IF_SET(summary, failover_pending_us) },
+    { "many_leaders", SAVED_FLAG, IF_SET(summary, is_multi_primary) },
     { "counts_writes", SAVED_FLAG, IF_SET(summary, counts_writes) },
     { "stores_nothing", SAVED_FLAG, IF_SET(summary, stores_nothing) },
     { "acknowledged_writes", SAVED_COUNT, IF_SET(summary, acknowledged_writes) },
     { "claimed_us", SAVED_COUNT, IF_SET(summary, claim_overlap_us) },
-    { "split_nodes", SAVED_NODES, IF_SET(summary, split_nodes) },
+    { "split_nodes", SAVED_NODES, IF_SET(summary, split_brain_nodes) },
     { "split_timeless", SAVED_FLAG, IF_SET(summary, is_split_instantaneous) },
     { "failover_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_FAILOVER]) },
     { "downtime_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_DOWNTIME]) },
@@ -277,10 +277,10 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
     writer_begin(out, NULL, '{');
     write_fields(out, entry_fields, entry);
     write_summary(out, &entry->summary);
-    if (entry->has_store)
-        write_store(out, &entry->store);
-    for (int i = 0; i < ENTRY_METRICS_MAX && kind->metric[i] != NULL; i++)
-        writer_measured(out, kind->metric[i], entry->metric[i]);
+    if (entry->has_store_summary)
+        write_store(out, &entry->store_summary);
+    for (int i = 0; i < ENTRY_METRICS_MAX && kind->metric_keys[i] != NULL; i++)
+        writer_measured(out, kind->metric_keys[i], entry->metrics[i]);
     write_verbatim(out, entry->extra_json);
 
     writer_begin(out, "told", '{');
@@ -293,16 +293,16 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
 
 static void write_totals(struct writer *out, const struct results *results) {
     writer_begin(out, "totals", '{');
-    for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->total[i].key != NULL; i++)
-        writer_put(out, results->kind->total[i].key, results->total[i]);
+    for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->totals[i].key != NULL; i++)
+        writer_put(out, results->kind->totals[i].key, results->totals[i]);
     writer_end(out);
     if (!results->has_checked)
         return;
 
     writer_begin(out, "never_checked", '{');
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
-        if (results->unchecked[property][0] != '\0')
-            writer_put(out, property_info(property)->title, results->unchecked[property]);
+        if (results->unchecked_reasons[property][0] != '\0')
+            writer_put(out, property_info(property)->title, results->unchecked_reasons[property]);
     }
     writer_end(out);
 }
@@ -314,8 +314,8 @@ void results_json_write(const struct results *results, FILE *file) {
     writer_put(&out, RESULTS_KEY, results->kind->name);
     write_fields(&out, head_fields, results);
     writer_put(&out, "complete", results_are_complete(results));
-    writer_put(&out, "verdict", verdict_label(results->exit));
-    writer_put(&out, "exit", results->exit);
+    writer_put(&out, "verdict", verdict_label(results->exit_code));
+    writer_put(&out, "exit", results->exit_code);
     writer_put(&out, "conclusion", results->reason);
     writer_put(&out, "passed", results_count_exit(results, EXIT_PASS));
     writer_put(&out, "failed", results_count_exit(results, EXIT_VIOLATED));
@@ -323,7 +323,7 @@ void results_json_write(const struct results *results, FILE *file) {
 
     writer_begin(&out, "runs", '[');
     for (size_t i = 0; i < results->count; i++)
-        write_entry(&out, results->kind, results->entry[i]);
+        write_entry(&out, results->kind, results->entries[i]);
     writer_end(&out);
     writer_end(&out);
 }
@@ -344,7 +344,7 @@ void results_json_add_members(struct results *results, struct entry *entry,
 
     const bool is_complete = !ferror(out.out);
     if (fclose(out.out) == 0 && is_complete && json != NULL)
-        entry->extra_json = results_copy(results, json);
+        entry->extra_json = results_copy_string(results, json);
     else
         results->is_out_of_memory = true;
     free(json);
@@ -357,7 +357,7 @@ struct results_reader {
     const char *invalid_key; /* the first invalid key, or NULL */
 };
 
-static void require_key(struct results_reader *self, const char *key, bool is_valid) {
+static void check_key(struct results_reader *self, const char *key, bool is_valid) {
     if (!is_valid && self->invalid_key == NULL)
         self->invalid_key = key;
 }
@@ -380,13 +380,13 @@ static bool read_string(const char *value, struct text *out) {
 
     struct text raw = text_local(STRING_BYTES);
     json_decode_string(value, &raw);
-    text_addf(out, "%s", raw.data);
+    text_appendf(out, "%s", raw.data);
     return true;
 }
 
 static bool read_lines(const char *list, struct text *out) {
     bool is_read = json_type_of(list) == JSON_ARRAY;
-    for (struct json_member line; is_read && json_next(&list, &line); text_add_char(out, '\n'))
+    for (struct json_member line; is_read && json_next(&list, &line); text_append_char(out, '\n'))
         is_read = read_string(line.value, out);
 
     return is_read;
@@ -401,7 +401,7 @@ static bool read_text_field(struct results *results, enum saved_type type, const
     if (type == SAVED_SEED)
         return text_parse_uint(string.data, string.length, member);
     if (type != SAVED_NODES) {
-        *(const char **)member = results_copy(results, string.data);
+        *(const char **)member = results_copy_string(results, string.data);
         return true;
     }
 
@@ -424,7 +424,7 @@ static bool read_enum(const char *value, const char *const names[], unsigned *ou
 
 static bool read_measured(const char *value, int64_t max, int64_t *out) {
     *out = SUMMARY_UNMEASURED;
-    return json_type_of(value) == JSON_NULL || json_integer(value, 0, max, out);
+    return json_type_of(value) == JSON_NULL || json_parse_integer(value, 0, max, out);
 }
 
 static bool read_field(struct results *results, const struct saved_field *field, const char *value,
@@ -436,13 +436,13 @@ static bool read_field(struct results *results, const struct saved_field *field,
         *(bool *)member = value[0] == 't';
         return json_type_of(value) == JSON_BOOL;
     case SAVED_EXIT:
-        (void)json_integer(value, 0, EXIT_MAX, &exit);
+        (void)json_parse_integer(value, 0, EXIT_MAX, &exit);
         *(int *)member = (int)exit;
         return (exit >= EXIT_PASS && exit <= EXIT_ENVIRONMENT) || exit > EXIT_SIGNAL_BASE;
     case SAVED_ENUM:
         return read_enum(value, field->names, member);
     case SAVED_COUNT:
-        return json_integer(value, 0, NUMBER_MAX, member);
+        return json_parse_integer(value, 0, NUMBER_MAX, member);
     case SAVED_MEASURED:
         return read_measured(value, NUMBER_MAX, member);
     default:
@@ -456,8 +456,8 @@ static void read_fields(struct results_reader *self, const char *object,
         const char *value = member_of(object, field->key);
         if (!field->is_optional || field->type == SAVED_MEASURED ||
             json_type_of(value) != JSON_NULL)
-            require_key(self, field->key,
-                        read_field(self->results, field, value, (char *)owner + field->offset));
+            check_key(self, field->key,
+                      read_field(self->results, field, value, (char *)owner + field->offset));
     }
 }
 
@@ -473,7 +473,7 @@ static const char *copy_object(struct results *results, const char *object) {
     for (char *blank = json; (blank = strpbrk(blank, "\t\r")) != NULL;)
         *blank = ' ';
 
-    const char *copy = results_copy(results, json);
+    const char *copy = results_copy_string(results, json);
     free(json);
     return copy;
 }
@@ -496,13 +496,13 @@ static void read_entry(struct results_reader *self, const char *object) {
     read_fields(self, member_of(object, "told"), display_flags, entry);
     read_fields(self, member_of(object, "told"), display_fields, entry);
     read_summary(self, object, &entry->summary);
-    entry->has_store = json_type_of(member_of(object, "store")) == JSON_OBJECT;
-    if (entry->has_store)
-        read_summary(self, member_of(object, "store"), &entry->store);
+    entry->has_store_summary = json_type_of(member_of(object, "store")) == JSON_OBJECT;
+    if (entry->has_store_summary)
+        read_summary(self, member_of(object, "store"), &entry->store_summary);
 
-    for (int i = 0; i < ENTRY_METRICS_MAX && results->kind->metric[i] != NULL; i++) {
-        const char *key = results->kind->metric[i];
-        require_key(self, key, read_measured(member_of(object, key), INT64_MAX, &entry->metric[i]));
+    for (int i = 0; i < ENTRY_METRICS_MAX && results->kind->metric_keys[i] != NULL; i++) {
+        const char *key = results->kind->metric_keys[i];
+        check_key(self, key, read_measured(member_of(object, key), INT64_MAX, &entry->metrics[i]));
     }
 
     entry->loaded_json = copy_object(results, object);
@@ -513,16 +513,16 @@ static void read_totals(struct results_reader *self, const char *object) {
     const char *totals = member_of(object, "totals");
     const char *unchecked = member_of(object, "never_checked");
 
-    for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->total[i].key != NULL; i++) {
-        const char *key = results->kind->total[i].key;
-        require_key(self, key,
-                    json_integer(member_of(totals, key), 0, INT64_MAX, &results->total[i]));
+    for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->totals[i].key != NULL; i++) {
+        const char *key = results->kind->totals[i].key;
+        check_key(self, key,
+                  json_parse_integer(member_of(totals, key), 0, INT64_MAX, &results->totals[i]));
     }
 
     results->has_checked = json_type_of(unchecked) == JSON_OBJECT;
-    for (enum property i = 0; i < properties_in_use(); i++)
+    for (enum property i = 0; i < property_count_in_use(); i++)
         (void)read_text_field(results, SAVED_STRING, member_of(unchecked, property_info(i)->title),
-                              &results->unchecked[i]);
+                              &results->unchecked_reasons[i]);
 }
 
 enum err results_json_read(const char *object, const struct results_kind *const kinds[],
@@ -535,11 +535,11 @@ enum err results_json_read(const char *object, const struct results_kind *const 
 
     struct results_reader self = { .results = out };
     read_fields(&self, object, head_fields, out);
-    require_key(&self, "shard", out->shard.index >= 1 && out->shard.index <= out->shard.count);
+    check_key(&self, "shard", out->shard.index >= 1 && out->shard.index <= out->shard.count);
     read_totals(&self, object);
 
     const char *runs = member_of(object, "runs");
-    require_key(&self, "runs", json_type_of(runs) == JSON_ARRAY);
+    check_key(&self, "runs", json_type_of(runs) == JSON_ARRAY);
     for (struct json_member run; self.invalid_key == NULL && json_next(&runs, &run);)
         read_entry(&self, run.value);
 

@@ -35,14 +35,14 @@
 enum { SIMULATED_STEPS_PER_POLL = 64 }; /* steps between calls of run_must_stop() */
 
 struct run {
-    struct event_sink sink; /* must be first: on_event() casts it to the run */
-    struct event_sink after;
+    struct event_sink before_sink; /* must be first: on_event() casts it to the run */
+    struct event_sink after_sink;
     const struct run_spec *spec;
     struct run_observer observer;
     struct run_result *result;
 
     struct recheck recheck;
-    struct incident_collector incident_builder;
+    struct incident_collector incident_collector;
     struct trace_file scratch;
     bool has_plain_failure; /* other than an extra requirement or an unexecutable line */
     bool is_interrupted;
@@ -52,7 +52,7 @@ struct run {
 /* ---- failures ---- */
 
 static const struct scenario_line *find_line(const struct runner *runner, uint32_t number) {
-    for (int i = 0; i < runner->count; i++) {
+    for (int i = 0; i < runner->line_count; i++) {
         if (runner->lines[i].line == number)
             return &runner->lines[i];
     }
@@ -86,9 +86,9 @@ static void add_failure(struct run *self, const struct event *event) {
         failure.cause == CAUSE_EXPECTATION || failure.cause == CAUSE_VIOLATION;
 
     if (result->failure_count < RUN_FAILURES_MAX)
-        result->failure[result->failure_count] = failure;
+        result->failures[result->failure_count] = failure;
     result->failure_count++;
-    incident_collector_on_failure(&self->incident_builder);
+    incident_collector_mark_failure(&self->incident_collector);
 }
 
 static void write_scratch(struct run *self, const struct event *event) {
@@ -98,10 +98,10 @@ static void write_scratch(struct run *self, const struct event *event) {
     if (bytes_max > 0 && ftell(file) > bytes_max) {
         self->result->is_trace_too_large = true;
         self->scratch.file = NULL;
-        (void)remove(self->spec->scratch_trace);
+        (void)remove(self->spec->scratch_trace_path);
     }
 
-    trace_file_event(&self->scratch, event);
+    trace_file_write_event(&self->scratch, event);
 }
 
 static void on_event(struct event_sink *sink, const struct event *event) {
@@ -111,19 +111,19 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (self->scratch.file != NULL)
         write_scratch(self, event);
     if (self->spec->collects_details)
-        incident_collector_on_event(&self->incident_builder, &monitor->state, event);
+        incident_collector_handle_event(&self->incident_collector, &monitor->state, event);
     if ((event->kind == EVENT_EXPECT && !event->met) ||
         (event->kind == EVENT_VIOLATION && monitor_violation_fails_run(monitor, event)))
         add_failure(self, event);
 
-    if (self->observer.before != NULL)
-        self->observer.before(self->observer.context, self, event);
+    if (self->observer.before_event != NULL)
+        self->observer.before_event(self->observer.context, self, event);
 }
 
 static void after_event(struct event_sink *sink, const struct event *event) {
-    struct run *self = (struct run *)((char *)sink - offsetof(struct run, after));
-    if (self->observer.after != NULL)
-        self->observer.after(self->observer.context, self, event);
+    struct run *self = (struct run *)((char *)sink - offsetof(struct run, after_sink));
+    if (self->observer.after_event != NULL)
+        self->observer.after_event(self->observer.context, self, event);
 }
 
 /* ---- the result ---- */
@@ -171,7 +171,7 @@ static void add_error(struct run_result *result, enum err err, const struct err_
     result->err = err;
     text_copy(result->info.text, sizeof result->info.text,
               has_message ? info->text : err_text(err));
-    result->verdict.exit = exit_code_worse(result->verdict.exit, err_exit_code(err));
+    result->verdict.exit = exit_code_most_severe(result->verdict.exit, err_exit_code(err));
     result->verdict.summary.machine_busy |= err == ERR_BUSY;
 }
 
@@ -190,7 +190,7 @@ static void fill_verdict(const struct monitor *monitor, int64_t now_us, uint64_t
     out->availability = state_availability(&monitor->state, now_us);
     out->has_started = out->verdict.has_started;
     out->is_uncertain = monitor->is_failure_uncertain;
-    out->leader_wait_timed_out = monitor->gave_up[0] != '\0';
+    out->leader_wait_timed_out = monitor->gave_up_reason[0] != '\0';
     if (monitor->main_failure.is_violation)
         out->property = (enum property)monitor->main_failure.property;
 }
@@ -198,7 +198,7 @@ static void fill_verdict(const struct monitor *monitor, int64_t now_us, uint64_t
 static void fill_details(const struct monitor *monitor, int64_t now_us, struct run_details *out) {
     const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
     struct text hint = text_init(out->hint, sizeof out->hint);
-    struct text idle_faults = text_init(out->idle_faults, sizeof out->idle_faults);
+    struct text idle_faults = text_init(out->ineffective_faults, sizeof out->ineffective_faults);
 
     memcpy(out->private_data, monitor->state.private_data, sizeof out->private_data);
     (void)monitor_hint(monitor, &hint);
@@ -220,7 +220,7 @@ static bool was_too_busy_to_start(const struct run *self) {
         .until_us = self->session.now_us,
     };
 
-    return busy_explains(&self->session.monitor.state.busy, &miss);
+    return busy_explains_overrun(&self->session.monitor.state.busy, &miss);
 }
 
 static void conclude(struct run *self, enum err err, const struct err_info *info) {
@@ -228,7 +228,7 @@ static void conclude(struct run *self, enum err err, const struct err_info *info
     const struct monitor *monitor = &self->session.monitor;
     struct run_result *result = self->result;
 
-    fill_verdict(monitor, self->session.now_us, spec->required, result);
+    fill_verdict(monitor, self->session.now_us, spec->required_properties, result);
     result->has_started &= err != ERR_START_FAILED;
     if (err == ERR_PIPE_CLOSED)
         self->is_interrupted = true;
@@ -237,22 +237,22 @@ static void conclude(struct run *self, enum err err, const struct err_info *info
     else if (err != ERR_NONE)
         add_error(result, err, info);
     if (self->is_interrupted)
-        result->verdict.exit = exit_code_worse(result->verdict.exit, EXIT_INCONCLUSIVE);
+        result->verdict.exit = exit_code_most_severe(result->verdict.exit, EXIT_INCONCLUSIVE);
     result->cause = find_cause(self);
 
     if (spec->collects_details) {
-        incident_collector_end(&self->incident_builder, &monitor->state);
+        incident_collector_finish(&self->incident_collector, &monitor->state);
         fill_details(monitor, result->end_us, &result->details);
     }
 
-    if (self->observer.end != NULL)
-        self->observer.end(self->observer.context, self, result);
+    if (self->observer.on_end != NULL)
+        self->observer.on_end(self->observer.context, self, result);
 }
 
 /* ---- execution ---- */
 
 static bool requires_liveness(uint64_t required) {
-    for (enum property property = 0; property < properties_in_use(); property++) {
+    for (enum property property = 0; property < property_count_in_use(); property++) {
         if ((required >> property & 1) != 0 && property_is_liveness(property))
             return true;
     }
@@ -272,14 +272,14 @@ static enum err open_session(struct session *session, const struct run_spec *spe
     if (session_open(session, &options) != ERR_NONE)
         return session->err;
 
-    session->monitor.strict_liveness = requires_liveness(spec->required);
+    session->monitor.strict_liveness = requires_liveness(spec->required_properties);
     session->monitor.state.skips_messages = spec->skips_messages;
     if (spec->speed_permille != 0)
         engine_set_speed(&session->engine, spec->speed_permille, TIME_NEVER, 0);
-    if (spec->trace == NULL)
+    if (spec->trace_path == NULL)
         return ERR_NONE;
 
-    FILE *file = output_open(spec->overwrite, spec->trace, OUTPUT_TRACE, &session->info);
+    FILE *file = output_open(spec->overwrite, spec->trace_path, OUTPUT_TRACE, &session->info);
     if (file == NULL)
         return ERR_WRITE;
 
@@ -302,7 +302,7 @@ static void step(struct run *self) {
     if (session->engine.stopped)
         session->until_us = TIME_NEVER;
 
-    if (observer->allows_streaming && session_stream_step(session, &self->after))
+    if (observer->allows_streaming && session_stream_step(session, &self->after_sink))
         return;
 
     struct event event;
@@ -311,7 +311,7 @@ static void step(struct run *self) {
 
     if (event.kind == EVENT_READY && self->spec->on_phase != NULL)
         self->spec->on_phase("running");
-    after_event(&self->after, &event);
+    after_event(&self->after_sink, &event);
 }
 
 static void step_to_end(struct run *self) {
@@ -346,9 +346,9 @@ static void execute_session(struct run *self) {
         return;
     }
 
-    FILE *scratch = spec->scratch_trace != NULL ? fopen(spec->scratch_trace, "we") : NULL;
+    FILE *scratch = spec->scratch_trace_path != NULL ? fopen(spec->scratch_trace_path, "we") : NULL;
     trace_file_begin(&self->scratch, &session->header, scratch);
-    session->observer = &self->sink;
+    session->observer = &self->before_sink;
     step_to_end(self);
     scratch_save_logs(spec, &session->engine);
 
@@ -364,12 +364,12 @@ static void recheck_recording(struct run *self) {
     struct err_info info = { "" };
 
     memset(&self->session, 0, sizeof self->session);
-    monitor_init(monitor, &spec->header, &self->sink);
-    monitor->strict_liveness = requires_liveness(spec->required);
+    monitor_init(monitor, &spec->header, &self->before_sink);
+    monitor->strict_liveness = requires_liveness(spec->required_properties);
     self->recheck = (struct recheck){ .source = spec->recording, .monitor = monitor };
 
     const enum err err = recheck_all(&self->recheck, &info);
-    self->session.now_us = time_max(spec->recording->t_us, spec->recording->verdict.end_us);
+    self->session.now_us = time_max(spec->recording->last_t_us, spec->recording->verdict.end_us);
 
     /* No event records a signal or an error that ended the run; only the exit code does. */
     self->is_interrupted = err == ERR_NONE && spec->recording->verdict.exit > EXIT_INCONCLUSIVE;
@@ -386,14 +386,14 @@ void run_execute(const struct run_spec *spec, const struct run_observer *observe
 
     *out = (struct run_result){ .property = PROPERTY_COUNT };
     memset(self, 0, offsetof(struct run, session));
-    self->sink.put = on_event;
-    self->after.put = after_event;
+    self->before_sink.put = on_event;
+    self->after_sink.put = after_event;
     self->spec = spec;
     self->result = out;
     if (observer != NULL)
         self->observer = *observer;
     if (spec->collects_details)
-        incident_collector_init(&self->incident_builder, &out->details.incident);
+        incident_collector_init(&self->incident_collector, &out->details.incident);
 
     if (spec->recording != NULL)
         recheck_recording(self);
@@ -417,7 +417,7 @@ uint64_t run_trace_line(const struct run *self, const struct event *event) {
            (event->kind == EVENT_VIOLATION && event->cause_seq > 0 ? event->cause_seq : event->seq);
 }
 
-const char *run_next_text(struct run *self) {
+const char *run_next_narration(struct run *self) {
     return runner_next_text(&self->session.runner);
 }
 

@@ -39,7 +39,7 @@ static bool is_aborted(const struct run_result *result) {
            (result->cause == CAUSE_BUSY_MACHINE && result->err != ERR_NONE);
 }
 
-static struct finished_run ended_run_of(const struct campaign_run *run) {
+static struct finished_run finished_run_of(const struct campaign_run *run) {
     const struct run_result *result = &run->result;
 
     return (struct finished_run){
@@ -56,12 +56,12 @@ static struct finished_run ended_run_of(const struct campaign_run *run) {
 /* Terminates the last line, unless it is empty. */
 static void end_line(struct text *out) {
     if (out->length > 0 && out->data[out->length - 1] != '\n')
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
 }
 
-static void add_line(struct text *out, const char *line) {
+static void append_line(struct text *out, const char *line) {
     end_line(out);
-    text_addf(out, "%s", line);
+    text_appendf(out, "%s", line);
     end_line(out);
 }
 
@@ -71,34 +71,34 @@ void run_failure_describe(const struct run_failure *failure, const struct run_sp
                           struct text *out) {
     const struct event *event = &failure->event;
     if (spec->recording != NULL)
-        text_addf(out, "%.120s:%" PRIu64 ":1: ", spec->source, failure->trace_line);
-    else if (event->kind == EVENT_EXPECT && spec->source != NULL)
-        text_addf(out, "%.100s:%" PRIu32 ":%" PRIu32 ": ", spec->source, event->scenario_line,
-                  failure->column);
+        text_appendf(out, "%.120s:%" PRIu64 ":1: ", spec->source_name, failure->trace_line);
+    else if (event->kind == EVENT_EXPECT && spec->source_name != NULL)
+        text_appendf(out, "%.100s:%" PRIu32 ":%" PRIu32 ": ", spec->source_name,
+                     event->scenario_line, failure->column);
 
     if (event->kind == EVENT_EXPECT) {
         if (spec->recording != NULL)
-            text_add(out, "failed in the run: ");
+            text_append(out, "failed in the run: ");
         else
-            text_addf(out, "failed at %s: ", compact_timestamp(event->t_us).data);
+            text_appendf(out, "failed at %s: ", compact_timestamp(event->t_us).data);
 
         struct text statement = text_local(RUN_LINE_BYTES);
-        event_add_statement(event->statement, &spec->header.elect.timers, &statement);
-        text_addf(out, "%s", statement.data);
+        event_append_statement(event->statement, &spec->header.elect.timers, &statement);
+        text_appendf(out, "%s", statement.data);
         return;
     }
 
-    text_addf(out, "violated at %s: %s", compact_timestamp(event_violated_us(event)).data,
-              event->detail);
+    text_appendf(out, "violated at %s: %s", compact_timestamp(event_violation_start_us(event)).data,
+                 event->detail);
     if (spec->recording == NULL)
-        text_addf(out, " (trace line %" PRIu64 ")", failure->trace_line);
+        text_appendf(out, " (trace line %" PRIu64 ")", failure->trace_line);
 }
 
-int64_t run_failure_shown_us(const struct run_result *result) {
+int64_t run_failure_replay_time_us(const struct run_result *result) {
     if (result->failure_count == 0)
         return result->end_us;
 
-    return (result->failure[0].event.t_us / US_PER_MS + 1) * US_PER_MS;
+    return (result->failures[0].event.t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
 /* Lost writes are already reported in the reason or a note, so these failures go in the details. */
@@ -109,7 +109,7 @@ static bool is_data_loss(const struct run_failure *failure) {
 
 /* Appends the first line of the error.  The rest, such as node output, goes only to stderr. */
 static void describe_error(const struct run_result *result, struct text *out) {
-    text_add_n(out, result->info.text, strcspn(result->info.text, "\n"));
+    text_append_n(out, result->info.text, strcspn(result->info.text, "\n"));
 }
 
 /* Appends the scenario's requirements beyond a correct election. */
@@ -120,11 +120,11 @@ static void describe_requirements(const struct campaign_run *run, struct text *o
 
     if (run->result.cause != CAUSE_EXTRA_REQUIREMENT &&
         run->spec.header.subject->speaks_node_protocol && scenario->intended_for[0] != '\0')
-        text_addf(out, "%s applies to %s\n", scenario->header.name, scenario->intended_for);
+        text_appendf(out, "%s applies to %s\n", scenario->settings.name, scenario->intended_for);
 
     for (int i = 0; i < scenario->extra_count; i++) {
         if ((run->result.unmet_requirements >> i & 1) != 0)
-            text_addf(out, "this scenario also requires %s\n", scenario->extras[i].text);
+            text_appendf(out, "this scenario also requires %s\n", scenario->extras[i].text);
     }
 }
 
@@ -132,12 +132,12 @@ static void describe_incident(const struct campaign_run *run, struct text *out) 
     const struct run_result *result = &run->result;
 
     for (int i = 0; i < stored_failure_count(result); i++) {
-        if (!is_data_loss(&result->failure[i]))
-            run_failure_describe(&result->failure[i], &run->spec, out);
+        if (!is_data_loss(&result->failures[i]))
+            run_failure_describe(&result->failures[i], &run->spec, out);
         end_line(out);
     }
     if (result->failure_count > RUN_FAILURES_MAX)
-        text_addf(out, "... and %d more\n", result->failure_count - RUN_FAILURES_MAX);
+        text_appendf(out, "... and %d more\n", result->failure_count - RUN_FAILURES_MAX);
 
     describe_requirements(run, out);
     describe_error(result, out);
@@ -145,9 +145,9 @@ static void describe_incident(const struct campaign_run *run, struct text *out) 
 
     for (int i = 0;; i++) {
         struct text line = text_local(INCIDENT_SENTENCE_BYTES);
-        if (!incident_summary_line(&result->details.incident, i, &line))
+        if (!incident_summary_append_line(&result->details.incident, i, &line))
             return;
-        add_line(out, line.data);
+        append_line(out, line.data);
     }
 }
 
@@ -155,24 +155,24 @@ static void describe_incident(const struct campaign_run *run, struct text *out) 
 
 static void describe_reason(const struct campaign_run *run, struct text *out) {
     const struct run_result *result = &run->result;
-    const char *file = run->spec.recording == NULL ? run->spec.source : NULL;
+    const char *file = run->spec.recording == NULL ? run->spec.source_name : NULL;
 
     if (result->cause == CAUSE_TRUNCATED_TRACE)
-        text_add(out, "the trace is incomplete; no violation up to its end");
+        text_append(out, "the trace is incomplete; no violation up to its end");
     else if (result->cause == CAUSE_EXTRA_REQUIREMENT)
-        text_add(out, ONLY_EXTRAS_FAILED);
+        text_append(out, ONLY_EXTRAS_FAILED);
     else if (!is_aborted(result))
-        text_add(out, verdict_reason(&result->verdict, file).data);
+        text_append(out, verdict_reason(&result->verdict, file).data);
     else if (result->verdict.exit > EXIT_SIGNAL_BASE)
-        text_addf(out, "ended by signal %d", result->verdict.exit - EXIT_SIGNAL_BASE);
+        text_appendf(out, "ended by signal %d", result->verdict.exit - EXIT_SIGNAL_BASE);
     else if (result->err != ERR_NONE)
         describe_error(result, out);
     else
-        text_add(out, "the run was stopped");
+        text_append(out, "the run was stopped");
 
     const bool is_rejected = result->verdict.exit == EXIT_USAGE && !result->has_started;
     if (is_aborted(result) && !is_rejected && result->verdict.counts.expectations_unreached > 0) {
-        text_add(out, "; ");
+        text_append(out, "; ");
         verdict_describe_expectations(&result->verdict.counts, out);
     }
 }
@@ -182,19 +182,19 @@ static void describe_unchecked(const struct unchecked *unchecked, struct text *o
         struct text line = text_local(RUN_LINE_BYTES);
         unchecked_describe_reason(unchecked, reason, &line);
         if (line.length > 0)
-            text_addf(out, "not checked: %s\n", line.data);
+            text_appendf(out, "not checked: %s\n", line.data);
     }
 }
 
 /* Appends the subject's own notes and details.  `details` may be NULL. */
-static void add_subject_notes(const struct campaign_run *run, struct text *notes,
-                              struct text *details) {
+static void append_subject_notes(const struct campaign_run *run, struct text *notes,
+                                 struct text *details) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct finished_run ended = ended_run_of(run);
+    const struct finished_run finished = finished_run_of(run);
 
     end_line(notes);
     if (report->describe_result != NULL && run->spec.collects_details)
-        report->describe_result(&ended, notes, details);
+        report->describe_result(&finished, notes, details);
     end_line(notes);
 }
 
@@ -208,52 +208,53 @@ static void describe_notes(const struct campaign_run *run, struct text *out) {
     if (!verdict_reason_includes_writes(verdict) || result->cause == CAUSE_TRUNCATED_TRACE)
         summary_describe_writes(&verdict->summary, out);
 
-    add_subject_notes(run, out, NULL);
+    append_subject_notes(run, out, NULL);
     if (result->cause == CAUSE_NOT_CHECKED)
         describe_unchecked(&verdict->unchecked, out);
 }
 
 void run_describe_advice(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct finished_run ended = ended_run_of(run);
-    if (report->add_advice != NULL && run->result.cause == CAUSE_VIOLATION)
-        report->add_advice(&ended, run->result.property, out);
+    const struct finished_run finished = finished_run_of(run);
+    if (report->append_advice != NULL && run->result.cause == CAUSE_VIOLATION)
+        report->append_advice(&finished, run->result.property, out);
 }
 
-void run_explain(const struct campaign_run *run, struct text *out) {
+void run_describe_explanation(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct finished_run ended = ended_run_of(run);
+    const struct finished_run finished = finished_run_of(run);
     if (report->explain != NULL && run->spec.collects_details)
-        report->explain(&ended, out);
+        report->explain(&finished, out);
 }
 
-static void quote_logs(const struct campaign_run *run, struct text *out) {
+static void describe_log_excerpts(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct finished_run ended = ended_run_of(run);
+    const struct finished_run finished = finished_run_of(run);
     if (report->quote_logs != NULL && run->spec.collects_details)
-        report->quote_logs(&ended, out);
+        report->quote_logs(&finished, out);
 }
 
 static void describe_advice(const struct campaign_run *run, struct text *out) {
     struct text advice = text_local(RUN_LINE_BYTES);
     run_describe_advice(run, &advice);
     if (advice.length > 0)
-        text_addf(out, "advice: %s\n", advice.data);
+        text_appendf(out, "advice: %s\n", advice.data);
 
-    run_explain(run, out);
+    run_describe_explanation(run, out);
     if (run->result.verdict.counts.ended_early && run->result.verdict.exit != EXIT_VIOLATED)
-        add_line(out, "`end` cut the run short: the last fault may not have had its full effect.");
-    add_line(out, verdict_caveat(&run->result.verdict));
-    add_line(out, run->result.details.hint);
-    add_line(out, run->result.details.idle_faults);
+        append_line(out,
+                    "`end` cut the run short: the last fault may not have had its full effect.");
+    append_line(out, verdict_caveat(&run->result.verdict));
+    append_line(out, run->result.details.hint);
+    append_line(out, run->result.details.ineffective_faults);
 }
 
 static void describe_counts(const struct trace_verdict *counts, uint64_t seed, struct text *out) {
     verdict_describe_expectations(counts, out);
-    text_addf(out, ", %" PRIu64 " violation%s", counts->violations, plural(counts->violations));
-    text_addf(out, ", %" PRIu64 " election%s", counts->elections, plural(counts->elections));
-    text_addf(out, ", %" PRIu64 " event%s", counts->events, plural(counts->events));
-    text_addf(out, ", seed %" PRIu64 "\n", seed);
+    text_appendf(out, ", %" PRIu64 " violation%s", counts->violations, plural(counts->violations));
+    text_appendf(out, ", %" PRIu64 " election%s", counts->elections, plural(counts->elections));
+    text_appendf(out, ", %" PRIu64 " event%s", counts->events, plural(counts->events));
+    text_appendf(out, ", seed %" PRIu64 "\n", seed);
 }
 
 static void describe_details(const struct campaign_run *run, struct text *out) {
@@ -261,22 +262,23 @@ static void describe_details(const struct campaign_run *run, struct text *out) {
     const struct summary *summary = &result->verdict.summary;
 
     describe_counts(&result->verdict.counts, run->spec.header.seed, out);
-    if (summary->failovers > 1)
-        text_addf(out, "%" PRIu64 " failovers; the longest after a fault is shown\n",
-                  summary->failovers);
+    if (summary->failover_count > 1)
+        text_appendf(out, "%" PRIu64 " failovers; the longest after a fault is shown\n",
+                     summary->failover_count);
     if (summary->longest_outage.length_us > 0) {
-        text_addf(out, "longest outage %s", summary_time(summary->longest_outage.length_us).data);
+        text_appendf(out, "longest outage %s",
+                     summary_time(summary->longest_outage.length_us).data);
         outage_describe(&summary->longest_outage, out);
         end_line(out);
     }
 
     summary_describe_claims(summary, out);
-    add_subject_notes(run, out, out);
+    append_subject_notes(run, out, out);
     describe_unchecked(&result->verdict.unchecked, out);
 
     for (int i = 0; i < stored_failure_count(result); i++) {
-        if (is_data_loss(&result->failure[i]))
-            run_failure_describe(&result->failure[i], &run->spec, out);
+        if (is_data_loss(&result->failures[i]))
+            run_failure_describe(&result->failures[i], &run->spec, out);
         end_line(out);
     }
 }
@@ -286,7 +288,7 @@ static void describe_details(const struct campaign_run *run, struct text *out) {
 static void write_setup(const struct run_spec *spec, struct writer *out) {
     const struct trace_header *header = &spec->header;
 
-    writer_put(out, "file", spec->source);
+    writer_put(out, "file", spec->source_name);
     writer_put(out, "engine", engine_name(header->engine));
     writer_put(out, "nodes", header->elect.nodes);
     writer_put(out, "quorum", quorum_table[header->elect.policy].name);
@@ -332,7 +334,7 @@ static void write_failures(const struct campaign_run *run, struct writer *out) {
     writer_begin(out, "failures", '[');
     for (int i = 0; i < stored_failure_count(&run->result); i++) {
         struct text line = text_local(2 * RUN_LINE_BYTES);
-        run_failure_describe(&run->result.failure[i], &run->spec, &line);
+        run_failure_describe(&run->result.failures[i], &run->spec, &line);
         writer_put(out, NULL, line.data);
     }
     writer_end(out);
@@ -350,7 +352,7 @@ static void write_extra_json(const void *context, struct writer *out) {
     const struct campaign_run *run = context;
     const struct run_result *result = &run->result;
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct finished_run ended = ended_run_of(run);
+    const struct finished_run finished = finished_run_of(run);
 
     write_setup(&run->spec, out);
     write_counts(&result->verdict.counts, out);
@@ -363,12 +365,12 @@ static void write_extra_json(const void *context, struct writer *out) {
     }
 
     if (report->write_result != NULL && run->spec.collects_details)
-        report->write_result(&ended, out);
+        report->write_result(&finished, out);
     write_unchecked(&result->verdict.unchecked, out);
     if (result->details.hint[0] != '\0')
         writer_put(out, "hint", result->details.hint);
-    if (result->details.idle_faults[0] != '\0')
-        writer_put(out, "idle_faults", result->details.idle_faults);
+    if (result->details.ineffective_faults[0] != '\0')
+        writer_put(out, "idle_faults", result->details.ineffective_faults);
     write_failures(run, out);
 }
 
@@ -381,7 +383,7 @@ static const char *format_text(struct results *results, const struct campaign_ru
     struct text text = text_local(TEXT_BYTES);
 
     describe(run, &text);
-    return results_copy(results, text.data);
+    return results_copy_string(results, text.data);
 }
 
 static void add_descriptions(struct results *results, const struct campaign_run *run,
@@ -395,7 +397,7 @@ static void add_descriptions(struct results *results, const struct campaign_run 
         entry->details = both + strlen(entry->notes);
 
     entry->advice = format_text(results, run, describe_advice);
-    if (entry->exit != EXIT_PASS)
+    if (entry->exit_code != EXIT_PASS)
         entry->incident = format_text(results, run, describe_incident);
 }
 
@@ -404,9 +406,9 @@ void run_entry_add_setup(struct results *results, const struct campaign_run *run
     if (report->describe_setup == NULL || !run->spec.collects_details)
         return;
 
-    const struct finished_run ended = ended_run_of(run);
+    const struct finished_run finished = finished_run_of(run);
     struct text lines = text_local(TEXT_BYTES);
-    report->describe_setup(&ended, &lines);
+    report->describe_setup(&finished, &lines);
     results_add_lines(results, &results->setup, lines.data);
 }
 
@@ -420,17 +422,17 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
     entry->order = run->order;
     entry->seed = run->spec.header.seed;
     entry->scenario = run->spec.scenario;
-    entry->exit = result->verdict.exit;
+    entry->exit_code = result->verdict.exit;
     entry->cause = result->cause;
     entry->duration_us = result->end_us;
     entry->summary = result->verdict.summary;
-    entry->has_store = result->verdict.has_store;
-    entry->store = result->verdict.store;
+    entry->has_store_summary = result->verdict.has_store;
+    entry->store_summary = result->verdict.store;
     entry->unchecked = result->verdict.unchecked;
     entry->is_measured = !is_aborted(result);
 
     entry->reason = format_text(results, run, describe_reason);
-    entry->log_excerpts = format_text(results, run, quote_logs);
+    entry->log_excerpts = format_text(results, run, describe_log_excerpts);
     run_entry_add_setup(results, run);
     results_json_add_members(results, entry, write_extra_json, run);
     if (entry->is_measured) {

@@ -41,26 +41,26 @@ static const char *join_path(char out[PATH_MAX], const char *dir, const char *na
                              const char *suffix) {
     struct text path = text_init(out, PATH_MAX);
 
-    text_add(&path, dir);
+    text_append(&path, dir);
     if (path.length > 0 && out[path.length - 1] != '/')
-        text_add_char(&path, '/');
-    text_add(&path, name);
-    text_add(&path, suffix);
+        text_append_char(&path, '/');
+    text_append(&path, name);
+    text_append(&path, suffix);
     return out;
 }
 
 /* Appends an untrusted name as a safe file name: "lossy, seed 4" becomes lossy-seed-4. */
-static void add_file_name(const char *name, struct text *out) {
+static void append_file_name(const char *name, struct text *out) {
     for (; *name != '\0'; name++) {
         const unsigned char c = (unsigned char)*name;
         if (c > SCHAR_MAX || isalnum(c) || (out->length > 0 && strchr("._=+", c) != NULL))
-            text_add_char(out, *name);
+            text_append_char(out, *name);
         else if (out->length > 0 && out->data[out->length - 1] != '-')
-            text_add_char(out, '-');
+            text_append_char(out, '-');
     }
 
     if (out->length == 0)
-        text_add(out, "run");
+        text_append(out, "run");
 }
 
 /* ---- trace, logs and scenario ---- */
@@ -69,7 +69,8 @@ enum err save_trace(struct campaign_run *run, struct overwrite_policy overwrite,
                     struct err_info *info) {
     const enum err err = campaign_run_ensure_trace(run, info);
 
-    return err == ERR_NONE ? scratch_copy(run->scratch.trace, overwrite, path, info) : err;
+    return err == ERR_NONE ? scratch_copy_file(run->scratch.trace_path, overwrite, path, info)
+                           : err;
 }
 
 enum err save_load_record(struct entry *entry, struct campaign_run *run, struct err_info *info) {
@@ -79,14 +80,14 @@ enum err save_load_record(struct entry *entry, struct campaign_run *run, struct 
     struct trace_source trace;
     enum err err = campaign_run_ensure_trace(run, info);
     if (err == ERR_NONE)
-        err = trace_source_open(&trace, run->scratch.trace, info);
+        err = trace_source_open(&trace, run->scratch.trace_path, info);
     if (err != ERR_NONE)
         return err;
 
     entry->record = run_record_new(&run->spec.header);
     for (struct event event; trace_source_next(&trace, &event, &err, info) == ENGINE_EVENT;)
-        run_record_on_event(entry->record, &event);
-    run_record_end(entry->record, run->result.end_us);
+        run_record_handle_event(entry->record, &event);
+    run_record_finish(entry->record, run->result.end_us);
 
     trace_source_close(&trace);
     return entry->record != NULL ? err
@@ -103,7 +104,7 @@ static enum err make_log_dir(struct trace_header header, const char *path, struc
 
 /* Copies only regular files, because the nodes can write to their log directory. */
 static enum err copy_logs(const struct campaign_run *run, const char *to, struct err_info *info) {
-    DIR *dir = opendir(run->scratch.logs);
+    DIR *dir = opendir(run->scratch.log_dir);
     if (dir == NULL)
         return output_error(to, ERR_WRITE, strerror(errno), info);
 
@@ -112,10 +113,10 @@ static enum err copy_logs(const struct campaign_run *run, const char *to, struct
     for (const struct dirent *file; err == ERR_NONE && (file = readdir(dir)) != NULL;) {
         char log[PATH_MAX], copy[PATH_MAX];
         struct stat status;
-        if (lstat(join_path(log, run->scratch.logs, file->d_name, ""), &status) == 0 &&
+        if (lstat(join_path(log, run->scratch.log_dir, file->d_name, ""), &status) == 0 &&
             S_ISREG(status.st_mode))
-            err = scratch_copy(log, (struct overwrite_policy){ .force = true },
-                               join_path(copy, to, file->d_name, ""), info);
+            err = scratch_copy_file(log, (struct overwrite_policy){ .force = true },
+                                    join_path(copy, to, file->d_name, ""), info);
     }
 
     closedir(dir);
@@ -132,8 +133,8 @@ static enum err write_scenario(struct save_dir *self, const struct entry *entry,
         return ERR_WRITE;
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    reproduce_describe_file(&spec->header, path,
-                            entry->scenario != NULL ? spec->min_duration_us : 0, &command);
+    reproduce_format_file_command(&spec->header, path,
+                                  entry->scenario != NULL ? spec->min_duration_us : 0, &command);
     print(file, OUTPUT_SAVED_SCENARIO_BEGIN "%s\n# %s\n", entry->reason, command.data);
 
     bool has_memory = true;
@@ -164,9 +165,9 @@ static enum err make_dir(struct save_dir *self) {
     return ERR_NONE;
 }
 
-static void note_dir(const struct save_dir *self, struct results *results) {
+static void record_saved_dir(const struct save_dir *self, struct results *results) {
     struct text dir = text_local(PATH_MAX);
-    text_addf(&dir, "%s", self->path);
+    text_appendf(&dir, "%s", self->path);
     results_add_lines(results, &results->saved_dirs, dir.data);
 }
 
@@ -174,20 +175,20 @@ void save_create_dir(struct save_dir *self, struct results *results) {
     if (self->err == ERR_NONE)
         self->err = make_dir(self);
     if (self->err == ERR_NONE)
-        note_dir(self, results);
+        record_saved_dir(self, results);
 }
 
-static void note_saved(const struct save_dir *self, struct results *results,
-                       const struct run_result *result, const char *trace) {
-    note_dir(self, results);
+static void record_saved_run(const struct save_dir *self, struct results *results,
+                             const struct run_result *result, const char *trace) {
+    record_saved_dir(self, results);
     if (results->show_command[0] != '\0' || result->verdict.exit != EXIT_VIOLATED)
         return;
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    text_add(&command, "ringleader ");
-    text_add_shell_path(&command, trace);
-    text_addf(&command, " --at %s", short_duration(run_failure_shown_us(result)).data);
-    results->show_command = results_copy(results, command.data);
+    text_append(&command, "ringleader ");
+    text_append_shell_path(&command, trace);
+    text_appendf(&command, " --at %s", short_duration(run_failure_replay_time_us(result)).data);
+    results->show_command = results_copy_string(results, command.data);
 }
 
 /* Returns true if another entry was saved under this file name, as with "a b" and "a-b". */
@@ -199,8 +200,8 @@ static bool is_name_taken(const struct save_dir *self, const struct results *res
 
     for (size_t i = 0; i < results->count; i++) {
         struct text other = text_local(FILE_STEM_BYTES);
-        add_file_name(results->entry[i]->name, &other);
-        if (results->entry[i] != entry && text_equal(other.data, name))
+        append_file_name(results->entries[i]->name, &other);
+        if (results->entries[i] != entry && text_equal(other.data, name))
             return true;
     }
 
@@ -211,9 +212,9 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
               struct campaign_run *run) {
     char path[PATH_MAX];
     struct text name = text_local(FILE_STEM_BYTES);
-    add_file_name(entry->name, &name);
+    append_file_name(entry->name, &name);
     if (is_name_taken(self, results, entry, name.data))
-        text_addf(&name, "--%" PRIu64, entry->order.position + 1);
+        text_appendf(&name, "--%" PRIu64, entry->order.position + 1);
 
     if (self->err == ERR_NONE)
         self->err = save_load_record(entry, run, &self->info);
@@ -225,8 +226,8 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
     if (self->err != ERR_NONE)
         return;
 
-    note_saved(self, results, &run->result, path);
-    if (access(run->scratch.logs, F_OK) == 0)
+    record_saved_run(self, results, &run->result, path);
+    if (access(run->scratch.log_dir, F_OK) == 0)
         self->err = copy_logs(run, join_path(path, self->path, name.data, "-logs"), &self->info);
     if (self->err == ERR_NONE)
         self->err = write_scenario(self, entry, &run->spec,

@@ -23,27 +23,29 @@ void scratch_reserve(struct scratch *self) {
     struct err_info ignored;
 
     if (programs_open(&ignored) == ERR_NONE)
-        snprintf(self->stem, sizeof self->stem, "%s/run-%u", programs_launcher.dir, ++count);
+        snprintf(self->path_prefix, sizeof self->path_prefix, "%s/run-%u", programs_launcher.dir,
+                 ++count);
 }
 
 void scratch_prepare(struct scratch *self, struct run_spec *spec) {
-    if (self->stem[0] == '\0')
+    if (self->path_prefix[0] == '\0')
         return;
 
-    snprintf(self->trace, sizeof self->trace, "%s-%d.jsonl", self->stem, (int)getpid());
-    spec->scratch_trace = self->trace;
+    snprintf(self->trace_path, sizeof self->trace_path, "%s-%d.jsonl", self->path_prefix,
+             (int)getpid());
+    spec->scratch_trace_path = self->trace_path;
 
-    const struct log_dir logs = { .path = self->logs, .force = true };
+    const struct log_dir logs = { .path = self->log_dir, .force = true };
     struct err_info ignored;
-    snprintf(self->logs, sizeof self->logs, "%s-%d-logs", self->stem, (int)getpid());
+    snprintf(self->log_dir, sizeof self->log_dir, "%s-%d-logs", self->path_prefix, (int)getpid());
     if (spec->header.subject->speaks_node_protocol)
-        spec->scratch_logs = self->logs;
+        spec->scratch_log_dir = self->log_dir;
     else if (log_dir_open(logs, NULL, &spec->header, &ignored) != ERR_NONE)
-        self->logs[0] = '\0';
+        self->log_dir[0] = '\0';
 }
 
-enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const char *to,
-                      struct err_info *info) {
+enum err scratch_copy_file(const char *from, struct overwrite_policy overwrite, const char *to,
+                           struct err_info *info) {
     FILE *in = fopen(from, "re");
     if (in == NULL)
         return output_error(to, ERR_WRITE, strerror(errno), info);
@@ -61,7 +63,7 @@ enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const
 
 static void save_log(const struct engine *engine, uint8_t node, const char *dir) {
     struct text last_line = text_local(RUN_LINE_BYTES), log = text_local(PATH_MAX);
-    engine_stderr(engine, node, &last_line, &log);
+    engine_append_stderr(engine, node, &last_line, &log);
     if (last_line.length == 0)
         return;
 
@@ -69,24 +71,24 @@ static void save_log(const struct engine *engine, uint8_t node, const char *dir)
     struct err_info ignored;
     snprintf(copy, sizeof copy, "%s/%s.log", dir, node_name(node));
     (void)mkdir(dir, 0700);
-    (void)scratch_copy(log.data, (struct overwrite_policy){ .force = true }, copy, &ignored);
+    (void)scratch_copy_file(log.data, (struct overwrite_policy){ .force = true }, copy, &ignored);
 }
 
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine) {
-    for (uint8_t node = 0; node < spec->header.elect.nodes && spec->scratch_logs != NULL; node++)
-        save_log(engine, node, spec->scratch_logs);
+    for (uint8_t node = 0; node < spec->header.elect.nodes && spec->scratch_log_dir != NULL; node++)
+        save_log(engine, node, spec->scratch_log_dir);
 }
 
 void scratch_remove(const struct scratch *self) {
-    if (self->trace[0] != '\0')
-        (void)unlink(self->trace);
+    if (self->trace_path[0] != '\0')
+        (void)unlink(self->trace_path);
 
-    DIR *dir = self->logs[0] != '\0' ? opendir(self->logs) : NULL;
+    DIR *dir = self->log_dir[0] != '\0' ? opendir(self->log_dir) : NULL;
     if (dir == NULL)
         return;
 
     for (const struct dirent *file; (file = readdir(dir)) != NULL;)
         (void)unlinkat(dirfd(dir), file->d_name, 0);
     closedir(dir);
-    (void)rmdir(self->logs);
+    (void)rmdir(self->log_dir);
 }

@@ -59,8 +59,8 @@ static bool is_preferred(const struct results *one, const struct results *other)
         return failed > other_failed;
     if (results_are_complete(one) != results_are_complete(other))
         return results_are_complete(one);
-    if (one->executed != other->executed)
-        return one->executed > other->executed;
+    if (one->runs_executed != other->runs_executed)
+        return one->runs_executed > other->runs_executed;
     return results_count_exit(one, EXIT_PASS) > results_count_exit(other, EXIT_PASS);
 }
 
@@ -149,7 +149,7 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
     bool has_any = false;
     enum err err;
 
-    file->bytes_max = LINE_BYTES_MAX;
+    file->line_bytes_max = LINE_BYTES_MAX;
     while ((err = lines_next(file, &line, &bytes, info)) == ERR_NONE && bytes > 0) {
         const char *object = find_results(line, line + bytes);
         if (object == NULL)
@@ -183,9 +183,9 @@ static void list_missing(const struct saved_shard *shard, struct text *out) {
             continue;
 
         if (listed++ == MISSING_LISTED_MAX)
-            text_add(out, " ...");
+            text_append(out, " ...");
         else
-            text_addf(out, "%s%" PRIu64 "/%" PRIu64, listed > 1 ? " " : "", index, count);
+            text_appendf(out, "%s%" PRIu64 "/%" PRIu64, listed > 1 ? " " : "", index, count);
     }
 }
 
@@ -203,7 +203,7 @@ enum err shards_merge(struct shards *self, struct results *out, struct err_info 
     out->subject = first->subject;
     out->scenarios_hash = first->scenarios_hash;
     out->missing_shards =
-        first->shard.count > 1 ? results_copy(out, missing.data) : first->missing_shards;
+        first->shard.count > 1 ? results_copy_string(out, missing.data) : first->missing_shards;
 
     for (struct saved_shard *shard = self->first; shard != NULL; shard = shard->next) {
         const struct shard_number number = shard->results.shard;

@@ -21,31 +21,34 @@ enum { ROW_BYTES = 2000, GAP_COLS = 2 };
 static bool is_better_representative(const struct entry *entry, const struct entry *worst_entry) {
     if (entry->is_skipped != worst_entry->is_skipped)
         return worst_entry->is_skipped;
-    if (entry->exit == worst_entry->exit)
+    if (entry->exit_code == worst_entry->exit_code)
         return entry->record != NULL && worst_entry->record == NULL;
 
-    return exit_code_worse(worst_entry->exit, entry->exit) != worst_entry->exit;
+    return exit_code_most_severe(worst_entry->exit_code, entry->exit_code) !=
+           worst_entry->exit_code;
 }
 
 bool table_next_group(const struct results *results, struct entry_group *group) {
-    size_t at = group->entry != NULL ? (size_t)(group->entry - results->entry) + group->count : 0;
+    size_t at =
+        group->entries != NULL ? (size_t)(group->entries - results->entries) + group->count : 0;
     if (at == results->count)
         return false;
 
-    *group = (struct entry_group){ .entry = &results->entry[at], .worst = results->entry[at] };
-    for (; at < results->count && text_equal(results->entry[at]->group, group->worst->group);
+    *group =
+        (struct entry_group){ .entries = &results->entries[at], .worst = results->entries[at] };
+    for (; at < results->count && text_equal(results->entries[at]->group, group->worst->group);
          at++) {
         group->count++;
-        if (is_better_representative(results->entry[at], group->worst))
-            group->worst = results->entry[at];
+        if (is_better_representative(results->entries[at], group->worst))
+            group->worst = results->entries[at];
     }
 
     return true;
 }
 
-bool table_is_interrupted(const struct entry_group *group) {
+bool table_group_is_interrupted(const struct entry_group *group) {
     for (size_t i = 0; i < group->count; i++) {
-        if (group->entry[i]->cause != CAUSE_INTERRUPTED)
+        if (group->entries[i]->cause != CAUSE_INTERRUPTED)
             return false;
     }
 
@@ -61,7 +64,7 @@ static int64_t rank_of(const struct summary *summary, enum summary_metric metric
                    ? ONGOING_RANK + value
                    : value;
     if (metric == SUMMARY_FAILOVER && summary->leadership == LEADERSHIP_VACANT)
-        return ONGOING_RANK + summary->failover_due_us;
+        return ONGOING_RANK + summary->failover_pending_us;
     return metric == SUMMARY_FAILOVER && summary_needed_no_failover(summary) ? 0
                                                                              : SUMMARY_UNMEASURED;
 }
@@ -85,43 +88,44 @@ struct table_builder {
     const struct table_style *style;
     struct ranked_entry *ranked; /* has capacity for all entries */
     bool is_store_table;         /* the current table shows entry.store */
-    unsigned columns;            /* one bit per visible column */
+    unsigned visible_columns;    /* one bit per visible column */
 
     /* Markers that the legend must explain. */
-    bool has_dash, has_none, has_pending_failover, has_ongoing, has_busy, has_medians, has_gaps,
-        has_fault_duration;
+    bool has_dash, has_none, has_pending_failover, has_ongoing, has_busy, has_medians,
+        has_unmeasured_runs, has_fault_duration;
 };
 
-/* Return the summary and the metric that a column up to APP_COLUMN shows. */
-static struct summary summary_in(const struct table_builder *self, const struct entry *entry,
-                                 int column) {
-    const struct summary *summary = self->is_store_table ? &entry->store : &entry->summary;
-    return column == APP_COLUMN ? summary_of_app(summary) : *summary;
+/* Return the summary and the metric that a column up to APP_DOWNTIME_COLUMN shows. */
+static struct summary column_summary(const struct table_builder *self, const struct entry *entry,
+                                     int column) {
+    const struct summary *summary = self->is_store_table ? &entry->store_summary : &entry->summary;
+    return column == APP_DOWNTIME_COLUMN ? summary_of_app(summary) : *summary;
 }
 
-static enum summary_metric metric_in(int column) {
-    return column == APP_COLUMN ? SUMMARY_DOWNTIME : (enum summary_metric)column;
+static enum summary_metric column_metric(int column) {
+    return column == APP_DOWNTIME_COLUMN ? SUMMARY_DOWNTIME : (enum summary_metric)column;
 }
 
-static int64_t rank_in(const struct table_builder *self, const struct entry *entry, int column) {
-    if (!entry->is_measured || (self->is_store_table && !entry->has_store))
+static int64_t column_rank(const struct table_builder *self, const struct entry *entry,
+                           int column) {
+    if (!entry->is_measured || (self->is_store_table && !entry->has_store_summary))
         return SUMMARY_UNMEASURED;
-    if (column == REPEATED_COLUMN || column == SKIPPED_COLUMN) {
-        const struct job_summary jobs = summary_in(self, entry, column).jobs;
-        const int64_t count = column == REPEATED_COLUMN ? jobs.repeated : jobs.skipped;
+    if (column == REPEATED_JOBS_COLUMN || column == SKIPPED_JOBS_COLUMN) {
+        const struct job_summary jobs = column_summary(self, entry, column).jobs;
+        const int64_t count = column == REPEATED_JOBS_COLUMN ? jobs.repeated : jobs.skipped;
         return jobs.applies ? count : SUMMARY_UNMEASURED;
     }
     if (column == LOST_JOBS_COLUMN || column == DUPLICATE_JOBS_COLUMN) {
-        const struct app_summary app = summary_in(self, entry, column).app;
+        const struct app_summary app = column_summary(self, entry, column).app;
         const int64_t count = column == LOST_JOBS_COLUMN ? app.lost_jobs : app.duplicate_jobs;
         return app.has_jobs ? count : SUMMARY_UNMEASURED;
     }
     if (column != EXTRA_COLUMN) {
-        const struct summary summary = summary_in(self, entry, column);
-        return rank_of(&summary, metric_in(column));
+        const struct summary summary = column_summary(self, entry, column);
+        return rank_of(&summary, column_metric(column));
     }
 
-    return self->style->format_extra != NULL ? entry->metric[self->style->extra_metric]
+    return self->style->format_extra != NULL ? entry->metrics[self->style->extra_metric]
                                              : SUMMARY_UNMEASURED;
 }
 
@@ -135,13 +139,13 @@ static int compare_ranks(const void *a, const void *b) {
 static size_t sort_column(struct table_builder *self, const struct entry_group *group, int column) {
     size_t count = 0;
     for (size_t i = 0; i < group->count; i++) {
-        const int64_t rank = rank_in(self, group->entry[i], column);
+        const int64_t rank = column_rank(self, group->entries[i], column);
         if (rank != SUMMARY_UNMEASURED)
-            self->ranked[count++] = (struct ranked_entry){ rank, group->entry[i] };
+            self->ranked[count++] = (struct ranked_entry){ rank, group->entries[i] };
     }
 
     qsort(self->ranked, count, sizeof *self->ranked, compare_ranks);
-    self->has_gaps |= count > 0 && count < group->count;
+    self->has_unmeasured_runs |= count > 0 && count < group->count;
     return count;
 }
 
@@ -150,16 +154,17 @@ static struct short_text make_cell(struct table_builder *self, int column, size_
                                    size_t count) {
     if (column == EXTRA_COLUMN)
         return self->style->format_extra(self->ranked[index].rank);
-    if (column > APP_COLUMN)
+    if (column > APP_DOWNTIME_COLUMN)
         return short_count((uint64_t)self->ranked[index].rank);
 
-    const enum summary_metric metric = metric_in(column);
-    struct summary summary = summary_in(self, self->ranked[index].entry, column);
+    const enum summary_metric metric = column_metric(column);
+    struct summary summary = column_summary(self, self->ranked[index].entry, column);
     const int64_t value = summary_value(&summary, metric);
 
     /* A run slowed by a busy machine shifts the median, whatever its rank. */
     for (size_t i = 0; i < count && metric < SUMMARY_TIME_METRIC_COUNT && value > 0; i++) {
-        summary.is_busy[metric] |= summary_in(self, self->ranked[i].entry, column).is_busy[metric];
+        summary.is_busy[metric] |=
+            column_summary(self, self->ranked[i].entry, column).is_busy[metric];
         self->has_busy |= summary.is_busy[metric];
     }
 
@@ -170,7 +175,7 @@ static struct short_text make_cell(struct table_builder *self, int column, size_
     self->has_none |= value == SUMMARY_UNMEASURED && !is_ongoing;
 
     const struct short_text cell = summary_cell(&summary, metric);
-    const int64_t fault_us = self->ranked[index].entry->fault_us;
+    const int64_t fault_us = self->ranked[index].entry->fault_duration_us;
     if (metric != SUMMARY_LOST_WRITES || value == 0 || fault_us == 0)
         return cell;
 
@@ -182,11 +187,11 @@ static struct short_text make_cell(struct table_builder *self, int column, size_
 
 static const char *heading_of(const struct table_builder *self, int column) {
     switch (column) {
-    case APP_COLUMN:
+    case APP_DOWNTIME_COLUMN:
         return SUMMARY_APP_NAME;
-    case REPEATED_COLUMN:
+    case REPEATED_JOBS_COLUMN:
         return "repeated jobs";
-    case SKIPPED_COLUMN:
+    case SKIPPED_JOBS_COLUMN:
         return "skipped jobs";
     case LOST_JOBS_COLUMN:
         return "lost jobs";
@@ -200,28 +205,29 @@ static const char *heading_of(const struct table_builder *self, int column) {
 }
 
 static bool has_column(const struct table_builder *self, int column) {
-    return (self->columns >> column & 1) != 0;
+    return (self->visible_columns >> column & 1) != 0;
 }
 
 struct table_line {
     enum block_kind kind;
     enum tone tone;
     const char *name, *verdict;
-    struct short_text cell[TABLE_COLUMNS];
+    struct short_text cell[TABLE_COLUMN_COUNT];
 };
 
 /* Adds a row whose layout is left to the output format. */
 static void add_cells(const struct table_builder *self, const struct table_line *line,
                       struct document *document) {
     struct text text = text_local(ROW_BYTES);
-    text_addf(&text, "%.200s", line->name);
-    for (int column = 0; column < TABLE_COLUMNS; column++) {
+    text_appendf(&text, "%.200s", line->name);
+    for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         if (has_column(self, column))
-            text_addf(&text, line->kind == BLOCK_TABLE ? "\t>%s" : "\t%s", line->cell[column].data);
+            text_appendf(&text, line->kind == BLOCK_TABLE ? "\t>%s" : "\t%s",
+                         line->cell[column].data);
     }
 
     if (line->verdict != NULL)
-        text_addf(&text, "\t%s", line->verdict);
+        text_appendf(&text, "\t%s", line->verdict);
     document_add_text(document, line->kind, line->tone, text.data);
 }
 
@@ -229,28 +235,28 @@ static void add_cells(const struct table_builder *self, const struct table_line 
 static void add_aligned(const struct table_builder *self, const struct table_line *line,
                         struct document *document) {
     struct text text = text_local(ROW_BYTES);
-    int end_col = self->style->name_cols;
-    text_addf(&text, "%.200s", line->name);
+    int end_col = self->style->name_width;
+    text_appendf(&text, "%.200s", line->name);
 
-    for (int column = 0; column < TABLE_COLUMNS; column++) {
+    for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         const char *cell = line->cell[column].data;
         if (!has_column(self, column))
             continue;
 
         end_col += GAP_COLS + text_columns(heading_of(self, column));
-        text_add_char(&text, ' ');
-        text_add_spaces(&text, end_col - text_columns(text.data) - text_columns(cell));
-        text_add(&text, cell);
+        text_append_char(&text, ' ');
+        text_append_spaces(&text, end_col - text_columns(text.data) - text_columns(cell));
+        text_append(&text, cell);
     }
 
     if (line->verdict != NULL)
-        text_addf(&text, "  %s", line->verdict);
+        text_appendf(&text, "  %s", line->verdict);
     document_add_text(document, BLOCK_CODE, line->tone, text.data);
 }
 
 static void add_line(const struct table_builder *self, const struct table_line *line,
                      struct document *document) {
-    if (self->style->name_cols > 0)
+    if (self->style->name_width > 0)
         add_aligned(self, line, document);
     else
         add_cells(self, line, document);
@@ -259,7 +265,7 @@ static void add_line(const struct table_builder *self, const struct table_line *
 static void add_header(const struct table_builder *self, struct document *document) {
     struct table_line head = { BLOCK_TABLE, .name = self->style->heading,
                                .verdict = self->is_store_table ? NULL : "verdict" };
-    for (int column = 0; column < TABLE_COLUMNS; column++) {
+    for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         if (has_column(self, column))
             head.cell[column] = short_format("%s", heading_of(self, column));
     }
@@ -270,13 +276,14 @@ static void add_header(const struct table_builder *self, struct document *docume
 /* Adds the rows of a group.  If `document` is NULL, only records the markers for the legend. */
 static void add_rows(struct table_builder *self, const struct entry_group *group,
                      struct document *document) {
-    if (self->style->omits_interrupted && table_is_interrupted(group))
+    if (self->style->omits_interrupted && table_group_is_interrupted(group))
         return;
 
     const struct entry *worst_entry = group->worst;
     struct table_line median = {
         BLOCK_ROW,
-        .tone = worst_entry->exit == EXIT_VIOLATED && !self->is_store_table ? TONE_BAD : TONE_PLAIN,
+        .tone = worst_entry->exit_code == EXIT_VIOLATED && !self->is_store_table ? TONE_BAD
+                                                                                 : TONE_PLAIN,
         .name = text_temp("%s%s%s", worst_entry->group, worst_entry->label[0] != '\0' ? " " : "",
                           worst_entry->label),
         .verdict = self->style->has_verdicts ? entry_verdict_word(worst_entry) : NULL,
@@ -284,7 +291,7 @@ static void add_rows(struct table_builder *self, const struct entry_group *group
     struct table_line worst = { BLOCK_ROW, .name = text_temp("  worst of %s",
                                                              short_count(group->count).data) };
 
-    for (int column = 0; column < TABLE_COLUMNS; column++) {
+    for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         if (!has_column(self, column))
             continue;
 
@@ -307,7 +314,7 @@ static void add_rows(struct table_builder *self, const struct entry_group *group
 static void add_legend(const struct table_builder *self, struct document *document) {
     if (self->has_medians)
         document_add(document, BLOCK_NOTE, "The upper row has the medians%s.",
-                     self->has_gaps ? ", each over the runs that measured it" : "");
+                     self->has_unmeasured_runs ? ", each over the runs that measured it" : "");
     if (self->has_dash)
         document_add(document, BLOCK_NOTE, "-: This was not measured.");
     if (self->has_none)
@@ -328,10 +335,11 @@ static void add_legend(const struct table_builder *self, struct document *docume
 
 static unsigned measured_columns(const struct table_builder *self, const struct results *results) {
     unsigned columns = 0;
-    for (int column = 0; column < TABLE_COLUMNS; column++) {
+    for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         for (size_t i = 0; i < results->count; i++)
-            columns |= (unsigned)(rank_in(self, results->entry[i], column) != SUMMARY_UNMEASURED)
-                       << column;
+            columns |=
+                (unsigned)(column_rank(self, results->entries[i], column) != SUMMARY_UNMEASURED)
+                << column;
     }
 
     return columns;
@@ -339,8 +347,8 @@ static unsigned measured_columns(const struct table_builder *self, const struct 
 
 static bool is_all_zero(const struct table_builder *self, const struct entry_group *group) {
     for (size_t i = 0; i < group->count; i++) {
-        for (int column = 0; column < TABLE_COLUMNS; column++) {
-            if (rank_in(self, group->entry[i], column) > 0)
+        for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
+            if (column_rank(self, group->entries[i], column) > 0)
                 return false;
         }
     }
@@ -353,7 +361,7 @@ static void add_store_table(struct table_builder *self, const struct results *re
     static const struct table_style store_style = { .heading = "the store itself" };
     self->style = &store_style;
     self->is_store_table = true;
-    self->columns = measured_columns(self, results) | 1U << SUMMARY_LOST_WRITES;
+    self->visible_columns = measured_columns(self, results) | 1U << SUMMARY_LOST_WRITES;
 
     int rows = 0;
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
@@ -374,7 +382,7 @@ static bool begin_table(struct table_builder *self, const struct results *result
         return false;
 
     *self = (struct table_builder){ style, calloc(results->count, sizeof *self->ranked),
-                                    .columns = style->columns };
+                                    .visible_columns = style->visible_columns };
     document->is_out_of_memory |= self->ranked == NULL;
     return self->ranked != NULL;
 }
@@ -385,7 +393,7 @@ static void finish_table(struct table_builder *self, const struct results *resul
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
         add_rows(self, &group, group.count < runs ? document : NULL);
 
-    if (has_column(self, APP_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
+    if (has_column(self, APP_DOWNTIME_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
         document_add(
             document, BLOCK_NOTE, "lost writes: Writes of ringleader's own clients%s.",
             has_column(self, DUPLICATE_JOBS_COLUMN)
@@ -403,7 +411,7 @@ void table_add(struct document *document, const struct results *results,
     if (!begin_table(&self, results, style, document))
         return;
 
-    self.columns = measured_columns(&self, results);
+    self.visible_columns = measured_columns(&self, results);
     add_header(&self, document);
     finish_table(&self, results, SIZE_MAX, document);
 }
@@ -411,31 +419,32 @@ void table_add(struct document *document, const struct results *results,
 /* ---- row by row ---- */
 
 void table_stream_header(struct document *document, const struct table_style *style) {
-    add_header(&(struct table_builder){ style, .columns = style->columns }, document);
+    add_header(&(struct table_builder){ style, .visible_columns = style->visible_columns },
+               document);
 }
 
 void table_stream_entry(struct document *document, const struct results *results,
                         const struct table_style *style, const struct entry *entry, size_t runs) {
-    struct results row = { .entry = calloc(results->count, sizeof(struct entry *)) };
-    if (row.entry == NULL) {
+    struct results row = { .entries = calloc(results->count, sizeof(struct entry *)) };
+    if (row.entries == NULL) {
         document->is_out_of_memory = true;
         return;
     }
 
     for (size_t i = 0; i < results->count; i++) {
-        if (text_equal(results->entry[i]->group, entry->group))
-            row.entry[row.count++] = results->entry[i];
+        if (text_equal(results->entries[i]->group, entry->group))
+            row.entries[row.count++] = results->entries[i];
     }
 
     struct table_builder self;
     struct entry_group group = { 0 };
-    if (row.count >= runs && table_next_group(&row, &group) && row.entry[row.count - 1] == entry &&
-        begin_table(&self, &row, style, document)) {
+    if (row.count >= runs && table_next_group(&row, &group) &&
+        row.entries[row.count - 1] == entry && begin_table(&self, &row, style, document)) {
         add_rows(&self, &group, document);
         free(self.ranked);
     }
 
-    free(row.entry);
+    free(row.entries);
 }
 
 void table_stream_end(struct document *document, const struct results *results,

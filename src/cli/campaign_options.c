@@ -28,11 +28,11 @@ struct campaign_limits options_limits(const struct options *options) {
     return (struct campaign_limits){
         .shard = shard_of(options),
         .repeats = options_number(options, "repeat", 1),
-        .jobs = (int)options_number(options, "jobs", 0),
+        .max_parallel_runs = (int)options_number(options, "jobs", 0),
         .scratch_bytes_max = needs_traces ? 0 : SCRATCH_BYTES_MAX,
         .hides_progress = options_has(options, "quiet"),
-        .executor[CAMPAIGN_THREADS] = command_set.threads,
-        .executor[CAMPAIGN_WORKERS] = command_set.workers,
+        .executors[CAMPAIGN_THREADS] = command_set.threads,
+        .executors[CAMPAIGN_WORKERS] = command_set.workers,
     };
 }
 
@@ -50,7 +50,7 @@ static bool is_new_report(const struct options *options, int index) {
         return false;
 
     for (const struct parsed_option *earlier = options->given; earlier < option; earlier++) {
-        if (text_equal(earlier->name, "report") && text_equal(earlier->text, option->text))
+        if (text_equal(earlier->name, "report") && text_equal(earlier->value, option->value))
             return false;
     }
 
@@ -67,7 +67,7 @@ static struct report_request report_of(const struct options *options) {
 
     for (int i = 0; i < options->given_count; i++) {
         if (is_new_report(options, i))
-            request.paths[request.path_count++] = options->given[i].text;
+            request.paths[request.path_count++] = options->given[i].value;
     }
 
     return request;
@@ -83,13 +83,13 @@ struct reporter_request options_reporter(const struct options *options) {
         .shard = shard_of(options),
         .report = report_of(options),
         .save_path = options_text(options, "keep"),
-        .trace = trace,
+        .trace_path = trace,
     };
 }
 
 struct run_spec options_run_spec(const struct options *options) {
     return (struct run_spec){
-        .required = options_choice_bits(options, "require", 0),
+        .required_properties = options_choice_bits(options, "require", 0),
         .speed_permille = (uint32_t)options_value(options, "speed").speed_permille,
         .overwrite = options_overwrite_policy(options),
         .collects_details = true,

@@ -71,7 +71,7 @@ static int run_demo(const struct options *options) {
  * accept. */
 static bool needs_screen(const struct options *options) {
     for (int i = 0; i < options->given_count; i++) {
-        if (subcommand_row(&cmd_run, options->given[i].name) == NULL)
+        if (subcommand_find_row(&cmd_run, options->given[i].name) == NULL)
             return true;
     }
 

@@ -1,4 +1,4 @@
-/* The `help` command: shows a manual page or section, a command's options, or search results. */
+/* The `summary` command: shows a manual page or section, a command's options, or search results. */
 #include <stdio.h>
 #include <string.h>
 
@@ -19,35 +19,36 @@
 
 enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
 
-/* Gets the name and summary of topic `nth` (from 0): manual pages first, then commands.  Returns
+/* Gets the name and summary of topic `index` (from 0): manual pages first, then commands.  Returns
  * false past the last topic. */
-static bool get_topic(int nth, const char **word, const char **help) {
-    if (nth < manual_page_count) {
-        *word = manual_pages[nth].name;
-        *help = manual_pages[nth].title;
+static bool get_topic(int index, const char **name, const char **summary) {
+    if (index < manual_page_count) {
+        *name = manual_pages[index].name;
+        *summary = manual_pages[index].title;
         return true;
     }
 
     /* Skip the dashboard, the unnamed first entry.  The list ends with NULL. */
-    const struct subcommand *command = command_set.list[1 + nth - manual_page_count];
+    const struct subcommand *command = command_set.list[1 + index - manual_page_count];
     if (command == NULL)
         return false;
 
-    *word = command->name;
-    *help = command->summary;
+    *name = command->name;
+    *summary = command->summary;
     return true;
 }
 
 /* Prints the property whose name or title is `word`.  Returns false if there is none. */
 static bool print_property(struct manual *out, const char *word) {
-    for (enum property i = 0; i < properties_in_use(); i++) {
+    for (enum property i = 0; i < property_count_in_use(); i++) {
         const struct property_info *info = property_info(i);
         if (strcasecmp(word, info->name) != 0 && strcasecmp(word, info->title) != 0)
             continue;
 
-        manual_lines(out, text_temp("`%s` is the property that %s.\n\nA violation is reported as "
-                                    "\"%s\". `ringleader list properties` shows all properties.\n",
-                                    info->name, info->help, info->violation_label));
+        manual_print_paragraphs(
+            out, text_temp("`%s` is the property that %s.\n\nA violation is reported as "
+                           "\"%s\". `ringleader list properties` shows all properties.\n",
+                           info->name, info->help, info->violation_label));
         return true;
     }
 
@@ -66,12 +67,12 @@ static bool search_pages(struct manual *out, const char *word,
 /* Prints the best match for `word`.  Returns false if the manual does not mention it. */
 static bool print_topic(struct manual *out, const char *word) {
     if (manual_page_find(word) != NULL) {
-        print_lines(out->out, manual_page_find(word)->bytes);
+        print_lines(out->out, manual_page_find(word)->contents);
     } else if (subcommand_find(word) != NULL) {
-        help_command(out, subcommand_find(word));
+        help_print_command(out, subcommand_find(word));
     } else if (text_equal(word, "keys")) {
         out->name_width = KEY_COLUMNS;
-        reference_keys(out);
+        reference_print_keys(out);
     } else {
         return sections_print_named(out->out, manual_page_find("glossary"), word) ||
                print_property(out, word) || search_pages(out, word, sections_print_named) ||
@@ -84,8 +85,8 @@ static bool print_topic(struct manual *out, const char *word) {
 static int help_main(const struct options *options) {
     struct text word = text_local(TOPIC_BYTES);
     for (int i = 0; i < options->operand_count; i++) {
-        text_add(&word, i > 0 ? " " : "");
-        text_add(&word, options->operands[i]);
+        text_append(&word, i > 0 ? " " : "");
+        text_append(&word, options->operands[i]);
     }
 
     const struct catalog *catalog = catalog_in_use();
@@ -100,7 +101,7 @@ static int help_main(const struct options *options) {
     bool found = true;
     pager_open(&pager);
     if (word.length == 0)
-        help_contents(&pager.manual);
+        help_print_contents(&pager.manual);
     else if (catalog_text != NULL)
         print_lines(pager.manual.out, catalog_text);
     else

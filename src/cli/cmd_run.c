@@ -68,7 +68,7 @@ static uint64_t count_seeds(const struct options *options) {
 
 /* ---- scenario rows ---- */
 
-static bool is_name_taken(const struct scenario_row rows[], const struct scenario_row *row) {
+static bool is_duplicate_name(const struct scenario_row rows[], const struct scenario_row *row) {
     for (const struct scenario_row *other = rows; other < row; other++) {
         if (text_equal(other->name, row->name))
             return true;
@@ -81,7 +81,7 @@ static bool is_name_taken(const struct scenario_row rows[], const struct scenari
 static void make_name_unique(const struct scenario_row rows[], struct scenario_row *row) {
     const size_t end = strlen(row->name);
 
-    for (int number = 2; is_name_taken(rows, row); number++)
+    for (int number = 2; is_duplicate_name(rows, row); number++)
         text_format(row->name + end, sizeof row->name - end, "-%d", number);
 }
 
@@ -91,19 +91,20 @@ static int make_spec(const struct options *options, const struct settings *setti
     struct diagnostics diagnostics;
     row->spec = options_run_spec(options);
     row->spec.scenario = row->scenario;
-    row->spec.source = text_equal(row->operand, "-") ? "stdin" : row->operand;
-    row->spec.min_duration_us = options_us(options, "time", 0);
+    row->spec.source_name = text_equal(row->operand, "-") ? "stdin" : row->operand;
+    row->spec.min_duration_us = options_duration_us(options, "time", 0);
     row->spec.observes_last_fault = true;
 
-    (void)setup_header(settings, row->scenario, row->operand, &row->spec.header, &diagnostics);
+    (void)setup_build_header(settings, row->scenario, row->operand, &row->spec.header,
+                             &diagnostics);
     if (options_has(options, "seeds"))
         row->spec.header.seed = options_value(options, "seeds").range.first;
 
-    if (diagnostics.exit == EXIT_PASS && row->scenario->count == 0 &&
+    if (diagnostics.exit_code == EXIT_PASS && row->scenario->count == 0 &&
         row->spec.min_duration_us == 0)
         return setup_usage_error("%.300s: the scenario has only settings; add a line such as "
                                  "`expect leader`, or give --time",
-                                 row->spec.source);
+                                 row->spec.source_name);
 
     return diagnostics_print(&diagnostics);
 }
@@ -120,16 +121,16 @@ static int configure_row(const struct options *options, const char *with,
 
     struct text name = text_init(row->name, ROW_NAME_BYTES);
     if (options->operand_count > 1)
-        text_addf(&name, "%s, ", row->scenario->header.name);
-    text_add(&name, settings_have(&overrides, SETTING_NAME) ? overrides.name : with);
+        text_appendf(&name, "%s, ", row->scenario->settings.name);
+    text_append(&name, settings_have(&overrides, SETTING_NAME) ? overrides.name : with);
     row->configuration = with;
 
     /* Default to a fixed seed: a random one would differ between configurations and shards. */
     settings_override(&merged, &overrides);
     if (!settings_have(&merged, SETTING_SEED) &&
-        !settings_have(&row->scenario->header, SETTING_SEED)) {
+        !settings_have(&row->scenario->settings, SETTING_SEED)) {
         merged.seed = 1;
-        merged.specified |= SETTING_BIT(SEED);
+        merged.specified_mask |= SETTING_BIT(SEED);
     }
 
     const int code = make_spec(options, &merged, row);
@@ -147,13 +148,13 @@ static int load_rows(const struct options *options, const char *operand,
         lines != NULL ? setup_load_inline(lines, &diagnostics) : setup_load(operand, &diagnostics);
     if (scenario == NULL)
         return diagnostics_print(&diagnostics);
-    if (scenario->header.name[0] == '\0')
-        text_copy(scenario->header.name, sizeof scenario->header.name, "scenario");
+    if (scenario->settings.name[0] == '\0')
+        text_copy(scenario->settings.name, sizeof scenario->settings.name, "scenario");
 
     for (int i = 0; i < rows_per_scenario(options); i++) {
         rows[i].operand = operand;
         rows[i].scenario = scenario;
-        text_copy(rows[i].name, ROW_NAME_BYTES, scenario->header.name);
+        text_copy(rows[i].name, ROW_NAME_BYTES, scenario->settings.name);
     }
 
     if (options->repeated_count == 0)
@@ -161,7 +162,7 @@ static int load_rows(const struct options *options, const char *operand,
 
     int code = EXIT_PASS;
     for (int i = 0; i < options->repeated_count; i++)
-        code = exit_code_worse(code, configure_row(options, options->repeated[i], &rows[i]));
+        code = exit_code_most_severe(code, configure_row(options, options->repeated[i], &rows[i]));
     return code;
 }
 
@@ -170,9 +171,9 @@ static int set_trace_paths(const char *pattern, struct scenario_row rows[], int 
     enum err err = ERR_NONE;
 
     for (struct scenario_row *row = rows; err == ERR_NONE && row < rows + count; row++) {
-        struct text path = text_init(row->trace, sizeof row->trace);
-        output_trace_name(pattern, row->name, &path);
-        err = output_check(row->spec.overwrite, row->trace, OUTPUT_TRACE, &info);
+        struct text path = text_init(row->trace_path, sizeof row->trace_path);
+        output_expand_trace_path(pattern, row->name, &path);
+        err = output_check_overwrite(row->spec.overwrite, row->trace_path, OUTPUT_TRACE, &info);
     }
 
     return exit_code_report(err, &info);
@@ -204,7 +205,7 @@ static int execute_rows(const struct options *options, struct scenario_row rows[
     };
     request.print_level = print_level_of(options, request.output.format);
 
-    const char *trace = request.output.trace;
+    const char *trace = request.output.trace_path;
     const int code = trace != NULL ? set_trace_paths(trace, rows, count) : EXIT_PASS;
     return code != EXIT_PASS ? code : scenario_campaign_execute(&request);
 }
@@ -292,7 +293,7 @@ static int run_main(const struct options *options) {
 
     for (int i = 0; i < count; i += rows_each) {
         const char *source = is_inline ? INLINE_SCENARIO_SOURCE : options->operands[i / rows_each];
-        code = exit_code_worse(code, load_rows(options, source, &rows[i]));
+        code = exit_code_most_severe(code, load_rows(options, source, &rows[i]));
     }
     for (int i = 0; i < count; i++)
         make_name_unique(rows, &rows[i]);

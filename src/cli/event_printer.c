@@ -63,7 +63,7 @@ static void print_election_header(FILE *out, const struct trace_header *header) 
           short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
 
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_is_broken(elect->broken, rule))
+        if (rule_is_broken(elect->broken_rules, rule))
             print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
                   rule_table[rule].change);
     }
@@ -121,13 +121,14 @@ static bool is_routine(const struct event *event, const struct timers *timers) {
         return (event->write_number - 1) % writes_per_line(timers) != 0;
     if (kind == EVENT_ERROR)
         return true; /* its violation is printed */
-    if (kind == EVENT_COMMAND &&
-        (command_is_note(&event->command, NOTE_TIME) || command_has(&event->command, IS_IMPLICIT)))
+    if (kind == EVENT_COMMAND && (command_is_note(&event->command, NOTE_TIME) ||
+                                  command_has_trait(&event->command, IS_IMPLICIT)))
         return true;
     if (kind == EVENT_RELEASE || kind == EVENT_STORE)
         return true;
 
-    /* Let leases through: event_quote() distinguishes a new lease from a renewal. */
+    /* Let leases through: event_describe_announcement() distinguishes a new lease from a renewal.
+     */
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_CHANGES;
 }
 
@@ -143,7 +144,7 @@ static void describe_command(const struct event_printer *self, struct command co
     if (!set_is_empty(affected))
         command.nodes = affected;
 
-    text_add(out, "--- ");
+    text_append(out, "--- ");
     command_describe(&command, out);
 }
 
@@ -186,14 +187,14 @@ static void print_quote(const struct event_printer *self, int64_t t_us, uint8_t 
 
 static void print_event(struct event_printer *self, const struct event *event) {
     struct text text = text_local(1000);
-    if (event_quote(event, &self->state, &text)) {
+    if (event_describe_announcement(event, &self->state, &text)) {
         if (text.length > 0)
             print_quote(self, event->t_us, event->node, text.data);
         return;
     }
 
     if (event->kind == EVENT_EXPECT)
-        text_add(&text, event->met ? "ok      " : "FAILED  ");
+        text_append(&text, event->met ? "ok      " : "FAILED  ");
     if (event->kind == EVENT_COMMAND)
         describe_command(self, event->command, &text);
     else
@@ -246,7 +247,7 @@ static void print_leader_changes(struct event_printer *self, int64_t now_us) {
     }
 }
 
-void event_printer_event(struct event_printer *self, const struct event *event) {
+void event_printer_handle_event(struct event_printer *self, const struct event *event) {
     if (self->level == PRINT_SILENT)
         return;
 

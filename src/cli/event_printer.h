@@ -29,4 +29,4 @@ struct event_printer {
 void event_printer_begin(struct event_printer *self, FILE *out, enum print_level level,
                          const struct trace_header *header);
 /* Prints the event if the level includes it, and flushes. */
-void event_printer_event(struct event_printer *self, const struct event *event);
+void event_printer_handle_event(struct event_printer *self, const struct event *event);

@@ -30,59 +30,59 @@ enum { COMMAND_COLUMNS = 13, OPTION_COLUMNS = 21, DESCRIPTION_COLUMNS = 57 };
 
 /* ---- lists ---- */
 
-void help_statements(struct manual *out) {
-    manual_lines(out, help_text("statements"));
-    manual_heading(out, "Statements");
-    manual_row(out, "name WORD", setting_row(SETTING_NAME)->help);
-    manual_row(out, "program NAME", setting_row(SETTING_PROGRAM)->help);
+void help_print_statements(struct manual *out) {
+    manual_print_paragraphs(out, help_text("statements"));
+    manual_print_heading(out, "Statements");
+    manual_print_row(out, "name WORD", setting_info_of(SETTING_NAME)->help);
+    manual_print_row(out, "program NAME", setting_info_of(SETTING_PROGRAM)->help);
 
     const struct command_info *command;
-    for (int i = 0; (command = subjects_command(i)) != NULL; i++)
-        manual_row(out, command->syntax, command->help);
+    for (int i = 0; (command = subjects_command_at(i)) != NULL; i++)
+        manual_print_row(out, command->syntax, command->help);
     for (int i = 0; statement_help[i][0] != NULL; i++)
-        manual_row(out, statement_help[i][0], statement_help[i][1]);
+        manual_print_row(out, statement_help[i][0], statement_help[i][1]);
 
     const struct condition_info *condition;
-    for (int i = 0; (condition = subjects_condition(i)) != NULL; i++)
-        manual_row(out, condition->syntax, text_temp("CONDITION: %s", condition->help));
+    for (int i = 0; (condition = subjects_condition_at(i)) != NULL; i++)
+        manual_print_row(out, condition->syntax, text_temp("CONDITION: %s", condition->help));
     for (int i = 0; statement_context_help[i][0] != NULL; i++)
-        manual_row(out, statement_context_help[i][0], statement_context_help[i][1]);
+        manual_print_row(out, statement_context_help[i][0], statement_context_help[i][1]);
 }
 
-void help_properties(struct manual *out) {
-    for (enum property i = 0; i < properties_in_use(); i++)
-        manual_row(out, property_name(i), property_info(i)->help);
+void help_print_properties(struct manual *out) {
+    for (enum property i = 0; i < property_count_in_use(); i++)
+        manual_print_row(out, property_name(i), property_info(i)->help);
 }
 
-void help_rules(struct manual *out) {
+void help_print_rules(struct manual *out) {
     for (enum rule i = 0; i < RULE_COUNT; i++) {
         struct text description = text_local(200);
-        text_addf(&description, "%s; this ", rule_table[i].change);
-        text_add(&description, rule_table[i].symptom);
-        manual_row(out, rule_table[i].name, description.data);
+        text_appendf(&description, "%s; this ", rule_table[i].change);
+        text_append(&description, rule_table[i].symptom);
+        manual_print_row(out, rule_table[i].name, description.data);
     }
 }
 
 /* Appends "-n, --nodes N" or "--set lease=DUR". */
-static void add_syntax(const struct option_row *row, struct text *out) {
+static void append_syntax(const struct option_row *row, struct text *out) {
     if (row->letter != '\0')
-        text_addf(out, "-%c, ", row->letter);
-    text_addf(out, "%s%s", option_row_prefix(row), row->name);
+        text_appendf(out, "-%c, ", row->letter);
+    text_appendf(out, "%s%s", option_row_prefix(row), row->name);
     if (row->argument[0] != '\0')
-        text_addf(out, "%c%s", row->is_setting ? '=' : ' ', row->argument);
+        text_appendf(out, "%c%s", row->is_setting ? '=' : ' ', row->argument);
 }
 
-/* Prints one option.  `command` may be NULL, as in option_help_add(). */
+/* Prints one option.  `command` may be NULL, as in option_help_append(). */
 static void print_option(struct manual *out, const struct subcommand *command,
                          const struct option_row *row) {
     struct text name = text_local(60), help = text_local(OPTION_HELP_BYTES);
-    add_syntax(row, &name);
-    option_help_add(command, row, &help);
+    append_syntax(row, &name);
+    option_help_append(command, row, &help);
 
     /* Omit a long default; `list settings` shows it. */
     const bool is_too_long =
         command != NULL && row->type == TAKES_SETTING && help.length > DESCRIPTION_COLUMNS;
-    manual_row(out, name.data, is_too_long ? row->help : help.data);
+    manual_print_row(out, name.data, is_too_long ? row->help : help.data);
 }
 
 static const char *heading_of(enum setting setting) {
@@ -90,7 +90,8 @@ static const char *heading_of(enum setting setting) {
         return "For the built-in election";
     if ((SETTINGS_PROGRAMS_ONLY >> setting & 1) != 0)
         return "For your own program (ringleader help nodes)";
-    return setting_row(setting)->heading != NULL ? setting_row(setting)->heading : "General";
+    return setting_info_of(setting)->heading != NULL ? setting_info_of(setting)->heading
+                                                     : "General";
 }
 
 static void print_run_settings(struct manual *out) {
@@ -99,7 +100,7 @@ static void print_run_settings(struct manual *out) {
         if ((remaining >> first & 1) == 0)
             continue;
 
-        manual_heading(out, heading_of(first));
+        manual_print_heading(out, heading_of(first));
         for (enum setting i = first; i < settings_count(); i++) {
             if ((remaining >> i & 1) != 0 && text_equal(heading_of(i), heading_of(first))) {
                 print_option(out, NULL, option_of_setting(i));
@@ -112,31 +113,32 @@ static void print_run_settings(struct manual *out) {
 static void print_command_settings(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
     int listed = 0;
-    for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
+    for (int i = 0, count = subcommand_get_options(command, rows); i < count; i++) {
         if (!rows[i]->is_setting || rows[i]->type == TAKES_SETTING)
             continue;
 
         if (listed++ == 0)
-            manual_heading(out, command == &cmd_dashboard ? "For the dashboard"
-                                                          : text_temp("For `%s`", command->name));
+            manual_print_heading(out, command == &cmd_dashboard
+                                          ? "For the dashboard"
+                                          : text_temp("For `%s`", command->name));
         print_option(out, command, rows[i]);
     }
 }
 
-void help_settings(struct manual *out) {
-    manual_lines(
+void help_print_settings(struct manual *out) {
+    manual_print_paragraphs(
         out,
         "One --set accepts several settings: --set lease=2s,unsafe. DUR is " DURATION_SYNTAX ".\n");
     print_run_settings(out);
     for (int i = 0; command_set.list[i] != NULL; i++)
         print_command_settings(out, command_set.list[i]);
 
-    manual_heading(out, "POLICY: the votes that a leader needs");
+    manual_print_heading(out, "POLICY: the votes that a leader needs");
     for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
-        manual_row(out, quorum_table[i].name, quorum_table[i].help);
+        manual_print_row(out, quorum_table[i].name, quorum_table[i].help);
 
-    manual_heading(out, "Timer constraints (R is one round of the ring)");
-#define X(symbol, formula, why) manual_row(out, formula, why);
+    manual_print_heading(out, "Timer constraints (R is one round of the ring)");
+#define X(symbol, formula, why) manual_print_row(out, formula, why);
     TIMER_INEQUALITIES(X)
 #undef X
 }
@@ -174,7 +176,7 @@ static void print_group(struct manual *out, const struct subcommand *command,
                         const struct brief_group *group) {
     const struct option_row *rows[OPTIONS_MAX];
     struct text names = text_local(OPTION_HELP_BYTES);
-    for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
+    for (int i = 0, count = subcommand_get_options(command, rows); i < count; i++) {
         const struct option_row *row = rows[i];
         if (row->is_setting || group_of(command, row) != group)
             continue;
@@ -184,64 +186,64 @@ static void print_group(struct manual *out, const struct subcommand *command,
             continue;
         }
 
-        text_addf(&names, "%s--%s", names.length > 0 ? ", " : "", row->name);
+        text_appendf(&names, "%s--%s", names.length > 0 ? ", " : "", row->name);
         if (row->letter != '\0')
-            text_addf(&names, " (-%c)", row->letter);
+            text_appendf(&names, " (-%c)", row->letter);
         if (row->argument[0] != '\0' && group != &brief_groups[0])
-            text_addf(&names, " %s", row->argument);
+            text_appendf(&names, " %s", row->argument);
     }
 
     if (group != NULL && names.length > 0)
-        manual_wrap(out, "  ", text_temp("%s%s", group->label, names.data));
+        manual_print_wrapped(out, "  ", text_temp("%s%s", group->label, names.data));
 }
 
 static void print_introduction(struct manual *out, const struct subcommand *command) {
     const char *text = help_text(command == &cmd_dashboard ? "dashboard" : command->name);
-    manual_lines(out, text != NULL ? text : text_temp("%s\n", command->summary));
+    manual_print_paragraphs(out, text != NULL ? text : text_temp("%s\n", command->summary));
 }
 
 static void print_commands(struct manual *out) {
     out->name_width = COMMAND_COLUMNS;
-    manual_heading(out, "Commands (for options: ringleader COMMAND --help)");
+    manual_print_heading(out, "Commands (for options: ringleader COMMAND --help)");
     for (int i = 1; command_set.list[i] != NULL; i++)
-        manual_row(out, command_set.list[i]->name, command_set.list[i]->summary);
+        manual_print_row(out, command_set.list[i]->name, command_set.list[i]->summary);
 }
 
-void help_contents(struct manual *out) {
-    manual_lines(out, help_text("contents"));
+void help_print_contents(struct manual *out) {
+    manual_print_paragraphs(out, help_text("contents"));
     print_commands(out);
 
-    manual_heading(out, "The manual (ringleader help PAGE)");
+    manual_print_heading(out, "The manual (ringleader help PAGE)");
     for (int i = 0; i < manual_page_count; i++)
-        manual_row(out, manual_pages[i].name, manual_pages[i].title);
+        manual_print_row(out, manual_pages[i].name, manual_pages[i].title);
 }
 
-void help_command(struct manual *out, const struct subcommand *command) {
+void help_print_command(struct manual *out, const struct subcommand *command) {
     const char *program =
         command == &cmd_dashboard ? " [-- PROGRAM...]" : " [SYSTEM | -- PROGRAM...]";
-    manual_wrap(out, "Usage: ",
-                text_temp("%s [OPTIONS]%s%s%s", subcommand_invocation(command).data,
-                          command->operands[0] != '\0' ? " " : "", command->operands,
-                          command->takes_program ? program : ""));
+    manual_print_wrapped(out, "Usage: ",
+                         text_temp("%s [OPTIONS]%s%s%s", subcommand_invocation(command).data,
+                                   command->operands[0] != '\0' ? " " : "", command->operands,
+                                   command->takes_program ? program : ""));
     print_introduction(out, command);
     if (command == &cmd_dashboard)
         print_commands(out);
 
     out->name_width = OPTION_COLUMNS;
-    manual_heading(out, "Options");
+    manual_print_heading(out, "Options");
     print_group(out, command, NULL);
     for (size_t i = 0; i < COUNT_OF(brief_groups); i++)
         print_group(out, command, &brief_groups[i]);
 
     if (command->has_verdict)
-        manual_wrap(
+        manual_print_wrapped(
             out, "Exit codes: ", "0 pass, 1 failure, 2 bad usage, 3 inconclusive, 4 system error");
 }
 
 int help_show(const struct subcommand *command) {
     struct pager pager;
     pager_open(&pager);
-    help_command(&pager.manual, command);
+    help_print_command(&pager.manual, command);
     return pager_close(&pager);
 }
 
@@ -249,7 +251,7 @@ int help_show(const struct subcommand *command) {
 
 static void print_reference(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
-    const int count = subcommand_options(command, rows) - 2; /* not --help and --version */
+    const int count = subcommand_get_options(command, rows) - 2; /* not --help and --version */
     struct text settings = text_local(OPTION_HELP_BYTES);
     print(out->out, "\n## %s %s\n", subcommand_invocation(command).data, command->operands);
     print_introduction(out, command);
@@ -259,7 +261,7 @@ static void print_reference(struct manual *out, const struct subcommand *command
             continue;
 
         if (rows[i]->type == TAKES_SETTING)
-            text_addf(&settings, " `--%s`", rows[i]->name);
+            text_appendf(&settings, " `--%s`", rows[i]->name);
         else
             print_option(out, command, rows[i]);
     }
@@ -268,27 +270,27 @@ static void print_reference(struct manual *out, const struct subcommand *command
         print(out->out, "\nSee SETTINGS for:%s\n", settings.data);
 }
 
-void help_reference(struct manual *out) {
-    out->markdown = true;
-    out->columns = 0;
+void help_print_reference(struct manual *out) {
+    out->is_markdown = true;
+    out->line_width = 0;
     /* The first heading is printed directly, so the next block needs a blank line before it. */
     out->has_output = true;
 
     fputs("# COMMANDS\n", out->out);
-    manual_lines(out, "Every command accepts --help and --version.\n");
+    manual_print_paragraphs(out, "Every command accepts --help and --version.\n");
     for (int i = 0; command_set.list[i] != NULL; i++)
         print_reference(out, command_set.list[i]);
 
     fputs("\n# SETTINGS\n", out->out);
-    help_settings(out);
+    help_print_settings(out);
     fputs("\n# SCENARIOS\n", out->out);
-    help_statements(out);
+    help_print_statements(out);
     fputs("\n# KEYS\n", out->out);
-    reference_keys(out);
+    reference_print_keys(out);
 
     fputs("\n# EXIT STATUS\n", out->out);
-#define X(symbol, number, help) manual_row(out, #number, help);
+#define X(symbol, number, help) manual_print_row(out, #number, help);
     EXIT_CODES(X)
 #undef X
-    manual_row(out, "128+n", "ended by signal n");
+    manual_print_row(out, "128+n", "ended by signal n");
 }

@@ -8,17 +8,17 @@
 int help_show(const struct subcommand *command);
 
 /* Writes a command's --help. */
-void help_command(struct manual *out, const struct subcommand *command);
+void help_print_command(struct manual *out, const struct subcommand *command);
 /* Writes the output of `ringleader help`: an overview, the commands and the manual pages. */
-void help_contents(struct manual *out);
+void help_print_contents(struct manual *out);
 /* Writes all commands, statements, keys and exit codes, as Markdown. */
-void help_reference(struct manual *out);
+void help_print_reference(struct manual *out);
 
 /* Writes all settings with their defaults, grouped by what they apply to. */
-void help_settings(struct manual *out);
+void help_print_settings(struct manual *out);
 /* Writes a row for each property. */
-void help_properties(struct manual *out);
+void help_print_properties(struct manual *out);
 /* Writes a row for each rule that --break can disable. */
-void help_rules(struct manual *out);
+void help_print_rules(struct manual *out);
 /* Writes a row for each statement of the scenario language. */
-void help_statements(struct manual *out);
+void help_print_statements(struct manual *out);

@@ -17,8 +17,8 @@ int main(int argc, char **argv) {
     subjects_register(subjects);
     command_set.list = commands;
     command_set.unknown_hint = "for the other commands and for real systems, run `make`";
-    if (!start_process())
+    if (!start_init_process())
         return EXIT_ENVIRONMENT;
 
-    return start_command(argc, argv);
+    return start_run_command(argc, argv);
 }

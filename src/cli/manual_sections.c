@@ -22,7 +22,7 @@ struct page_block {
 
 /* Advances to the next block.  Returns false at the end of the page. */
 static bool next_block(const struct builtin *page, struct page_block *self) {
-    const char *const page_end = page->bytes + page->length;
+    const char *const page_end = page->contents + page->length;
     bool is_fenced = false;
     self->begin = self->end;
     self->level = strspn(self->begin, "#");
@@ -63,14 +63,14 @@ static bool has_name(const struct page_block *heading, const char *query) {
     struct text names = text_local(NAMES_BYTES);
     const char *title = heading->begin + strspn(heading->begin, "# ");
     const char *below = title + strcspn(title, "\n");
-    text_add_n(&names, title, (size_t)(below - title));
+    text_append_n(&names, title, (size_t)(below - title));
     if (is_form_of(names.data, query))
         return true;
 
     if (text_starts_with(below, ALSO_BEGIN)) {
         const char *aliases = below + strlen(ALSO_BEGIN);
-        text_add(&names, ",");
-        text_add_n(&names, aliases, strcspn(aliases, "\n") - strlen(ALSO_END));
+        text_append(&names, ",");
+        text_append_n(&names, aliases, strcspn(aliases, "\n") - strlen(ALSO_END));
     }
 
     for (char *rest = names.data; rest != NULL;) {
@@ -87,7 +87,7 @@ bool sections_print_named(FILE *out, const struct builtin *page, const char *nam
     size_t open_level = 0; /* level of the section being printed, or 0 */
     bool is_found = false;
 
-    for (struct page_block block = { .end = page->bytes }; next_block(page, &block);) {
+    for (struct page_block block = { .end = page->contents }; next_block(page, &block);) {
         if (block.level > 0 && (open_level == 0 || block.level <= open_level))
             open_level = has_name(&block, name) ? block.level : 0;
         if (open_level > 0) {
@@ -113,7 +113,7 @@ bool sections_print_mentions(FILE *out, const struct builtin *page, const char *
     struct page_block heading = { 0 }; /* cleared once printed */
     bool is_found = false;
 
-    for (struct page_block block = { .end = page->bytes }; next_block(page, &block);) {
+    for (struct page_block block = { .end = page->contents }; next_block(page, &block);) {
         if (block.level > 0) {
             heading = block;
             continue;

@@ -8,7 +8,7 @@
 const char *property_choice(int i) {
     if (i == 0)
         return "all";
-    return i <= (int)properties_in_use() ? property_name((enum property)(i - 1)) : NULL;
+    return i <= (int)property_count_in_use() ? property_name((enum property)(i - 1)) : NULL;
 }
 
 const char *option_row_prefix(const struct option_row *row) {
@@ -21,7 +21,7 @@ const char *option_row_choice(const struct option_row *row, int i) {
     return row->choices != NULL ? row->choices[i] : NULL;
 }
 
-int option_row_choices(const struct option_row *row, const char *choices[OPTION_CHOICES_MAX]) {
+int option_row_get_choices(const struct option_row *row, const char *choices[OPTION_CHOICES_MAX]) {
     int count = 0;
     if (row->type == TAKES_SETTING)
         return setting_choices((enum setting)row->min, choices);
@@ -31,10 +31,10 @@ int option_row_choices(const struct option_row *row, const char *choices[OPTION_
     return count;
 }
 
-void option_row_join_choices(const struct option_row *row, struct text *out) {
+void option_row_append_choices(const struct option_row *row, struct text *out) {
     for (int i = 0; option_row_choice(row, i) != NULL; i++) {
         if (i > 0)
-            text_add(out, option_row_choice(row, i + 1) == NULL ? " or " : ", ");
-        text_add(out, option_row_choice(row, i));
+            text_append(out, option_row_choice(row, i + 1) == NULL ? " or " : ", ");
+        text_append(out, option_row_choice(row, i));
     }
 }

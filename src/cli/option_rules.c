@@ -26,16 +26,16 @@ static struct line_text as_typed(const struct parsed_option *given) {
     return typed;
 }
 
-enum err options_check_repeat(const struct options *self, const struct option_row *row,
-                              const char *text, struct err_info *info) {
+enum err options_check_duplicate(const struct options *self, const struct option_row *row,
+                                 const char *text, struct err_info *info) {
     const struct parsed_option *first = find_given(self, row->name);
-    if (first == NULL || text_equal(first->text, text) || row->is_repeatable ||
+    if (first == NULL || text_equal(first->value, text) || row->is_repeatable ||
         row->type == TAKES_TEXTS || row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES)
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE,
                         "%s takes one value, but is given twice: `%.60s` and `%.60s`",
-                        as_typed(first).data, first->text, text);
+                        as_typed(first).data, first->value, text);
 }
 
 /* Rows are shared between commands, so `requires_one_of` may name options that this command does
@@ -44,12 +44,12 @@ static enum err check_required_options(const struct options *self, const struct 
                                        struct err_info *info) {
     struct text choices = text_local(200);
     for (const char *const *name = row->requires_one_of; *name != NULL; name++) {
-        const struct option_row *other = subcommand_row(subcommand_find(self->command), *name);
+        const struct option_row *other = subcommand_find_row(subcommand_find(self->command), *name);
         if (find_given(self, *name) != NULL)
             return ERR_NONE;
         if (other != NULL)
-            text_addf(&choices, "%s%s%s", choices.length > 0 ? " or " : "",
-                      option_row_prefix(other), *name);
+            text_appendf(&choices, "%s%s%s", choices.length > 0 ? " or " : "",
+                         option_row_prefix(other), *name);
     }
 
     return err_describe(info, ERR_USAGE, "%s%s needs %s", option_row_prefix(row), row->name,
@@ -59,7 +59,8 @@ static enum err check_required_options(const struct options *self, const struct 
 enum err options_check_pairs(const struct options *self, struct err_info *info) {
     for (int i = 0; i < self->given_count; i++) {
         const struct parsed_option *given = &self->given[i];
-        const struct option_row *row = subcommand_row(subcommand_find(self->command), given->name);
+        const struct option_row *row =
+            subcommand_find_row(subcommand_find(self->command), given->name);
         const struct parsed_option *conflicting =
             row->conflicts_with != NULL ? find_given(self, row->conflicts_with) : NULL;
 

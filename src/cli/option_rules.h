@@ -7,8 +7,8 @@
 #include "core/trace/subject.h"
 
 /* Returns ERR_USAGE if a single-valued option already has a value other than `text`. */
-enum err options_check_repeat(const struct options *self, const struct option_row *row,
-                              const char *text, struct err_info *info);
+enum err options_check_duplicate(const struct options *self, const struct option_row *row,
+                                 const char *text, struct err_info *info);
 
 /* Returns ERR_USAGE if the options violate a `requires_one_of` or a `conflicts_with`. */
 enum err options_check_pairs(const struct options *self, struct err_info *info);

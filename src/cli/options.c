@@ -13,7 +13,7 @@
 /* Returns the index of an option in self->value, or value_count if it was not given. */
 static int find(const struct options *self, const char *name) {
     int i = 0;
-    while (i < self->value_count && !text_equal(self->value[i].name, name))
+    while (i < self->value_count && !text_equal(self->values[i].name, name))
         i++;
     return i;
 }
@@ -23,7 +23,7 @@ void options_set(struct options *self, struct option_value value) {
     REQUIRE(i < OPTIONS_MAX);
     if (i == self->value_count)
         self->value_count++;
-    self->value[i] = value;
+    self->values[i] = value;
 }
 
 bool options_has(const struct options *self, const char *name) {
@@ -31,19 +31,19 @@ bool options_has(const struct options *self, const char *name) {
 }
 
 const char *options_text(const struct options *self, const char *name) {
-    return options_has(self, name) ? self->value[find(self, name)].text : NULL;
+    return options_has(self, name) ? self->values[find(self, name)].text : NULL;
 }
 
 uint64_t options_number(const struct options *self, const char *name, uint64_t fallback) {
-    return options_has(self, name) ? self->value[find(self, name)].number : fallback;
+    return options_has(self, name) ? self->values[find(self, name)].number : fallback;
 }
 
-int64_t options_us(const struct options *self, const char *name, int64_t fallback) {
-    return options_has(self, name) ? self->value[find(self, name)].duration_us : fallback;
+int64_t options_duration_us(const struct options *self, const char *name, int64_t fallback) {
+    return options_has(self, name) ? self->values[find(self, name)].duration_us : fallback;
 }
 
 uint64_t options_choice_bits(const struct options *self, const char *name, uint64_t fallback) {
-    return options_has(self, name) ? self->value[find(self, name)].choice_bits : fallback;
+    return options_has(self, name) ? self->values[find(self, name)].choice_bits : fallback;
 }
 
 void options_choose_demo(struct options *self) {
@@ -65,7 +65,7 @@ struct overwrite_policy options_overwrite_policy(const struct options *self) {
         .inputs = self->operands,
         .input_count = self->operand_count,
         .key_script = options_text(self, "keys"),
-        .trace = options_text(self, "trace"),
+        .trace_path = options_text(self, "trace"),
     };
 }
 
@@ -80,7 +80,7 @@ struct tui_options options_tui(const struct options *self) {
         .compare = options_text(self, "beside"),
 
         .has_at = options_has(self, "at"),
-        .at_us = options_us(self, "at", 0),
+        .at_us = options_duration_us(self, "at", 0),
         .view = options_text(self, "view"),
 
         .cols = (int)size.columns,
@@ -92,15 +92,15 @@ struct tui_options options_tui(const struct options *self) {
 
         .has_speed = options_has(self, "speed"),
         .speed_permille = (uint32_t)options_value(self, "speed").speed_permille,
-        .history_bytes = (size_t)options_value(self, "memory").bytes,
+        .history_bytes_max = (size_t)options_value(self, "memory").bytes,
         .readonly = options_has(self, "readonly"),
-        .keys = options_text(self, "keys"),
+        .key_script = options_text(self, "keys"),
         .no_terminal = options_has(self, "no-terminal"),
 
-        .trace = options_text(self, "trace"),
-        .keep = options_text(self, "keep"),
-        .record = options_text(self, "record"),
-        .progress = options_text(self, "progress"),
+        .trace_path = options_text(self, "trace"),
+        .log_dir = options_text(self, "keep"),
+        .record_path = options_text(self, "record"),
+        .progress_path = options_text(self, "progress"),
         .force = options_has(self, "force"),
     };
 }

@@ -49,8 +49,8 @@ static int line_columns(void) {
 }
 
 void pager_open(struct pager *self) {
-    *self = (struct pager){ .manual = { .columns = line_columns() } };
-    FILE *memory = isatty(STDOUT_FILENO) ? open_memstream(&self->text, &self->bytes) : NULL;
+    *self = (struct pager){ .manual = { .line_width = line_columns() } };
+    FILE *memory = isatty(STDOUT_FILENO) ? open_memstream(&self->text, &self->text_bytes) : NULL;
     self->manual.out = memory != NULL ? memory : stdout;
 }
 
@@ -62,9 +62,9 @@ static const char *pager_command(void) {
     if (terminal == NULL || text_equal(terminal, "dumb"))
         return NULL;
 
-    if (programs_on_path("less"))
+    if (programs_is_on_path("less"))
         return "less";
-    return programs_on_path("more") ? "more" : NULL;
+    return programs_is_on_path("more") ? "more" : NULL;
 }
 
 /* Starts a shell command that reads from `input`, with the signals that we ignore restored.
@@ -113,8 +113,8 @@ static bool run_pager(const struct pager *self, const char *command) {
     close(ends[0]);
 
     /* A write error only means that the user quit early. */
-    for (size_t done = 0; pid > 0 && done < self->bytes;) {
-        const ssize_t written = write(ends[1], self->text + done, self->bytes - done);
+    for (size_t done = 0; pid > 0 && done < self->text_bytes;) {
+        const ssize_t written = write(ends[1], self->text + done, self->text_bytes - done);
         if (written < 0 && errno != EINTR)
             break;
         if (written > 0)
@@ -142,7 +142,7 @@ int pager_close(struct pager *self) {
     }
 
     int lines = 0;
-    for (size_t i = 0; i < self->bytes; i++)
+    for (size_t i = 0; i < self->text_bytes; i++)
         lines += self->text[i] == '\n';
 
     /* The shell's prompt needs a row, too. */

@@ -8,7 +8,7 @@
 struct pager {
     struct manual manual; /* print through this, or to its `out` */
     char *text;           /* owned; the buffered output if stdout is a terminal */
-    size_t bytes;
+    size_t text_bytes;
 };
 
 /* Starts output for stdout.  The width is $COLUMNS, else the terminal's, else 80.  Do not move

@@ -92,13 +92,13 @@ static bool read_bytes(struct option_value *value) {
 static bool read_value(const struct option_row *row, struct option_value *value) {
     const char *text = value->text;
     int64_t us = 0;
-    int word = 0;
+    int choice = 0;
     char *end;
 
     /* If the row has choices, the text must be one of them; `word` becomes its index. */
-    while (option_row_choice(row, word) != NULL &&
-           !text_equal(option_row_choice(row, word), text)) {
-        if (option_row_choice(row, ++word) == NULL)
+    while (option_row_choice(row, choice) != NULL &&
+           !text_equal(option_row_choice(row, choice), text)) {
+        if (option_row_choice(row, ++choice) == NULL)
             return false;
     }
 
@@ -109,10 +109,10 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     case TAKES_SETTING:
         return true;
     case TAKES_CHOICE:
-        value->choice_index = (uint64_t)word;
+        value->choice_index = (uint64_t)choice;
         return true;
     case TAKES_CHOICES:
-        value->choice_bits |= UINT64_C(1) << word;
+        value->choice_bits |= UINT64_C(1) << choice;
         return true;
     case TAKES_PROPERTIES:
         /* The text was validated above.  The bit is the enum property, not the index of the choice;
@@ -153,22 +153,23 @@ static bool read_value(const struct option_row *row, struct option_value *value)
 static enum err reject_value(const struct option_row *row, const char *text,
                              struct err_info *info) {
     const char *choices[OPTION_CHOICES_MAX];
-    const int count = option_row_choices(row, choices);
+    const int count = option_row_get_choices(row, choices);
     struct text expected = text_local(500);
     if (count > 0) {
-        option_row_join_choices(row, &expected);
+        option_row_append_choices(row, &expected);
     } else if (row->type == TAKES_DURATION) {
         /* 1000000s is STATEMENT_DURATION_MAX_US. */
-        text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
+        text_appendf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX,
+                     row->min > 0 ? ", above 0" : "");
     } else if (row->type == TAKES_BYTES) {
-        text_add(&expected, "a whole number above 0 and K, M, G or T (1500M, 4G)");
+        text_append(&expected, "a whole number above 0 and K, M, G or T (1500M, 4G)");
     } else if (row->type == TAKES_NUMBER && row->max == UINT64_MAX) {
-        text_addf(&expected, "a number from %" PRIu64 " upwards", row->min);
+        text_appendf(&expected, "a number from %" PRIu64 " upwards", row->min);
     } else if (row->type == TAKES_NUMBER) {
-        text_addf(&expected, "a number from %" PRIu64 " to %" PRIu64, row->min, row->max);
+        text_appendf(&expected, "a number from %" PRIu64 " to %" PRIu64, row->min, row->max);
     } else {
-        text_addf(&expected, "%s: ", row->argument);
-        option_help_add(NULL, row, &expected);
+        text_appendf(&expected, "%s: ", row->argument);
+        option_help_append(NULL, row, &expected);
     }
 
     /* A very long list would crowd out the hint. */
@@ -182,11 +183,11 @@ static enum err reject_value(const struct option_row *row, const char *text,
 
 struct option_value options_value(const struct options *self, const char *name) {
     for (int i = 0; i < self->value_count; i++) {
-        if (text_equal(self->value[i].name, name))
-            return self->value[i];
+        if (text_equal(self->values[i].name, name))
+            return self->values[i];
     }
 
-    const struct option_row *row = subcommand_row(subcommand_find(self->command), name);
+    const struct option_row *row = subcommand_find_row(subcommand_find(self->command), name);
     if (row == NULL || row->default_value == NULL)
         return (struct option_value){ 0 };
 
@@ -271,7 +272,7 @@ static enum err add_option(struct options *self, const struct option_row *row, c
         return err_describe(info, ERR_USAGE, "a command takes at most %d options",
                             PARSED_OPTIONS_MAX);
 
-    const enum err err = options_check_repeat(self, row, text, info);
+    const enum err err = options_check_duplicate(self, row, text, info);
     if (err != ERR_NONE)
         return err;
 
@@ -280,40 +281,42 @@ static enum err add_option(struct options *self, const struct option_row *row, c
         row->type == TAKES_SETTING && (command->restricted.settings >> row->min & 1) != 0;
     self->given[self->given_count++] = (struct parsed_option){
         .name = row->name,
-        .text = text,
-        .has_text = row->argument[0] != '\0',
+        .value = text,
+        .has_value = row->argument[0] != '\0',
         .is_setting = row->is_setting,
-        .needs = is_restricted ? command->restricted.operands_help : row->needs,
+        .needs = is_restricted ? command->restricted.needs : row->needs,
     };
     return store_value(self, row, text, info);
 }
 
 /* ---- unknown names --------------------------------------------------------------------------- */
 
-static void add_command_name(const struct subcommand *command, struct text *out) {
-    text_add(out, command == &cmd_dashboard ? "the dashboard" : text_temp("`%s`", command->name));
+static void append_command_name(const struct subcommand *command, struct text *out) {
+    text_append(out,
+                command == &cmd_dashboard ? "the dashboard" : text_temp("`%s`", command->name));
 }
 
 /* Appends which other commands, if any, accept the option or setting `name`. */
-static void add_owners(const struct subcommand *command, const char *name, struct text *out) {
+static void append_accepting_commands(const struct subcommand *command, const char *name,
+                                      struct text *out) {
     int count = 0, listed = 0;
     for (int i = 0; command_set.list[i] != NULL; i++)
-        count += subcommand_row(command_set.list[i], name) != NULL;
+        count += subcommand_find_row(command_set.list[i], name) != NULL;
 
     for (int i = 0; command_set.list[i] != NULL; i++) {
-        const struct option_row *row = subcommand_row(command_set.list[i], name);
+        const struct option_row *row = subcommand_find_row(command_set.list[i], name);
         if (row == NULL)
             continue;
 
         if (listed == 0)
-            text_addf(out, "%s%s is for ", option_row_prefix(row), name);
-        text_add_separator(out, listed++, count, " and ");
-        add_command_name(command_set.list[i], out);
+            text_appendf(out, "%s%s is for ", option_row_prefix(row), name);
+        text_append_separator(out, listed++, count, " and ");
+        append_command_name(command_set.list[i], out);
     }
 
     if (count > 0) {
-        text_add(out, ", not for ");
-        add_command_name(command, out);
+        text_append(out, ", not for ");
+        append_command_name(command, out);
     }
 }
 
@@ -321,13 +324,13 @@ static void add_owners(const struct subcommand *command, const char *name, struc
 static const struct option_row *nearest_row(const struct subcommand *command, const char *name) {
     const struct option_row *rows[OPTIONS_MAX];
     const char *names[OPTIONS_MAX];
-    const int count = subcommand_options(command, rows);
+    const int count = subcommand_get_options(command, rows);
     for (int i = 0; i < count; i++)
         names[i] = rows[i]->name;
 
     /* A single letter is too short to guess from. */
     const char *nearest = strlen(name) > 1 ? text_closest_match(name, names, (size_t)count) : NULL;
-    return nearest != NULL ? subcommand_row(command, nearest) : NULL;
+    return nearest != NULL ? subcommand_find_row(command, nearest) : NULL;
 }
 
 /* Rejects `typed`, an option with its dashes or a setting name, and suggests alternatives.  `value`
@@ -335,33 +338,33 @@ static const struct option_row *nearest_row(const struct subcommand *command, co
 static enum err reject_name(const struct subcommand *command, const char *typed, const char *value,
                             struct err_info *info) {
     const char *name = typed + strspn(typed, "-");
-    const struct option_row *same = subcommand_row(command, name);
+    const struct option_row *same = subcommand_find_row(command, name);
     const struct option_row *suggestion = same != NULL ? same : nearest_row(command, name);
     struct text message = text_init(info->text, sizeof info->text);
     if (same == NULL)
-        add_owners(command, name, &message);
+        append_accepting_commands(command, name, &message);
 
-    const bool has_owners = message.length > 0;
-    if (!has_owners)
-        text_addf(&message, "unknown %s `%.60s`", name > typed ? "option" : "setting", typed);
+    const bool is_for_other_command = message.length > 0;
+    if (!is_for_other_command)
+        text_appendf(&message, "unknown %s `%.60s`", name > typed ? "option" : "setting", typed);
 
     if (suggestion != NULL) {
-        text_addf(&message, "; did you mean `%s%s", option_row_prefix(suggestion),
-                  suggestion->name);
+        text_appendf(&message, "; did you mean `%s%s", option_row_prefix(suggestion),
+                     suggestion->name);
         if (suggestion->is_setting && suggestion->argument[0] != '\0')
-            text_addf(&message, "=%.60s", value != NULL ? value : suggestion->argument);
-        text_add(&message, "`?");
+            text_appendf(&message, "=%.60s", value != NULL ? value : suggestion->argument);
+        text_append(&message, "`?");
     }
 
-    if (same != NULL || has_owners)
+    if (same != NULL || is_for_other_command)
         return ERR_USAGE;
 
     if (command_set.unknown_hint != NULL && suggestion == NULL)
-        text_addf(&message, "; %s", command_set.unknown_hint);
+        text_appendf(&message, "; %s", command_set.unknown_hint);
     else if (name == typed)
-        text_add(&message, " (ringleader list settings)");
+        text_append(&message, " (ringleader list settings)");
     else
-        text_addf(&message, " (%s --help)", subcommand_invocation(command).data);
+        text_appendf(&message, " (%s --help)", subcommand_invocation(command).data);
     return ERR_USAGE;
 }
 
@@ -369,12 +372,12 @@ static enum err reject_name(const struct subcommand *command, const char *typed,
 
 /* Returns the row named at the start of `items`, or NULL. */
 static const struct option_row *row_of_item(const struct subcommand *command, const char *items) {
-    return subcommand_row(command, text_temp("%.*s", (int)strcspn(items, "=,"), items));
+    return subcommand_find_row(command, text_temp("%.*s", (int)strcspn(items, "=,"), items));
 }
 
 static bool takes_list(const struct option_row *row) {
     if (row->type == TAKES_SETTING)
-        return setting_row((enum setting)row->min)->type == VALUE_LIST;
+        return setting_info_of((enum setting)row->min)->type == VALUE_LIST;
     return row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES;
 }
 
@@ -399,7 +402,7 @@ static enum err parse_setting(struct options *self, const struct subcommand *com
     const size_t length = strcspn(item, "=");
     const char *name = text_temp("%.*s", (int)length, item);
     const char *value = item[length] == '=' ? item + length + 1 : NULL;
-    const struct option_row *row = subcommand_row(command, name);
+    const struct option_row *row = subcommand_find_row(command, name);
 
     if (length == 0)
         return err_describe(info, ERR_USAGE,
@@ -446,11 +449,11 @@ static enum err handle_getopt_result(struct options *self, const struct subcomma
     const char *equals = strchr(*word, '=');
     struct text typed = text_local(64);
     if (code > 0 && code < LONG_OPTION)
-        text_addf(&typed, "-%c", code);
+        text_appendf(&typed, "-%c", code);
     else
-        text_add_n(&typed, *word, strcspn(*word, "="));
+        text_append_n(&typed, *word, strcspn(*word, "="));
 
-    const struct option_row *row = subcommand_option(command, typed.data);
+    const struct option_row *row = subcommand_find_option(command, typed.data);
     if (row == NULL)
         return reject_name(command, typed.data, equals != NULL ? equals + 1 : word[1], info);
     if (is_bad)
@@ -467,17 +470,17 @@ static enum err handle_getopt_result(struct options *self, const struct subcomma
 static enum err parse_options(struct options *self, const struct subcommand *command, int argc,
                               char **argv, struct err_info *info) {
     const struct option_row *rows[OPTIONS_MAX];
-    const int count = subcommand_options(command, rows);
+    const int count = subcommand_get_options(command, rows);
     struct option longs[OPTIONS_MAX + 1] = { 0 };
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
-    text_add(&shorts, ":"); /* makes getopt distinguish a missing value from an unknown option */
+    text_append(&shorts, ":"); /* makes getopt distinguish a missing value from an unknown option */
 
     for (int i = 0; i < count; i++) {
         const bool has_value = rows[i]->argument[0] != '\0';
         longs[i] = (struct option){ rows[i]->name, has_value ? required_argument : no_argument,
                                     NULL, LONG_OPTION + i };
         if (rows[i]->letter != '\0')
-            text_addf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
+            text_appendf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
     }
 
     opterr = 0;
@@ -520,8 +523,8 @@ static enum err set_program(struct options *self, char *const *arguments, int co
     struct statement_error error;
     for (int i = 0; i < count; i++) {
         if (i > 0)
-            text_add_char(&command, ' ');
-        text_add_posix_quoted(&command, arguments[i]);
+            text_append_char(&command, ' ');
+        text_append_posix_quoted(&command, arguments[i]);
     }
 
     self->program = arguments;
@@ -545,7 +548,7 @@ static enum err parse_program(struct options *self, int *argc, char **argv, stru
 }
 
 /* Returns true if the program is a catalog entry with --help among its options. */
-static bool asks_entry_for_help(char *const *program) {
+static bool requests_entry_help(char *const *program) {
     if (program == NULL || catalog_find(program[0]) == NULL)
         return false;
 
@@ -559,8 +562,8 @@ static bool takes_scenarios(const struct subcommand *command) {
 }
 
 static bool names_scenario(const char *word) {
-    return setup_is_file(word) || text_equal(word, "-") || builtin_find(word) != NULL ||
-           catalog_scenario(word) != NULL;
+    return setup_is_readable_file(word) || text_equal(word, "-") || builtin_find(word) != NULL ||
+           catalog_find_scenario(word) != NULL;
 }
 
 static bool is_bundled(const char *word) {
@@ -589,8 +592,8 @@ static struct line_text suggest_operand(const struct subcommand *command, const 
 
     for (int i = 1; command == &cmd_dashboard && command_set.list[i] != NULL; i++)
         names[count++] = command_set.list[i]->name;
-    for (int i = 0; catalog_entry(i) != NULL && count < NAMES_MAX; i++)
-        names[count++] = catalog_entry(i)->name;
+    for (int i = 0; catalog_entry_at(i) != NULL && count < NAMES_MAX; i++)
+        names[count++] = catalog_entry_at(i)->name;
     for (int i = 0; takes_scenarios(command) && i < builtin_count && count < NAMES_MAX; i++)
         names[count++] = builtins[i].name;
 
@@ -609,11 +612,11 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
 
     const struct line_text hint = suggest_operand(&cmd_dashboard, word);
     struct text message = text_init(info->text, sizeof info->text);
-    text_addf(&message, "`%.60s` is not a command, a scenario, a system or a file%s", word,
-              hint.data);
+    text_appendf(&message, "`%.60s` is not a command, a scenario, a system or a file%s", word,
+                 hint.data);
     for (int i = 1; hint.data[0] == '\0' && command_set.list[i] != NULL; i++)
-        text_addf(&message, "%s %s", i == 1 ? "; the commands are" : ",",
-                  command_set.list[i]->name);
+        text_appendf(&message, "%s %s", i == 1 ? "; the commands are" : ",",
+                     command_set.list[i]->name);
     return ERR_USAGE;
 }
 
@@ -657,7 +660,7 @@ static enum err check_required(enum property property, const struct subject *sub
                                struct err_info *info) {
     const char *name = property_name(property);
     for (enum setting i = 0; i < settings_count(); i++) {
-        const struct setting_info *row = setting_row(i);
+        const struct setting_info *row = setting_info_of(i);
         if (row->property != NULL && text_equal(row->property, name))
             return err_describe(info, ERR_USAGE, "%s is required by giving %s%s", name,
                                 setting_prefix(i), row->name);
@@ -685,11 +688,11 @@ static enum err check_required(enum property property, const struct subject *sub
 }
 
 /* Returns ERR_USAGE if a --require does not apply to the subject. */
-static enum err check_program(const struct options *self, struct err_info *info) {
+static enum err check_required_properties(const struct options *self, struct err_info *info) {
     const struct subject *subject = subject_select(&self->settings);
     const uint64_t required = options_choice_bits(self, "require", 0);
     enum err err = ERR_NONE;
-    for (enum property i = 0; err == ERR_NONE && i < properties_in_use(); i++) {
+    for (enum property i = 0; err == ERR_NONE && i < property_count_in_use(); i++) {
         if ((required >> i & 1) != 0)
             err = check_required(i, subject, info);
     }
@@ -752,11 +755,11 @@ static bool remove_headless(int *argc, char **argv) {
 }
 
 /* Returns ERR_USAGE if the parsed options and operands are inconsistent. */
-static enum err check_line(struct options *self, const struct subcommand *command,
-                           struct err_info *info) {
+static enum err check_command_line(struct options *self, const struct subcommand *command,
+                                   struct err_info *info) {
     enum err err = options_check_pairs(self, info);
     if (err == ERR_NONE)
-        err = check_program(self, info);
+        err = check_required_properties(self, info);
     for (int i = 0; err == ERR_NONE && command->takes_program && i < self->operand_count; i++)
         err = check_operand(command, self->operands[i], info);
     return err != ERR_NONE ? err : check_operands(self, command, info);
@@ -782,7 +785,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     *self = (struct options){ .command = command->name };
     settings_init(&self->settings);
     enum err err = command->takes_program ? parse_program(self, &argc, argv, info) : ERR_NONE;
-    if (err == ERR_NONE && asks_entry_for_help(self->program)) {
+    if (err == ERR_NONE && requests_entry_help(self->program)) {
         self->command = "help";
         self->operands = self->program;
         self->operand_count = 1;
@@ -798,5 +801,5 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
 
     if (headless && self->operand_count == 0 && !options_has(self, "scenario"))
         options_choose_demo(self);
-    return check_line(self, command, info);
+    return check_command_line(self, command, info);
 }

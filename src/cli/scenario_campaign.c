@@ -45,13 +45,13 @@ static enum campaign_next next_run(struct campaign *campaign, struct campaign_ru
     const struct scenario_row *row = row_of(request, run);
     run->spec = row->spec;
     run->spec.header.seed += run->order.position % request->seed_count;
-    if (!request->is_series && row->trace[0] != '\0')
-        run->spec.trace = row->trace;
+    if (!request->is_series && row->trace_path[0] != '\0')
+        run->spec.trace_path = row->trace_path;
 
     struct text name = text_init(run->name, sizeof run->name);
-    text_add(&name, row->name);
+    text_append(&name, row->name);
     if (request->seed_count > 1)
-        text_addf(&name, ", seed %" PRIu64, run->spec.header.seed);
+        text_appendf(&name, ", seed %" PRIu64, run->spec.header.seed);
 
     /* Record now: a program may be nondeterministic, and an interrupted run still needs its
      * report. */
@@ -66,7 +66,7 @@ static enum campaign_next next_run(struct campaign *campaign, struct campaign_ru
  * programs. */
 static bool is_text_misleading(const struct session *session) {
     return session->scenario->is_built_in && !session->header.subject->has_known_rules &&
-           !settings_have_command(&session->scenario->header);
+           !settings_have_command(&session->scenario->settings);
 }
 
 static int64_t print_scenario_text(void *context, struct run *run) {
@@ -74,14 +74,14 @@ static int64_t print_scenario_text(void *context, struct run *run) {
     if (printer->level <= PRINT_QUIET || is_text_misleading(run_session(run)))
         return TIME_NEVER;
 
-    for (const char *text; (text = run_next_text(run)) != NULL; (void)fflush(printer->out))
+    for (const char *text; (text = run_next_narration(run)) != NULL; (void)fflush(printer->out))
         print(printer->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
     return TIME_NEVER;
 }
 
 static void print_event(void *context, struct run *run, const struct event *event) {
     (void)print_scenario_text(context, run);
-    event_printer_event(context, event);
+    event_printer_handle_event(context, event);
 }
 
 static void print_final_text(void *context, struct run *run, struct run_result *result) {
@@ -94,11 +94,11 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
     const struct scenario_request *request = self->request;
     FILE *out = request->output.format == RESULTS_TEXT ? request->output.out : stderr;
     struct event_printer printer;
-    const struct run_observer observer = { &printer, .after = print_event,
+    const struct run_observer observer = { &printer, .after_event = print_event,
                                            .before_step = print_scenario_text,
-                                           .end = print_final_text };
+                                           .on_end = print_final_text };
 
-    event_printer_begin(&printer, out, run->is_replay ? PRINT_SILENT : request->print_level,
+    event_printer_begin(&printer, out, run->is_rerun ? PRINT_SILENT : request->print_level,
                         &run->spec.header);
     run_execute(&run->spec, &observer, &run->result);
 }
@@ -108,7 +108,7 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
 /* Adds how to reproduce the run.  No command can repeat a scenario from stdin, but the --keep
  * directory has a copy. */
 static void add_repro_command(struct results *results, struct entry *entry) {
-    if (text_equal(entry->source, "-")) {
+    if (text_equal(entry->scenario_operand, "-")) {
         results_add_lines(
             results, &entry->incident,
             text_temp("to repeat: run the same command with --seed %" PRIu64, entry->seed));
@@ -116,9 +116,9 @@ static void add_repro_command(struct results *results, struct entry *entry) {
     }
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    reproduce_describe_seed(results->command_line, entry->source, entry->configuration, entry->seed,
-                            NULL, &command);
-    entry->repeat_command = results_copy(results, command.data);
+    reproduce_format_seed_command(results->command_line, entry->scenario_operand,
+                                  entry->configuration, entry->seed, NULL, &command);
+    entry->repeat_command = results_copy_string(results, command.data);
 }
 
 static void handle_result(struct campaign *campaign, struct campaign_run *run) {
@@ -129,31 +129,31 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     if (entry == NULL)
         return;
 
-    entry->source = row->operand;
+    entry->scenario_operand = row->operand;
     entry->configuration = row->configuration;
-    if (entry->is_measured && entry->exit != EXIT_PASS)
+    if (entry->is_measured && entry->exit_code != EXIT_PASS)
         add_repro_command(results, entry);
-    results->total[SCENARIO_REAL_RUNS] +=
+    results->totals[SCENARIO_REAL_RUNS] +=
         run->result.has_started && run->spec.header.subject->runs_in_real_time;
     reporter_add(&self->reporter, entry, run);
 }
 
 /* Sets results->subject to the distinct subject names. */
-static void name_subjects(const struct scenario_request *request, struct results *results) {
+static void set_subject_names(const struct scenario_request *request, struct results *results) {
     const char *lines = "";
     for (int i = 0; i < request->row_count; i++) {
         const struct trace_header *header = &request->rows[i].spec.header;
         struct text subject = text_local(2 * PROGRAM_BYTES);
 
-        text_add(&subject, phrases_of(header).name);
-        phrases_add_broken_rules(header, &subject);
+        text_append(&subject, phrases_of(header).name);
+        phrases_append_broken_rules(header, &subject);
         results_add_lines(results, &lines, subject.data);
     }
 
     struct text name = text_local(2 * PROGRAM_BYTES), all = text_local(4 * PROGRAM_BYTES);
     while (results_next_line(&lines, &name))
-        text_addf(&all, "%s%s", all.length > 0 ? "; " : "", name.data);
-    results->subject = results_copy(results, all.data);
+        text_appendf(&all, "%s%s", all.length > 0 ? "; " : "", name.data);
+    results->subject = results_copy_string(results, all.data);
 }
 
 /* Skips built-in scenarios, which the program's version identifies. */
@@ -171,14 +171,14 @@ static uint64_t hash_scenarios(const struct scenario_request *request) {
 /* Gives all configurations of a scenario the same time axis, for comparison. */
 static void align_timelines(struct results *results) {
     for (size_t i = 0; i < results->count; i++) {
-        struct entry *entry = results->entry[i];
+        struct entry *entry = results->entries[i];
         if (entry->record == NULL || entry->configuration == NULL)
             continue;
 
         for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
             const struct entry *other = group.worst;
             if (other->record != NULL && other->scenario == entry->scenario)
-                entry->axis_us = time_max(entry->axis_us, other->duration_us);
+                entry->min_timeline_us = time_max(entry->min_timeline_us, other->duration_us);
         }
     }
 }
@@ -200,7 +200,7 @@ enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int 
 
 /* Events can be printed live only if the runs are sequential. */
 static enum campaign_mode choose_mode(const struct scenario_request *request) {
-    if (request->limits.jobs == 1 || (request->row_count == 1 && !request->is_series))
+    if (request->limits.max_parallel_runs == 1 || (request->row_count == 1 && !request->is_series))
         return CAMPAIGN_SEQUENTIAL;
     return scenario_campaign_mode(request->rows, request->row_count, request->is_series);
 }
@@ -212,11 +212,11 @@ int scenario_campaign_execute(const struct scenario_request *request) {
         return code;
 
     struct results *results = &self.reporter.results;
-    name_subjects(request, results);
+    set_subject_names(request, results);
     results->scenarios_hash = hash_scenarios(request);
-    results->total[SCENARIO_CONFIGURATIONS] = request->configuration_count;
+    results->totals[SCENARIO_CONFIGURATIONS] = request->configuration_count;
     if (request->is_series) {
-        results->total[SCENARIO_RUNS_PER_GROUP] =
+        results->totals[SCENARIO_RUNS_PER_GROUP] =
             (int64_t)(request->seed_count * request->limits.repeats);
         programs_set_determinism_seed(request->rows[0].spec.header.seed);
     }

@@ -17,8 +17,8 @@ struct scenario_row {
     const char *operand;       /* borrowed */
     const char *configuration; /* borrowed: its --with, or NULL */
     struct scenario *scenario;
-    struct run_spec spec; /* with the first seed */
-    char trace[PATH_MAX]; /* the expanded --trace path, or "" */
+    struct run_spec spec;      /* with the first seed */
+    char trace_path[PATH_MAX]; /* the expanded --trace path, or "" */
 };
 
 struct scenario_request {

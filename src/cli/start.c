@@ -32,7 +32,7 @@ static void on_require_failed(const char *text) {
     (void)!write(STDERR_FILENO, advice, sizeof advice - 1);
 }
 
-bool start_process(void) {
+bool start_init_process(void) {
     program_version = "ringleader " VERSION;
 
     /* If fd 0, 1 or 2 were closed, a pipe would reuse it and our output would go to a node. */
@@ -50,7 +50,7 @@ bool start_process(void) {
     return true;
 }
 
-int start_command(int argc, char **argv) {
+int start_run_command(int argc, char **argv) {
     struct options options;
     struct err_info info = { "" };
     require_on_failure = on_require_failed;

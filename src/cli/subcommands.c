@@ -47,10 +47,10 @@ struct line_text subcommand_invocation(const struct subcommand *self) {
 const struct option_row *option_of_setting(enum setting setting) {
     static struct option_row options[SETTINGS_MAX];
     if (options[setting].name == NULL) {
-        const struct setting_info *row = setting_row(setting);
+        const struct setting_info *row = setting_info_of(setting);
         options[setting] =
-            (struct option_row){ row->name,     row->argument, row->help,
-                                 TAKES_SETTING, row->letter,   .is_setting = !row->is_option,
+            (struct option_row){ row->name,     row->argument,      row->help,
+                                 TAKES_SETTING, row->option_letter, .is_setting = !row->is_option,
                                  .min = setting };
         options[setting].is_repeatable = setting_is_repeatable(setting);
     }
@@ -69,7 +69,8 @@ static int add_rows(const struct option_row *table, const struct option_row *row
     return count;
 }
 
-int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
+int subcommand_get_options(const struct subcommand *self,
+                           const struct option_row *rows[OPTIONS_MAX]) {
     int count = add_rows(self->options[0], rows, 0);
     for (enum setting i = 0; i < settings_count(); i++) {
         if ((self->settings >> i & 1) != 0)
@@ -90,9 +91,9 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
     return count;
 }
 
-const struct option_row *subcommand_row(const struct subcommand *self, const char *name) {
+const struct option_row *subcommand_find_row(const struct subcommand *self, const char *name) {
     const struct option_row *rows[OPTIONS_MAX];
-    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
+    for (int i = 0, count = subcommand_get_options(self, rows); i < count; i++) {
         if (text_equal(rows[i]->name, name))
             return rows[i];
     }
@@ -100,9 +101,9 @@ const struct option_row *subcommand_row(const struct subcommand *self, const cha
     return NULL;
 }
 
-const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
+const struct option_row *subcommand_find_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
-    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
+    for (int i = 0, count = subcommand_get_options(self, rows); i < count; i++) {
         if (!rows[i]->is_setting && text_starts_with(word, "--") &&
             text_equal(word + 2, rows[i]->name))
             return rows[i];

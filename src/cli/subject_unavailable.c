@@ -21,7 +21,7 @@ enum file_class { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
 static bool is_adapter(const char *path) {
     char head[2048] = "\n";
     size_t length;
-    return setup_read(path, head + 1, sizeof head - 2, &length) == EXIT_PASS &&
+    return setup_read_file(path, head + 1, sizeof head - 2, &length) == EXIT_PASS &&
            strstr(head, "\n# system:") != NULL;
 }
 
@@ -32,7 +32,7 @@ static enum file_class classify_files(const char *command) {
         const size_t length = strcspn(at, " ");
         struct text word = text_local(PATH_MAX);
         struct stat status;
-        text_add_n(&word, at, length);
+        text_append_n(&word, at, length);
         at += length;
 
         if (stat(word.data, &status) != 0 || !S_ISREG(status.st_mode))
@@ -68,7 +68,7 @@ static void reject_command(struct run_draft *draft) {
                     text_temp("`%.100s` %s", command, reason));
 }
 
-static bool wrote_header(const struct trace_header *header) {
+static bool matches_header(const struct trace_header *header) {
     return header->has_unknown_fields;
 }
 
@@ -79,7 +79,7 @@ static const char *reject_header(const struct trace_header *header) {
 
 static const struct subject_session session = { .matches = matches,
                                                 .apply_defaults = reject_command };
-static const struct subject_trace trace = { .matches_header = wrote_header,
+static const struct subject_trace trace = { .matches_header = matches_header,
                                             .check_header = reject_header };
 
 const struct subject subject_unavailable = { .name = "left out",

@@ -15,73 +15,73 @@
 #include "report/subject_report.h"
 
 /* Adds the names of some nodes, and marks the leader: "A (the leader) and C". */
-static void add_nodes(struct node_set nodes, struct node_set leader, struct text *out) {
+static void append_nodes(struct node_set nodes, struct node_set leader, struct text *out) {
     int index = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(nodes, node))
             continue;
 
-        text_add_separator(out, index++, set_count(nodes), " and ");
-        text_addf(out, "%s%s", node_name(node), set_has(leader, node) ? " (the leader)" : "");
+        text_append_separator(out, index++, set_count(nodes), " and ");
+        text_appendf(out, "%s%s", node_name(node), set_has(leader, node) ? " (the leader)" : "");
     }
 }
 
-void caption_add_effect(struct node_set nodes, struct node_set leader, const char *effect,
-                        struct text *out) {
+void caption_append_effect(struct node_set nodes, struct node_set leader, const char *effect,
+                           struct text *out) {
     if (set_is_empty(nodes)) {
-        text_add(out, "This had no effect");
+        text_append(out, "This had no effect");
         return;
     }
 
-    add_nodes(nodes, leader, out);
-    text_addf(out, " %s", effect);
+    append_nodes(nodes, leader, out);
+    text_appendf(out, " %s", effect);
 }
 
 static void explain_partition(const struct command *command, struct node_set leader,
                               struct node_set rest, struct text *out) {
-    text_add(out, "The network was split into sides that could not reach each other: ");
+    text_append(out, "The network was split into sides that could not reach each other: ");
     for (int i = 0; i < command->group_count; i++) {
-        text_add(out, i > 0 ? "; " : "");
-        add_nodes(command->group[i], leader, out);
+        text_append(out, i > 0 ? "; " : "");
+        append_nodes(command->group[i], leader, out);
         rest = set_minus(rest, command->group[i]);
     }
 
-    text_add(out, set_is_empty(rest) ? "" : "; ");
-    add_nodes(rest, leader, out);
+    text_append(out, set_is_empty(rest) ? "" : "; ");
+    append_nodes(rest, leader, out);
 }
 
-void caption_add_links(const struct command *command, struct node_set leader, struct text *out) {
+void caption_append_links(const struct command *command, struct node_set leader, struct text *out) {
     const bool both_ways = command_is_two_way(command);
     if (command->from == NODE_NONE || command->to == NODE_NONE) {
-        text_add(out, "Between all nodes");
+        text_append(out, "Between all nodes");
     } else {
-        text_add(out, both_ways ? "Between " : "From ");
-        add_nodes(set_of(command->from), leader, out);
-        text_add(out, both_ways ? " and " : " to ");
-        add_nodes(set_of(command->to), leader, out);
+        text_append(out, both_ways ? "Between " : "From ");
+        append_nodes(set_of(command->from), leader, out);
+        text_append(out, both_ways ? " and " : " to ");
+        append_nodes(set_of(command->to), leader, out);
     }
 }
 
 /* Explains a command about one link, or about all of them. */
 static void explain_links(const struct command *command, struct node_set leader, struct text *out) {
-    caption_add_links(command, leader, out);
+    caption_append_links(command, leader, out);
 
     const char *outcome = command->kind == COMMAND_LOSS        ? "dropped"
                           : command->kind == COMMAND_DUPLICATE ? "delivered twice"
                                                                : "delivered out of order";
     if (command->kind == COMMAND_HEAL)
-        text_add(out, ", messages got through again");
+        text_append(out, ", messages got through again");
     else if (command->kind == COMMAND_CUT)
-        text_add(out, ", all messages were dropped");
+        text_append(out, ", all messages were dropped");
     else if (command->kind == COMMAND_HOLD)
-        text_add(out, ", all messages were held back until the link was healed");
+        text_append(out, ", all messages were held back until the link was healed");
     else if (command->kind == COMMAND_DELAY && command->delay_us == 0)
-        text_add(out, ", messages were no longer delayed");
+        text_append(out, ", messages were no longer delayed");
     else if (command->kind == COMMAND_DELAY)
-        text_addf(out, ", messages took %s longer", short_time(command->delay_us).data);
+        text_appendf(out, ", messages took %s longer", short_time(command->delay_us).data);
     else
-        text_addf(out, ", %s of the messages were %s",
-                  short_decimal(command->ppm, PPM_PER_ONE / 100).data, outcome);
+        text_appendf(out, ", %s of the messages were %s",
+                     short_decimal(command->ppm, PPM_PER_ONE / 100).data, outcome);
 }
 
 static const char *effect_on_disk(const struct command *command) {
@@ -144,10 +144,10 @@ static bool is_for_all(const struct command *command, const struct trace_header 
            set_equal(command->nodes, set_all(header->elect.nodes));
 }
 
-void caption_add_command_name(const struct command *command, const struct trace_header *header,
-                              struct text *out) {
+void caption_append_command(const struct command *command, const struct trace_header *header,
+                            struct text *out) {
     if (is_for_all(command, header) && !command_is_deferred(command))
-        text_addf(out, "%s all", command_word(command));
+        text_appendf(out, "%s all", command_keyword(command));
     else
         command_describe(command, out);
 }
@@ -155,42 +155,42 @@ void caption_add_command_name(const struct command *command, const struct trace_
 void caption_describe_command(const struct command *command, const struct command_context *context,
                               const struct trace_header *header, struct text *out) {
     const struct node_set leader = context->leader,
-                          emptied = set_intersect(context->affected, context->wiped);
+                          wiped = set_intersect(context->affected, context->wiped);
     const struct subject_report *report = subject_report_of(header->subject);
     if (command->kind == COMMAND_NOTE)
         return;
 
     if (command->kind == COMMAND_CUSTOM && report->caption == NULL) {
-        text_add(out, command->custom_info->help);
+        text_append(out, command->custom_info->help);
     } else if (command->kind == COMMAND_CUSTOM) {
         report->caption(command, context, out);
     } else if (command->kind == COMMAND_PARTITION) {
         explain_partition(command, leader, set_all(header->elect.nodes), out);
     } else if (command_affects_links(command)) {
         explain_links(command, leader, out);
-    } else if (command->kind == COMMAND_REVIVE && !set_is_empty(emptied)) {
-        add_nodes(context->affected, leader, out);
-        text_add(out, " started again");
-        if (!set_equal(emptied, context->affected))
-            text_addf(out, ", %s", short_names(emptied).data);
-        text_add(out, " with an empty disk");
+    } else if (command->kind == COMMAND_REVIVE && !set_is_empty(wiped)) {
+        append_nodes(context->affected, leader, out);
+        text_append(out, " started again");
+        if (!set_equal(wiped, context->affected))
+            text_appendf(out, ", %s", short_names(wiped).data);
+        text_append(out, " with an empty disk");
     } else if (command->kind == COMMAND_REVIVE && is_for_all(command, header)) {
-        text_add(out, "Every node that was down started again, with the data on its disk");
+        text_append(out, "Every node that was down started again, with the data on its disk");
     } else if (command->kind == COMMAND_RESUME && is_for_all(command, header)) {
-        text_add(out, "Every node that was paused continued");
+        text_append(out, "Every node that was paused continued");
     } else if (set_is_empty(context->affected) && !set_is_empty(context->partly_affected)) {
-        text_addf(out, "This was for %s of %s", phrases_of(header).node_part,
-                  short_names(context->partly_affected).data);
+        text_appendf(out, "This was for %s of %s", phrases_of(header).node_part,
+                     short_names(context->partly_affected).data);
     } else if (command->kind == COMMAND_DISK && command->delay_us > 0) {
         const char *effect =
             text_temp("had to wait %s for each sync to disk", short_time(command->delay_us).data);
-        caption_add_effect(context->affected, leader, effect, out);
+        caption_append_effect(context->affected, leader, effect, out);
     } else {
-        caption_add_effect(context->affected, leader, effect_on_nodes(command), out);
+        caption_append_effect(context->affected, leader, effect_on_nodes(command), out);
         if (command->kind == COMMAND_ISOLATE &&
             set_is_empty(set_minus(command->nodes, context->running)))
-            text_add(out, ", but kept running");
+            text_append(out, ", but kept running");
     }
 
-    text_add_char(out, '.');
+    text_append_char(out, '.');
 }

@@ -27,56 +27,56 @@ static bool is_omitted(const struct parsed_option *option, const struct command_
     return (option->needs & edits->unmet_needs) != 0;
 }
 
-static void add_word(const char *word, struct text *out) {
-    text_add_char(out, ' ');
-    text_add_shell_word(out, word);
+static void append_word(const char *word, struct text *out) {
+    text_append_char(out, ' ');
+    text_append_shell_word(out, word);
 }
 
-static void add_option(const char *name, const char *text, bool is_setting, struct text *out) {
-    text_addf(out, is_setting ? " --set %s" : " --%s", name);
+static void append_option(const char *name, const char *text, bool is_setting, struct text *out) {
+    text_appendf(out, is_setting ? " --set %s" : " --%s", name);
     if (text == NULL)
         return;
 
-    text_add_char(out, is_setting ? '=' : ' ');
-    text_add_shell_word(out, text);
+    text_append_char(out, is_setting ? '=' : ' ');
+    text_append_shell_word(out, text);
 }
 
-static void add_operand(const char *operand, struct text *out) {
-    text_add_char(out, ' ');
-    text_add_shell_path(out, operand);
+static void append_operand(const char *operand, struct text *out) {
+    text_append_char(out, ' ');
+    text_append_shell_path(out, operand);
 }
 
-static void add_program(char *const *word, struct text *out) {
-    text_add(out, " --");
+static void append_program(char *const *word, struct text *out) {
+    text_append(out, " --");
     for (; *word != NULL; word++)
-        add_word(*word, out);
+        append_word(*word, out);
 }
 
 void command_line_format(const struct command_line *self, const struct command_line_edits *edits,
                          struct text *out) {
-    text_addf(out, "ringleader %s", self->command);
+    text_appendf(out, "ringleader %s", self->subcommand);
 
     for (int i = 0; i < self->option_count; i++) {
         const struct parsed_option *option = &self->options[i];
         if (!is_omitted(option, edits))
-            add_option(option->name, option->has_text ? option->text : NULL, option->is_setting,
-                       out);
+            append_option(option->name, option->has_value ? option->value : NULL,
+                          option->is_setting, out);
     }
     if (edits->options != NULL)
         settings_print_options(edits->options, out);
     for (int i = 0; i < COMMAND_LINE_EDITS_MAX; i++) {
         if (edits->with[i].name != NULL)
-            add_option(edits->with[i].name, edits->with[i].text, edits->with[i].is_setting, out);
+            append_option(edits->with[i].name, edits->with[i].text, edits->with[i].is_setting, out);
     }
 
     if (edits->operand != NULL)
-        add_operand(edits->operand, out);
+        append_operand(edits->operand, out);
     for (int i = 0; edits->operand == NULL && i < self->operand_count; i++)
-        add_operand(self->operands[i], out);
+        append_operand(self->operands[i], out);
     if (self->program != NULL)
-        add_program(self->program, out);
+        append_program(self->program, out);
     else if (edits->program != NULL && settings_have_command(edits->program))
-        text_addf(out, " -- %s", edits->program->programs.command);
+        text_appendf(out, " -- %s", edits->program->programs.command);
 
     /* A truncated command would reproduce something else. */
     if (out->truncated)

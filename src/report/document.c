@@ -39,8 +39,8 @@ static struct block_column column_of(const struct block *table, int cell) {
 }
 
 static bool is_column_shown(const struct block *table, int cell) {
-    for (const struct block *row = table->next; block_is_row(row); row = row->next) {
-        if (row->cell[cell][0] != '\0')
+    for (const struct block *info = table->next; block_is_row(info); info = info->next) {
+        if (info->cell[cell][0] != '\0')
             return true;
     }
 
@@ -68,7 +68,7 @@ void document_add_text(struct document *self, enum block_kind kind, enum tone to
 
     block->kind = kind;
     block->tone = tone;
-    block->is_minor = self->adds_minor;
+    block->is_minor = self->marks_new_blocks_minor;
     memcpy(block->text, text, bytes);
     find_cells(block);
 
@@ -82,7 +82,7 @@ __attribute__((format(printf, 4, 0))) static void add_formatted(struct document 
                                                                 enum tone tone, const char *format,
                                                                 va_list arguments) {
     struct text text = text_local(FORMATTED_BYTES);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     document_add_text(self, kind, tone, text.data);
 }
 
@@ -115,18 +115,18 @@ void document_add_plots(struct document *self, struct timeline_window whole) {
     struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
     add_timeline(self, whole);
 
-    const bool was_minor = self->adds_minor;
-    const int count = timeline_close_ups(whole, close_up);
-    self->adds_minor = true;
+    const bool was_minor = self->marks_new_blocks_minor;
+    const int count = timeline_find_close_ups(whole, close_up);
+    self->marks_new_blocks_minor = true;
     for (int i = 0; i < count; i++) {
         struct text from = text_local(64), until = text_local(64);
-        timeline_add_time(whole.timeline, close_up[i].from_us, &from);
-        timeline_add_time(whole.timeline, close_up[i].until_us, &until);
+        timeline_append_time(whole.timeline, close_up[i].from_us, &from);
+        timeline_append_time(whole.timeline, close_up[i].until_us, &until);
         document_add(self, BLOCK_SUBHEADING, "Close-up: %s to %s", from.data, until.data);
         add_timeline(self, close_up[i]);
     }
 
-    self->adds_minor = was_minor;
+    self->marks_new_blocks_minor = was_minor;
 }
 
 void document_free(struct document *self) {

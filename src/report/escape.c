@@ -40,7 +40,7 @@ void escape_html_sentence(FILE *out, const char *string) {
             print(out, "<code>%.*s</code>", (int)quoted - 2, at + 1);
             at += quoted;
         } else {
-            at += text_add_escaped_char(&character, at);
+            at += text_append_escaped_char(&character, at);
             escape_html(out, character.data);
         }
     }

@@ -54,13 +54,13 @@ static enum err check_file(struct overwrite_policy policy, const char *path,
                             "--report: `%.200s`; expected a name that ends in .html or .md, or "
                             "\"$GITHUB_STEP_SUMMARY\"",
                             path);
-    /* output_check() cannot see this, since the trace does not exist yet. */
-    if (policy.trace != NULL && text_equal(policy.trace, path))
+    /* output_check_overwrite() cannot see this, since the trace does not exist yet. */
+    if (policy.trace_path != NULL && text_equal(policy.trace_path, path))
         return output_error(path, ERR_USAGE, "--trace names the same file", info);
 
     /* Appending destroys nothing, so the summary may be a file of any kind. */
     policy.force |= output_is_step_summary(path);
-    const enum err err = output_check(policy, path, output_kind_of(format), info);
+    const enum err err = output_check_overwrite(policy, path, output_kind_of(format), info);
     return err != ERR_NONE ? err : output_check_writable(path, info);
 }
 
@@ -115,7 +115,7 @@ int report_files_write(const struct report_request *request, const struct docume
         struct err_info info = { "" };
 
         const enum err err = report_file_write(request->overwrite, path, document, &info);
-        code = exit_code_worse(code, exit_code_report(err, &info));
+        code = exit_code_most_severe(code, exit_code_report(err, &info));
         if (err == ERR_NONE && !request->is_quiet)
             print(stderr, "The report is in %s.\n", path);
     }

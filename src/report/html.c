@@ -36,7 +36,7 @@ static void put_code(FILE *out, const char *lines) {
             continue;
         }
 
-        lines += text_add_escaped_char(&character, lines);
+        lines += text_append_escaped_char(&character, lines);
         escape_html(out, character.data);
     }
 
@@ -63,16 +63,16 @@ static const struct block *put_table(FILE *out, const struct block *head) {
         put_cell(out, "th", column[i].style, column[i].heading);
 
     fputs("</tr></thead>\n<tbody>\n", out);
-    const struct block *row = head->next;
-    for (; block_is_row(row); row = row->next) {
-        print(out, "<tr class=\"%s\">", tone_styles[row->tone]);
+    const struct block *info = head->next;
+    for (; block_is_row(info); info = info->next) {
+        print(out, "<tr class=\"%s\">", tone_styles[info->tone]);
         for (int i = 0; i < columns; i++)
-            put_cell(out, "td", column[i].style, row->cell[column[i].cell]);
+            put_cell(out, "td", column[i].style, info->cell[column[i].cell]);
         fputs("</tr>\n", out);
     }
 
     fputs("</tbody></table></div>\n", out);
-    return row;
+    return info;
 }
 
 /* Writes consecutive metrics as cards, and returns the block after them. */
@@ -156,7 +156,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
     case BLOCK_ROW: /* handled by put_table() */
         break;
     case BLOCK_TIMELINE:
-        plot_svg_figure(out, block->window);
+        plot_svg_write_figure(out, block->window);
         break;
     case BLOCK_FOLD:
         put_between(out, "<details><summary>", block->text, "</summary>\n");
@@ -181,9 +181,9 @@ void html_write(FILE *out, const struct document *document) {
                                   "<meta name=\"viewport\" content=\"width=device-width\">\n");
     put_between(out, "<title>", has_title ? block->text : "ringleader", "</title>\n");
     fputs("<style>\n", out);
-    print_lines(out, report_style->bytes);
+    print_lines(out, report_style->contents);
     fputs("</style>\n</head>\n<body>\n", out);
-    plot_svg_patterns(out);
+    plot_svg_write_patterns(out);
 
     fputs("<main>\n", out);
     while (block != NULL)

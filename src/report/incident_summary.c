@@ -54,8 +54,8 @@ static void add_step(struct incident_collector *self, const struct incident_step
 
 static void on_dropped(struct incident_sink *sink, const struct incident_step *step) {
     struct incident_collector *self = (struct incident_collector *)sink;
-    if (!incident_step_has(step, IS_CONTEXT))
-        self->dropped++;
+    if (!incident_step_has_flag(step, IS_CONTEXT))
+        self->dropped_count++;
     else if (self->all.count < INCIDENT_SUMMARY_STEPS_MAX - INCIDENT_STEPS_MAX)
         add_step(self, step);
     else
@@ -64,7 +64,7 @@ static void on_dropped(struct incident_sink *sink, const struct incident_step *s
 
 static bool has_cause(const struct incident_step *steps, int count) {
     for (int i = 0; i < count; i++) {
-        if (incident_step_has(&steps[i], IS_CAUSE))
+        if (incident_step_has_flag(&steps[i], IS_CAUSE))
             return true;
     }
 
@@ -82,19 +82,19 @@ static void on_incident(struct incident_sink *sink, const struct incident_step *
 
     self->previous_count = 0;
     for (int i = 0; i < count; i++) {
-        if (self->has_failed || incident_step_has(&steps[i], IS_CONTEXT))
+        if (self->has_failed || incident_step_has_flag(&steps[i], IS_CONTEXT))
             add_step(self, &steps[i]);
         else
             self->previous[self->previous_count++] = steps[i];
     }
 
     if (self->has_failed) {
-        self->all.omitted_count += self->dropped;
+        self->all.omitted_count += self->dropped_count;
         *self->out = self->all;
     }
 
     self->has_failed = false;
-    self->dropped = 0;
+    self->dropped_count = 0;
 }
 
 void incident_collector_init(struct incident_collector *self, struct incident_summary *out) {
@@ -105,38 +105,39 @@ void incident_collector_init(struct incident_collector *self, struct incident_su
     out->omitted_count = 0;
 }
 
-void incident_collector_on_event(struct incident_collector *self, const struct state *before,
-                                 const struct event *event) {
-    incident_on_event(&self->incident, before, event);
+void incident_collector_handle_event(struct incident_collector *self, const struct state *before,
+                                     const struct event *event) {
+    incident_handle_event(&self->incident, before, event);
 }
 
-void incident_collector_on_failure(struct incident_collector *self) {
+void incident_collector_mark_failure(struct incident_collector *self) {
     self->has_failed = true;
 }
 
-void incident_collector_end(struct incident_collector *self, const struct state *state) {
+void incident_collector_finish(struct incident_collector *self, const struct state *state) {
     if (!self->has_failed || self->incident.count == 0)
         return;
 
-    incident_on_time(&self->incident, state, state->now_us);
+    incident_handle_time(&self->incident, state, state->now_us);
     on_incident(&self->sink, self->incident.steps, self->incident.count);
 }
 
-void incident_step_add_line(const struct incident_step *step, struct text *out) {
-    text_addf(out, "%10s  ", compact_timestamp(step->t_us).data);
+void incident_step_append_line(const struct incident_step *step, struct text *out) {
+    text_appendf(out, "%10s  ", compact_timestamp(step->t_us).data);
     incident_step_describe(step, INCIDENT_FULL, out);
 }
 
-bool incident_summary_line(const struct incident_summary *self, int number, struct text *out) {
+bool incident_summary_append_line(const struct incident_summary *self, int number,
+                                  struct text *out) {
     if (number < self->count) {
-        incident_step_add_line(&self->steps[number], out);
+        incident_step_append_line(&self->steps[number], out);
         return true;
     }
     if (number > self->count || self->omitted_count == 0)
         return false;
 
-    text_addf(out, "%12s(%" PRIu64 " step%s left out: see `ringleader explain -v TRACE`)", "",
-              self->omitted_count, self->omitted_count == 1 ? " is" : "s are");
+    text_appendf(out, "%12s(%" PRIu64 " step%s left out: see `ringleader explain -v TRACE`)", "",
+                 self->omitted_count, self->omitted_count == 1 ? " is" : "s are");
     return true;
 }
 

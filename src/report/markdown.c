@@ -58,26 +58,26 @@ static const struct block *put_table(FILE *out, const struct block *head, int ro
     fputc('\n', out);
 
     int count = 0;
-    for (const struct block *row = head->next; block_is_row(row); row = row->next)
+    for (const struct block *info = head->next; block_is_row(info); info = info->next)
         count++;
 
-    const struct block *row = head->next;
-    for (int nth = 0; nth < count; nth++, row = row->next) {
+    const struct block *info = head->next;
+    for (int nth = 0; nth < count; nth++, info = info->next) {
         if (count > rows_max && nth == rows_max / 2)
             print(out, "| … | *%d rows are left out. " SEE_HTML "* |\n", count - rows_max);
         if (nth >= rows_max / 2 && nth < count - rows_max / 2)
             continue;
 
         /* Highlight the cell that names the row, which in a log follows the time. */
-        const bool is_highlighted = row->tone == TONE_BAD || row->tone == TONE_STRONG;
+        const bool is_highlighted = info->tone == TONE_BAD || info->tone == TONE_STRONG;
         fputc('|', out);
         for (int i = 0; i < columns; i++)
-            put_cell(out, row->cell[column[i].cell],
+            put_cell(out, info->cell[column[i].cell],
                      is_highlighted && i == (head->kind == BLOCK_LOG));
         fputc('\n', out);
     }
 
-    return row;
+    return info;
 }
 
 /* Writes consecutive metrics as a table, and returns the block after them. */
@@ -160,7 +160,7 @@ static const struct block *put_block(FILE *out, const struct block *block,
     case BLOCK_ROW: /* handled by put_table() */
         break;
     case BLOCK_TIMELINE:
-        plot_text_block(out, block->window);
+        plot_text_write_block(out, block->window);
         break;
     case BLOCK_FOLD:
         /* This line is HTML, in which GitHub does not parse Markdown. */

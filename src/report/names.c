@@ -25,7 +25,7 @@ struct common_affixes {
 /* Makes a printable copy of the name, "?" if it is empty, and finds where its characters begin. */
 static void index_name(struct indexed_name *out, const char *name) {
     struct text text = text_init(out->text, sizeof out->text);
-    text_addf(&text, "%s", name[0] != '\0' ? name : "?");
+    text_appendf(&text, "%s", name[0] != '\0' ? name : "?");
     out->count = 0;
     size_t at = 0;
 
@@ -96,8 +96,8 @@ static struct common_affixes find_common_affixes(const struct indexed_name *name
 }
 
 /* Appends the characters of the name from `from` up to, but not including, `to`. */
-static void add_part(struct text *out, const struct indexed_name *name, int from, int to) {
-    text_add_n(out, name->text + name->at[from], (size_t)(name->at[to] - name->at[from]));
+static void append_part(struct text *out, const struct indexed_name *name, int from, int to) {
+    text_append_n(out, name->text + name->at[from], (size_t)(name->at[to] - name->at[from]));
 }
 
 /* How to abbreviate a name that is still too long.  The last style always gives distinct names. */
@@ -113,24 +113,24 @@ static void abbreviate(struct text *out, const struct indexed_name *name,
     const int end = name->count - common_affixes.tail, space = cols - (common_affixes.head > 0);
     if (style == NUMBERED) {
         /* Two columns go to "#3".  With at most 10 nodes, the last digits all differ. */
-        add_part(out, name, 0, name->count < cols - 2 ? name->count : cols - 2);
-        text_addf(out, "#%d", number % 10);
+        append_part(out, name, 0, name->count < cols - 2 ? name->count : cols - 2);
+        text_appendf(out, "#%d", number % 10);
     } else if (end - common_affixes.head <= space) {
         if (common_affixes.head > 0)
-            text_add(out, "…");
-        add_part(out, name, common_affixes.head, end);
+            text_append(out, "…");
+        append_part(out, name, common_affixes.head, end);
     } else if (style == KEEP_BEGINNING) {
         if (common_affixes.head > 0)
-            text_add(out, "…");
-        add_part(out, name, common_affixes.head, common_affixes.head + space - 1);
-        text_add(out, "…");
+            text_append(out, "…");
+        append_part(out, name, common_affixes.head, common_affixes.head + space - 1);
+        text_append(out, "…");
     } else {
         /* KEEP_END and KEEP_BOTH: the `first` characters of the whole name, "…", and as much of
          * its end as fits. */
         const int first = style == KEEP_BOTH ? (cols - 1) / 2 : 0;
-        add_part(out, name, 0, first);
-        text_add(out, "…");
-        add_part(out, name, end - (cols - 1 - first), end);
+        append_part(out, name, 0, first);
+        text_append(out, "…");
+        append_part(out, name, end - (cols - 1 - first), end);
     }
 }
 
@@ -145,7 +145,7 @@ static bool are_distinct(const struct names *self, int count) {
     return true;
 }
 
-void names_fit(struct names *out, const struct names *full, int cols) {
+void names_shorten(struct names *out, const struct names *full, int cols) {
     struct indexed_name names[NODES_MAX];
     const int count = full->count;
     REQUIRE(count >= 1);
@@ -169,7 +169,7 @@ void names_fit(struct names *out, const struct names *full, int cols) {
     }
 }
 
-int names_cols(const struct names *self) {
+int names_max_cols(const struct names *self) {
     int most = 0;
     for (int i = 0; i < NODES_MAX; i++) {
         if (text_columns(self->name[i]) > most)

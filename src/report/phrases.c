@@ -51,16 +51,16 @@ static const struct report_phrases defaults = {
 };
 
 void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out) {
-    text_addf(out, "This test ran %d node%s of %s%s", header->elect.nodes,
-              plural(header->elect.nodes),
-              header->subject->speaks_node_protocol ? "the program " : "", name);
-    text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time."
-                                                   : " in a simulation.");
+    text_appendf(out, "This test ran %d node%s of %s%s", header->elect.nodes,
+                 plural(header->elect.nodes),
+                 header->subject->speaks_node_protocol ? "the program " : "", name);
+    text_append(out, header->engine == ENGINE_THREADS ? " on one machine, in real time."
+                                                      : " in a simulation.");
 
     if (!set_is_empty(kinds_non_members(&header->programs.kinds))) {
-        text_add_char(out, ' ');
+        text_append_char(out, ' ');
         kinds_describe(&header->programs.kinds, out);
-        text_add_char(out, '.');
+        text_append_char(out, '.');
     }
 }
 
@@ -82,7 +82,7 @@ struct report_phrases phrases_of(const struct trace_header *header) {
     text_copy(self.name, sizeof self.name, default_name(header));
     phrases_describe_nodes(header, self.name, &description);
 
-    if (programs_have_many_leaders(&header->programs)) {
+    if (programs_are_multi_primary(&header->programs)) {
         self.definition[SUMMARY_FAILOVER] =
             "Every node that takes writes is a primary, so none has to take over from another.";
         self.definition[SUMMARY_SPLIT_BRAIN] =
@@ -101,9 +101,9 @@ struct report_phrases phrases_of(const struct trace_header *header) {
     return self;
 }
 
-void phrases_add_broken_rules(const struct trace_header *header, struct text *out) {
+void phrases_append_broken_rules(const struct trace_header *header, struct text *out) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_is_broken(header->elect.broken, rule))
-            text_addf(out, ", with the rule %s switched off", rule_table[rule].name);
+        if (rule_is_broken(header->elect.broken_rules, rule))
+            text_appendf(out, ", with the rule %s switched off", rule_table[rule].name);
     }
 }

@@ -63,7 +63,7 @@ static bool is_used(struct timeline_window window, int lane) {
 
 void plot_init(struct plot *self, struct timeline_window window, int name_columns) {
     *self = (struct plot){ .window = window };
-    names_fit(&self->names, &window.timeline->names, name_columns);
+    names_shorten(&self->names, &window.timeline->names, name_columns);
     for (uint8_t node = 0; node < self->names.count; node++)
         self->lane[self->lane_count++] = node;
 
@@ -73,19 +73,19 @@ void plot_init(struct plot *self, struct timeline_window window, int name_column
     }
 }
 
-double plot_column(const struct plot *self, int64_t t_us) {
+double plot_time_to_column(const struct plot *self, int64_t t_us) {
     const struct timeline_window *window = &self->window;
     return (double)(t_us - window->from_us) / (double)(window->until_us - window->from_us) *
            self->columns;
 }
 
-int64_t plot_time_us(const struct plot *self, double column) {
+int64_t plot_column_to_time_us(const struct plot *self, double column) {
     const struct timeline_window *window = &self->window;
     return window->from_us +
            (int64_t)(column / self->columns * (double)(window->until_us - window->from_us));
 }
 
-bool plot_contains(const struct plot *self, int64_t t_us) {
+bool plot_contains_time(const struct plot *self, int64_t t_us) {
     return self->window.from_us <= t_us && t_us <= self->window.until_us;
 }
 
@@ -168,8 +168,8 @@ int plot_segments(const struct plot *self, int lane, struct plot_segment out[PLO
     int count = 0;
 
     for (int column = 0; column < self->columns; column++) {
-        struct plot_segment segment =
-            column_content(&cursor, plot_time_us(self, column), plot_time_us(self, column + 1));
+        struct plot_segment segment = column_content(&cursor, plot_column_to_time_us(self, column),
+                                                     plot_column_to_time_us(self, column + 1));
         if (segment.interval.state == LANE_NONE)
             continue;
 
@@ -192,26 +192,27 @@ int plot_segments(const struct plot *self, int lane, struct plot_segment out[PLO
 }
 
 /* Adds the names of these nodes with blanks between them. */
-static void add_side(const struct plot *self, struct node_set side, struct text *out) {
+static void append_side(const struct plot *self, struct node_set side, struct text *out) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(side, node))
-            text_addf(out, "%s%s", node == set_first(side) ? "" : " ", self->names.name[node]);
+            text_appendf(out, "%s%s", node == set_first(side) ? "" : " ", self->names.name[node]);
     }
 }
 
-void plot_describe(const struct plot *self, const struct plot_segment *segment, struct text *out) {
+void plot_describe_segment(const struct plot *self, const struct plot_segment *segment,
+                           struct text *out) {
     const struct lane_interval *interval = &segment->interval;
     const struct node_set minority = { (uint16_t)interval->detail };
-    text_add(out, plot_lane_style(self, interval->state)->label);
+    text_append(out, plot_lane_style(self, interval->state)->label);
 
     if (interval->state == LANE_LEADER && interval->detail != TERM_NONE && interval->detail != 0) {
-        text_addf(out, ", %s %s", self->window.timeline->term_name,
-                  short_term(interval->detail).data);
+        text_appendf(out, ", %s %s", self->window.timeline->term_name,
+                     short_term(interval->detail).data);
     } else if (interval->state == LANE_PARTITION && !set_is_empty(minority)) {
-        text_add(out, ": ");
-        add_side(self, minority, out);
-        text_add(out, " | ");
-        add_side(self, set_minus(set_all(self->names.count), minority), out);
+        text_append(out, ": ");
+        append_side(self, minority, out);
+        text_append(out, " | ");
+        append_side(self, set_minus(set_all(self->names.count), minority), out);
     }
 }
 
@@ -252,12 +253,12 @@ static struct short_text clock_label(int64_t local_us, int64_t step_us) {
     struct short_text label;
     struct text text = text_init(label.data, sizeof label.data);
     if (calendar_time_of_day(local_us) == 0) {
-        calendar_add_date(&text, local_us, DATE_WITHOUT_YEAR);
+        calendar_append_date(&text, local_us, DATE_WITHOUT_YEAR);
         return label;
     }
 
     const int digits = step_us >= US_PER_S ? 0 : step_us >= 100 * US_PER_MS ? 1 : 3;
-    calendar_add_time(&text, local_us, digits);
+    calendar_append_time(&text, local_us, digits);
     if (step_us >= US_PER_MINUTE)
         label.data[sizeof "22:03" - 1] = '\0';
     return label;
@@ -265,15 +266,15 @@ static struct short_text clock_label(int64_t local_us, int64_t step_us) {
 
 int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_TICKS_MAX]) {
     const struct timeline_window *window = &self->window;
-    const int64_t step_us = round_step_us(plot_time_us(self, spacing) - window->from_us);
+    const int64_t step_us = round_step_us(plot_column_to_time_us(self, spacing) - window->from_us);
     /* For logs, align the ticks to the time of day. */
-    const int64_t offset_us = has_wall_clock(self) ? window->timeline->wall_clock.began_us : 0;
+    const int64_t offset_us = has_wall_clock(self) ? window->timeline->wall_clock.origin_us : 0;
     const int64_t past_us = time_plus(window->from_us, offset_us) % step_us;
     int64_t t_us = window->from_us + (step_us - past_us) % step_us;
     int count = 0;
 
     for (; t_us <= window->until_us && count < PLOT_TICKS_MAX; t_us += step_us) {
-        out[count].column = plot_column(self, t_us);
+        out[count].column = plot_time_to_column(self, t_us);
         out[count++].label = has_wall_clock(self) ? clock_label(time_plus(t_us, offset_us), step_us)
                                                   : elapsed_label(t_us, step_us);
     }
@@ -285,23 +286,23 @@ void plot_describe_axis(const struct plot *self, struct text *out) {
     if (has_wall_clock(self)) {
         const struct timeline *timeline = self->window.timeline;
         const struct wall_clock *clock = &timeline->wall_clock;
-        const int64_t from_us = clock->began_us + self->window.from_us;
-        text_add(out, "The axis begins at ");
-        calendar_add_date(out, from_us, clock->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-        text_add_char(out, ' ');
-        calendar_add_time(out, from_us, 1);
-        text_addf(out, " %s, by the clock of %s.", clock->zone.data,
-                  timeline->names.name[clock->node]);
+        const int64_t from_us = clock->origin_us + self->window.from_us;
+        text_append(out, "The axis begins at ");
+        calendar_append_date(out, from_us, clock->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+        text_append_char(out, ' ');
+        calendar_append_time(out, from_us, 1);
+        text_appendf(out, " %s, by the clock of %s.", clock->zone.data,
+                     timeline->names.name[clock->node]);
     } else {
-        text_addf(out, "The axis shows the %s since the nodes were started.",
-                  header_of(self)->engine == ENGINE_THREADS ? "time" : "simulated time");
+        text_appendf(out, "The axis shows the %s since the nodes were started.",
+                     header_of(self)->engine == ENGINE_THREADS ? "time" : "simulated time");
     }
 
     /* Several timelines may share an axis, which is then as long as the longest. */
-    if (plot_column(self, self->window.timeline->end_us) < 0.95 * self->columns) {
-        text_add(out, " This run ended at ");
-        timeline_add_time(self->window.timeline, self->window.timeline->end_us, out);
-        text_add_char(out, '.');
+    if (plot_time_to_column(self, self->window.timeline->end_us) < 0.95 * self->columns) {
+        text_append(out, " This run ended at ");
+        timeline_append_time(self->window.timeline, self->window.timeline->end_us, out);
+        text_append_char(out, '.');
     }
 }
 
@@ -309,15 +310,15 @@ void plot_describe_axis(const struct plot *self, struct text *out) {
 
 int64_t plot_bar_us(const struct plot *self, int columns) {
     int64_t bar_us = self->window.timeline->bin_us;
-    while (bar_us < plot_time_us(self, columns) - self->window.from_us)
+    while (bar_us < plot_column_to_time_us(self, columns) - self->window.from_us)
         bar_us *= 2;
     return bar_us;
 }
 
-struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us) {
+struct plot_rate plot_write_rate(const struct plot *self, int64_t bar_us, int64_t t_us) {
     const struct timeline *timeline = self->window.timeline;
     const int64_t bins = bar_us / timeline->bin_us, first = t_us / bar_us * bins;
-    struct write_bin sum = { 0 };
+    struct rate_bin sum = { 0 };
     for (int64_t i = first; i < first + bins && i < TIMELINE_BINS; i++) {
         sum.acknowledged += timeline->bin[i].acknowledged;
         sum.lost += timeline->bin[i].lost;
@@ -336,11 +337,11 @@ struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us
     return (struct plot_rate){ (double)sum.acknowledged / seconds, (double)sum.lost / seconds };
 }
 
-double plot_highest_rate(const struct plot *self, int64_t bar_us) {
+double plot_highest_write_rate(const struct plot *self, int64_t bar_us) {
     double highest = 0;
     for (int64_t t_us = self->window.from_us / bar_us * bar_us; t_us < self->window.until_us;
          t_us += bar_us) {
-        const double rate = plot_rate(self, bar_us, t_us).acknowledged;
+        const double rate = plot_write_rate(self, bar_us, t_us).acknowledged;
         if (rate > highest)
             highest = rate;
     }
@@ -368,7 +369,7 @@ int plot_app_series(const struct plot *self, int columns, struct plot_series out
     enum { SUCCESSES_PER_BAR = 3, BARS_MIN = 8 };
     static const char *const names[SERIES_COUNT] = { "app ok/s", "errors/s" };
     const struct timeline *timeline = self->window.timeline;
-    if (timeline->app[SERIES_SUCCESSES] + timeline->app[SERIES_ERRORS] == 0)
+    if (timeline->app_total[SERIES_SUCCESSES] + timeline->app_total[SERIES_ERRORS] == 0)
         return 0;
 
     const double baseline_per_s = timeline->app_baseline_per_s;
@@ -379,7 +380,7 @@ int plot_app_series(const struct plot *self, int columns, struct plot_series out
 
     int count = 0;
     for (enum app_series series = 0; series < SERIES_COUNT; series++) {
-        if (timeline->app[series] == 0)
+        if (timeline->app_total[series] == 0)
             continue;
 
         const double reference = series == SERIES_SUCCESSES ? baseline_per_s : 0;

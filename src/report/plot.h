@@ -41,11 +41,11 @@ struct plot_rate {
 void plot_init(struct plot *self, struct timeline_window window, int name_columns);
 
 /* Converts a time to a position, which is from 0 to `columns` within the window. */
-double plot_column(const struct plot *self, int64_t t_us);
-/* The inverse of plot_column(). */
-int64_t plot_time_us(const struct plot *self, double column);
+double plot_time_to_column(const struct plot *self, int64_t t_us);
+/* The inverse of plot_time_to_column(). */
+int64_t plot_column_to_time_us(const struct plot *self, double column);
 /* Returns true if `t_us` is within the window, including both ends. */
-bool plot_contains(const struct plot *self, int64_t t_us);
+bool plot_contains_time(const struct plot *self, int64_t t_us);
 
 /* Returns how a state is drawn; static storage. */
 const struct lane_style *plot_lane_style(const struct plot *self, enum lane_state state);
@@ -55,7 +55,8 @@ const char *plot_lane_name(const struct plot *self, int lane);
  * one column rather than omitted. */
 int plot_segments(const struct plot *self, int lane, struct plot_segment out[PLOT_COLUMNS_MAX]);
 /* Describes a segment: "leader, term 2", "A | B C", "3.3 s". */
-void plot_describe(const struct plot *self, const struct plot_segment *segment, struct text *out);
+void plot_describe_segment(const struct plot *self, const struct plot_segment *segment,
+                           struct text *out);
 
 /* Chooses round times at least `spacing` columns apart, and returns their number. */
 int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_TICKS_MAX]);
@@ -66,9 +67,9 @@ void plot_describe_axis(const struct plot *self, struct text *out);
  * which have no bins. */
 int64_t plot_bar_us(const struct plot *self, int columns);
 /* Returns the rate in the bar of this width that contains t_us. */
-struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us);
+struct plot_rate plot_write_rate(const struct plot *self, int64_t bar_us, int64_t t_us);
 /* Returns the highest rate of acknowledged writes among the bars in the window. */
-double plot_highest_rate(const struct plot *self, int64_t bar_us);
+double plot_highest_write_rate(const struct plot *self, int64_t bar_us);
 
 /* The bars of one series of the application. */
 struct plot_series {

@@ -100,8 +100,8 @@ static void end_with_title(FILE *out, const char *element, const char *title) {
 /* The position of a mark's label. */
 struct label {
     struct text text;
-    int x;   /* of the mark */
-    int row; /* counted upwards from the lanes; -1 if there is no space */
+    int x;    /* of the mark */
+    int info; /* counted upwards from the lanes; -1 if there is no space */
     bool to_the_left;
 };
 
@@ -116,37 +116,37 @@ struct label_rows {
 static void place_label(const struct drawing *self, const struct timeline_mark *mark, int count,
                         int *next, struct label_rows *rows, struct label *label) {
     const struct timeline_mark *first = &mark[(*next)++];
-    const int column = (int)plot_column(&self->plot, first->t_us);
+    const int column = (int)plot_time_to_column(&self->plot, first->t_us);
     uint64_t others = first->merged_count;
     for (; *next < count && mark[*next].kind == first->kind &&
-           (int)plot_column(&self->plot, mark[*next].t_us) == column;
+           (int)plot_time_to_column(&self->plot, mark[*next].t_us) == column;
          ++*next)
         others += 1 + mark[*next].merged_count;
 
-    text_add(&label->text, first->label);
+    text_append(&label->text, first->label);
     if (others > 0)
-        text_addf(&label->text, " (and %" PRIu64 " more event%s)", others, plural(others));
+        text_appendf(&label->text, " (and %" PRIu64 " more event%s)", others, plural(others));
 
     const int width = text_width(label->text.data) + 6;
     label->x = self->left + column;
     /* The label also moves to the left of its line if the next mark's line would cross it. */
     const bool is_crossed =
-        *next < count && plot_column(&self->plot, mark[*next].t_us) < column + width;
+        *next < count && plot_time_to_column(&self->plot, mark[*next].t_us) < column + width;
     label->to_the_left = column + width > self->plot.columns + RIGHT_MARGIN ||
                          (is_crossed && label->x - width >= rows->end[0]);
     const int begin = label->to_the_left ? label->x - width : label->x;
 
-    label->row = -1;
+    label->info = -1;
     if (self->is_crowded && first->kind == MARK_FAULT)
         return;
 
-    for (int row = 0; row < LABEL_ROWS_MAX && label->row < 0; row++) {
-        if (begin < rows->end[row])
+    for (int info = 0; info < LABEL_ROWS_MAX && label->info < 0; info++) {
+        if (begin < rows->end[info])
             continue;
-        label->row = row;
-        rows->end[row] = begin + width;
-        if (row >= rows->count)
-            rows->count = row + 1;
+        label->info = info;
+        rows->end[info] = begin + width;
+        if (info >= rows->count)
+            rows->count = info + 1;
     }
 }
 
@@ -154,7 +154,7 @@ static int count_marks(const struct plot *plot) {
     int count, shown = 0;
     const struct timeline_mark *mark = timeline_marks(plot->window.timeline, &count);
     for (int i = 0; i < count; i++)
-        shown += plot_contains(plot, mark[i].t_us);
+        shown += plot_contains_time(plot, mark[i].t_us);
     return shown;
 }
 
@@ -164,22 +164,22 @@ enum mark_layer { MEASURE_MARKS, DRAW_LINES, DRAW_LABELS };
  * the lanes. */
 static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
                       const struct label *label, enum mark_layer layer) {
-    const int baseline = self->lanes_top - MARK_HEIGHT - 4 - label->row * LABEL_ROW_HEIGHT;
-    if (layer == DRAW_LINES && label->row >= 0)
+    const int baseline = self->lanes_top - MARK_HEIGHT - 4 - label->info * LABEL_ROW_HEIGHT;
+    if (layer == DRAW_LINES && label->info >= 0)
         print(self->out, "<path class=\"%s-line\" d=\"M%d %dV%d\"/>\n", mark_styles[mark->kind],
               label->x, baseline - 10, self->bottom);
     if (layer != DRAW_LABELS)
         return;
 
     struct text title = text_local(200);
-    timeline_add_time(self->plot.window.timeline, mark->t_us, &title);
-    text_addf(&title, ": %s", label->text.data);
+    timeline_append_time(self->plot.window.timeline, mark->t_us, &title);
+    text_appendf(&title, ": %s", label->text.data);
     begin_mark(self->out, mark->kind, label->x, self->lanes_top - 1);
     end_with_title(self->out, "path", title.data);
     self->legend->mark[mark->kind] = true;
-    self->legend->unlabelled += label->row < 0;
+    self->legend->unlabelled += label->info < 0;
 
-    if (label->row >= 0)
+    if (label->info >= 0)
         put_text(self->out,
                  text_temp("%s-label%s", mark_styles[mark->kind], label->to_the_left ? " end" : ""),
                  label->x + (label->to_the_left ? -4 : 4), baseline, label->text.data);
@@ -195,7 +195,7 @@ static int draw_marks(struct drawing *self, enum mark_layer layer) {
     for (int next = 0; next < count;) {
         const struct timeline_mark *first = &mark[next];
         struct label label = { .text = text_local(100) };
-        if (!plot_contains(&self->plot, first->t_us)) {
+        if (!plot_contains_time(&self->plot, first->t_us)) {
             next++;
             continue;
         }
@@ -230,13 +230,13 @@ static void draw_segment(struct drawing *self, int lane, const struct plot_segme
     const struct lane_style *style_info = plot_lane_style(&self->plot, state);
     const int x = self->left + segment->column;
     struct text description = text_local(800), title = text_local(1000);
-    plot_describe(&self->plot, segment, &description);
+    plot_describe_segment(&self->plot, segment, &description);
     if (lane < NODES_MAX)
-        text_addf(&title, "%s: ", plot_lane_name(&self->plot, lane));
-    text_addf(&title, "%s, from ", description.data);
-    timeline_add_time(self->plot.window.timeline, segment->interval.from_us, &title);
-    text_add(&title, " to ");
-    timeline_add_time(self->plot.window.timeline, segment->until_us, &title);
+        text_appendf(&title, "%s: ", plot_lane_name(&self->plot, lane));
+    text_appendf(&title, "%s, from ", description.data);
+    timeline_append_time(self->plot.window.timeline, segment->interval.from_us, &title);
+    text_append(&title, " to ");
+    timeline_append_time(self->plot.window.timeline, segment->until_us, &title);
 
     begin_bar(self->out, style_info, x, segment->width, middle);
     /* Slivers are too narrow to hover over, and thousands of tooltips would double the file
@@ -264,9 +264,9 @@ static void draw_segment(struct drawing *self, int lane, const struct plot_segme
 static void draw_lanes(struct drawing *self) {
     struct plot_segment segment[PLOT_COLUMNS_MAX];
 
-    for (int row = 0; row < self->plot.lane_count; row++) {
-        const int lane = self->plot.lane[row];
-        const int middle = self->lanes_top + row * LANE_HEIGHT + LANE_HEIGHT / 2;
+    for (int info = 0; info < self->plot.lane_count; info++) {
+        const int lane = self->plot.lane[info];
+        const int middle = self->lanes_top + info * LANE_HEIGHT + LANE_HEIGHT / 2;
         put_text(self->out, lane < NODES_MAX ? "node end" : "axis end", self->left - 8, middle + 4,
                  plot_lane_name(&self->plot, lane));
 
@@ -328,8 +328,8 @@ static void draw_series(struct drawing *self, const struct plot_series *bars, in
     for (int64_t t_us = from_us / bar_us * bar_us; t_us < end_us; t_us += bar_us) {
         const double height = plot_app_rate(plot, bars, t_us) / top_rate * SERIES_HEIGHT;
         draw_bar(self, series_styles[bars->series], bottom,
-                 plot_column(plot, time_max(t_us, from_us)),
-                 plot_column(plot, time_min(t_us + bar_us, end_us)) - 1, 0,
+                 plot_time_to_column(plot, time_max(t_us, from_us)),
+                 plot_time_to_column(plot, time_min(t_us + bar_us, end_us)) - 1, 0,
                  height > 0 && height < 2 ? 2 : height);
     }
 
@@ -345,13 +345,13 @@ static void draw_writes(struct drawing *self) {
     const struct plot *plot = &self->plot;
     const int64_t bar_us = plot_bar_us(plot, BAR_WIDTH_MIN);
     const int64_t end_us = time_min(plot->window.until_us, plot->window.timeline->end_us);
-    const double top_rate = round_up(plot_highest_rate(plot, bar_us));
+    const double top_rate = round_up(plot_highest_write_rate(plot, bar_us));
     draw_scale(self, "writes/s", top_rate, self->writes_top, self->bottom);
 
     for (int64_t t_us = plot->window.from_us / bar_us * bar_us; t_us < end_us; t_us += bar_us) {
-        const struct plot_rate rate = plot_rate(plot, bar_us, t_us);
-        const double from = plot_column(plot, time_max(t_us, plot->window.from_us));
-        const double until = plot_column(plot, time_min(t_us + bar_us, end_us)) - 1;
+        const struct plot_rate rate = plot_write_rate(plot, bar_us, t_us);
+        const double from = plot_time_to_column(plot, time_max(t_us, plot->window.from_us));
+        const double until = plot_time_to_column(plot, time_min(t_us + bar_us, end_us)) - 1;
         double lost = rate.lost / top_rate * WRITES_HEIGHT;
         /* A single lost write among thousands must still be seen. */
         if (lost > 0 && lost < 3)
@@ -391,7 +391,7 @@ static void draw(FILE *out, struct timeline_window window, int width, struct leg
     struct drawing self = { .out = out, .legend = legend };
     const bool has_writes = window.timeline->acknowledged > 0;
     plot_init(&self.plot, window, width == WIDE ? 24 : 10);
-    self.left = names_cols(&self.plot.names) * LETTER_WIDTH + 14;
+    self.left = names_max_cols(&self.plot.names) * LETTER_WIDTH + 14;
     if (self.left < text_width("split brain"))
         self.left = text_width("split brain");
     self.plot.columns = width - self.left - RIGHT_MARGIN;
@@ -476,7 +476,7 @@ static void put_legend(FILE *out, const struct legend *legend) {
     fputs("</ul>\n", out);
 }
 
-void plot_svg_figure(FILE *out, struct timeline_window window) {
+void plot_svg_write_figure(FILE *out, struct timeline_window window) {
     struct legend legend = { 0 };
     struct plot plot;
     struct text caption = text_local(400);
@@ -488,7 +488,7 @@ void plot_svg_figure(FILE *out, struct timeline_window window) {
     plot_init(&plot, window, NAME_COLS_MIN);
     plot_describe_axis(&plot, &caption);
     if (legend.unlabelled > 0)
-        text_add(&caption, " Not every mark has space for its label; point at one to read it.");
+        text_append(&caption, " Not every mark has space for its label; point at one to read it.");
 
     fputs("<figcaption>", out);
     put_legend(out, &legend);
@@ -496,7 +496,7 @@ void plot_svg_figure(FILE *out, struct timeline_window window) {
     fputs("</figcaption>\n</figure>\n", out);
 }
 
-void plot_svg_patterns(FILE *out) {
+void plot_svg_write_patterns(FILE *out) {
     static const struct {
         const char *name, *path;
         int degrees;

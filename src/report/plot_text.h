@@ -6,4 +6,4 @@
 #include "report/timeline.h"
 
 /* Writes the block, with its legend and the labels of its marks. */
-void plot_text_block(FILE *out, struct timeline_window window);
+void plot_text_write_block(FILE *out, struct timeline_window window);

@@ -61,7 +61,7 @@ static void print_settings(FILE *out, const struct settings *settings) {
     /* A name derived from a file name need not be a single word. */
     struct settings printed = *settings;
     if (printed.name[strcspn(printed.name, " \t#")] != '\0')
-        printed.specified &= ~(SETTING_BIT(NAME));
+        printed.specified_mask &= ~(SETTING_BIT(NAME));
 
     struct text lines = text_local(2000);
     settings_print(&printed, &lines);
@@ -81,7 +81,7 @@ static bool takes_time(const struct scenario_line *line) {
 
 /* Appends the statement of an executed line.  In a non-interactive run, `ask` is a plain
  * command. */
-static void add_statement(const struct scenario_line *line, struct text *out) {
+static void append_statement(const struct scenario_line *line, struct text *out) {
     struct statement statement = line->statement;
     if (statement.kind == STATEMENT_ASK)
         statement.kind = STATEMENT_COMMAND;
@@ -104,7 +104,7 @@ static const struct scenario_line *print_for_each(FILE *out, const struct scenar
     print(out, "for each X\n");
     for (int i = 0; i < count; i++) {
         struct text statement = text_local(600);
-        scenario_add_loop_statement(&first[i], count, &statement);
+        scenario_append_loop_statement(&first[i], count, &statement);
         print_line(out, &first[i], statement.data);
     }
 
@@ -135,9 +135,9 @@ static void print_statements(FILE *out, const struct scenario *scenario) {
 
         print_extra_requirement(out, scenario, line);
         if (is_executed(line))
-            add_statement(line, &statement);
+            append_statement(line, &statement);
         else if (takes_time(line))
-            text_add(&statement, "say # This line only lets the time pass.");
+            text_append(&statement, "say # This line only lets the time pass.");
         else
             continue;
 
@@ -159,7 +159,7 @@ void reproduce_add_command(struct document *document, const char *command,
     print(code.out, "%s", command);
     if (scenario != NULL) {
         print_lines(code.out, BEGIN_LINES);
-        print_settings(code.out, &scenario->header);
+        print_settings(code.out, &scenario->settings);
         print_statements(code.out, scenario);
         print_lines(code.out, END_LINES);
     }
@@ -176,11 +176,11 @@ struct step_due {
 static void add_step(struct document *document, struct step_due due, const char *statement) {
     struct text when = text_local(100);
     if (due.at_us > 0)
-        text_addf(&when, "at %s", short_time(time_plus(due.at_us, due.later_us)).data);
+        text_appendf(&when, "at %s", short_time(time_plus(due.at_us, due.later_us)).data);
     else if (due.later_us > 0)
-        text_addf(&when, "after %s", short_time(due.later_us).data);
+        text_appendf(&when, "after %s", short_time(due.later_us).data);
     else
-        text_add(&when, "immediately");
+        text_append(&when, "immediately");
 
     document_add(document, BLOCK_ROW, "%s\t%s", when.data, statement);
 }
@@ -197,7 +197,7 @@ static void add_steps(struct document *document, const struct scenario *scenario
         struct text written = text_local(600), statement = text_local(600);
         const bool is_skipped = line->is_built_in_only && !header->subject->has_known_rules;
         int64_t us = timers_duration_us(timers, line->time);
-        if (!scenario_line_exists(line, header->elect.nodes))
+        if (!scenario_line_applies(line, header->elect.nodes))
             continue;
 
         /* As in scenario/runner.c, only a real-time run waits for a skipped line, and then for an
@@ -214,8 +214,8 @@ static void add_steps(struct document *document, const struct scenario *scenario
         if (is_skipped || !is_executed(line))
             continue;
 
-        add_statement(line, &written);
-        event_add_statement(written.data, timers, &statement);
+        append_statement(line, &written);
+        event_append_statement(written.data, timers, &statement);
         add_step(document, due, statement.data);
         due = (struct step_due){ 0 };
     }
@@ -225,20 +225,20 @@ static void add_steps(struct document *document, const struct scenario *scenario
 }
 
 /* Returns a copy with timer multiples converted for this run, or NULL if memory runs out. */
-static struct scenario *with_real_times(const struct scenario *scenario,
-                                        const struct trace_header *header) {
+static struct scenario *with_absolute_durations(const struct scenario *scenario,
+                                                const struct trace_header *header) {
     struct scenario *copy = malloc(sizeof *copy);
     if (copy == NULL)
         return NULL;
 
     *copy = *scenario;
-    scenario_use_real_times(copy, &header->elect.timers);
+    scenario_resolve_durations(copy, &header->elect.timers);
     return copy;
 }
 
-void reproduce_describe_seed(const struct command_line *line, const char *source,
-                             const char *configuration, uint64_t seed,
-                             const struct settings *program, struct text *out) {
+void reproduce_format_seed_command(const struct command_line *line, const char *source,
+                                   const char *configuration, uint64_t seed,
+                                   const struct settings *program, struct text *out) {
     const struct short_text digits = short_format("%" PRIu64, seed);
     const bool is_inline = text_equal(source, INLINE_SCENARIO_SOURCE);
     const struct command_line_edits changes = {
@@ -256,14 +256,15 @@ void reproduce_add_scenario(struct document *document, const struct command_line
                             const char *source, const char *configuration,
                             const struct scenario *scenario, const struct trace_header *header) {
     /* A file takes precedence over a built-in scenario of the same name. */
-    const bool is_built_in = (builtin_find(source) != NULL || catalog_scenario(source) != NULL) &&
-                             access(source, F_OK) != 0;
+    const bool is_built_in =
+        (builtin_find(source) != NULL || catalog_find_scenario(source) != NULL) &&
+        access(source, F_OK) != 0;
     struct text command = text_local(COMMAND_LINE_BYTES);
-    reproduce_describe_seed(line, is_built_in ? source : "-", configuration, header->seed,
-                            is_built_in ? NULL : &scenario->header, &command);
+    reproduce_format_seed_command(line, is_built_in ? source : "-", configuration, header->seed,
+                                  is_built_in ? NULL : &scenario->settings, &command);
 
     if (!is_built_in) {
-        struct scenario *timed = with_real_times(scenario, header);
+        struct scenario *timed = with_absolute_durations(scenario, header);
         document->is_out_of_memory |= timed == NULL;
         reproduce_add_command(document, command.data, timed);
         free(timed);
@@ -284,7 +285,7 @@ void reproduce_add_note(struct document *document, const struct trace_header *he
     if (header->engine == ENGINE_SIM)
         document_add(document, BLOCK_NOTE,
                      "A simulation with the same seed gives exactly the same result in %s.",
-                     header->program);
+                     header->tool_version);
     else if (header->engine == ENGINE_THREADS)
         document_add(document, BLOCK_NOTE,
                      "The nodes run in real time, so the numbers and even the choice of a leader "
@@ -325,8 +326,8 @@ static void print_recorded_settings(FILE *out, const struct trace_header *header
             continue;
 
         setting_print(&settings, setting, &commented);
-        text_addf(&commented, " # %s\n", phrases.setting_comment[setting]);
-        settings.specified &= ~(UINT64_C(1) << setting);
+        text_appendf(&commented, " # %s\n", phrases.setting_comment[setting]);
+        settings.specified_mask &= ~(UINT64_C(1) << setting);
     }
 
     print_settings(out, &settings);
@@ -335,7 +336,7 @@ static void print_recorded_settings(FILE *out, const struct trace_header *header
 
 bool reproduce_print_scenario(FILE *out, const struct scenario *scenario,
                               const struct trace_header *header) {
-    struct scenario *timed = with_real_times(scenario, header);
+    struct scenario *timed = with_absolute_durations(scenario, header);
     if (timed == NULL)
         return false;
 
@@ -357,28 +358,28 @@ void reproduce_print_recorded(FILE *out, const struct run_record *record) {
 
         const struct roles *roles = &run_record_context(record, i)->roles;
         roles_print(roles, &action[i].command, &record->header, &statement);
-        print_lines(out, roles_warning(roles, &record->header).line);
+        print_lines(out, roles_format_warning(roles, &record->header).line);
         print_timed(out, record, action[i].t_us, statement.data);
     }
 
     print_timed(out, record, record->timeline.end_us, "end");
 }
 
-void reproduce_describe_file(const struct trace_header *header, const char *path, int64_t for_us,
-                             struct text *out) {
+void reproduce_format_file_command(const struct trace_header *header, const char *path,
+                                   int64_t duration_us, struct text *out) {
     struct settings settings;
     settings_from_header(header, &settings);
 
     /* A scenario cannot contain shell commands, so those settings become options. */
     struct settings shell_settings = settings;
-    shell_settings.specified &= settings_command_line_only();
+    shell_settings.specified_mask &= settings_command_line_only();
 
     const struct parsed_option missing = phrases_of(header).missing_option;
-    const struct command_line line = { .command = "run",
+    const struct command_line line = { .subcommand = "run",
                                        .options = &missing,
                                        .option_count = missing.name != NULL ? 1 : 0 };
-    const bool has_time = for_us > 0 && for_us != TIME_NEVER;
-    const struct short_text time = short_duration(has_time ? for_us : 0);
+    const bool has_time = duration_us > 0 && duration_us != TIME_NEVER;
+    const struct short_text time = short_duration(has_time ? duration_us : 0);
     const struct command_line_edits changes = { .with = { { .name = has_time ? "time" : NULL,
                                                             .text = time.data } },
                                                 .operand = path,
@@ -396,7 +397,7 @@ void reproduce_add_recorded(struct document *document, const struct run_record *
         return;
     }
 
-    reproduce_describe_file(&record->header, "-", 0, &command);
+    reproduce_format_file_command(&record->header, "-", 0, &command);
     document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times%s:",
                  record->header.engine == ENGINE_SIM
                      ? ""

@@ -86,7 +86,8 @@ static bool is_same_step(const struct incident_step *one, const struct incident_
 }
 
 /* Returns the copy of a step in the list, or NULL. */
-static struct incident_step *find_copy(struct run_record *self, const struct incident_step *step) {
+static struct incident_step *find_recorded_step(struct run_record *self,
+                                                const struct incident_step *step) {
     struct incident_step *copy = (void *)self->steps.items.data;
     for (int i = step_count(self) - 1; i >= 0; i--) {
         if (is_same_step(&copy[i], step))
@@ -127,11 +128,11 @@ static void copy_steps(struct run_record *self, const struct incident *before,
         if (i < before->count && incident_step_equal(step, &before->steps[i]))
             continue;
 
-        struct incident_step *copy = find_copy(self, step);
+        struct incident_step *copy = find_recorded_step(self, step);
         const bool moves = copy == NULL || copy->t_us != step->t_us;
         if (copy == NULL) {
             add_item(self, &self->steps, step, sizeof *copy);
-            copy = find_copy(self, step);
+            copy = find_recorded_step(self, step);
         }
 
         if (copy == NULL)
@@ -146,7 +147,7 @@ static void copy_steps(struct run_record *self, const struct incident *before,
 static void copy_timeout_steps(struct run_record *self, const struct incident *incident,
                                int64_t now_us) {
     struct incident later = *incident;
-    incident_on_time(&later, &self->state, now_us);
+    incident_handle_time(&later, &self->state, now_us);
     copy_steps(self, incident, &later);
 }
 
@@ -170,12 +171,12 @@ static void remove_replaced(struct run_record *self, const struct incident *befo
                             int64_t now_us) {
     for (int i = before->count - 1; i >= 0 && before->steps[i].t_us == now_us; i--) {
         const struct incident_step *step = &before->steps[i];
-        if (!incident_step_has(step, IS_REPAIR) || !is_replaced(step, &self->incident))
+        if (!incident_step_has_flag(step, IS_REPAIR) || !is_replaced(step, &self->incident))
             continue;
 
         int count;
         const struct incident_step *list = run_record_steps(self, &count);
-        struct incident_step *copy = find_copy(self, step);
+        struct incident_step *copy = find_recorded_step(self, step);
         if (copy == NULL)
             continue;
 
@@ -186,7 +187,7 @@ static void remove_replaced(struct run_record *self, const struct incident *befo
 
 static void update_incident(struct run_record *self, const struct event *event) {
     const struct incident before = self->incident;
-    incident_on_event(&self->incident, &self->state, event);
+    incident_handle_event(&self->incident, &self->state, event);
 
     /* One call may end an incident and begin the next, and so hide the last steps of the first. */
     if (self->incident.began_us != before.began_us && before.count > 0)
@@ -229,14 +230,15 @@ static void update_nodes(struct run_record *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
         const enum lane_state state = run_record_lane_state(self, node, now_us);
         const uint32_t term = state == LANE_LEADER ? self->state.node[node].lease_term : 0;
-        timeline_set(&self->timeline, node, (struct lane_interval){ now_us, state, term });
+        timeline_begin_interval(&self->timeline, node,
+                                (struct lane_interval){ now_us, state, term });
     }
 }
 
 /* Updates the lanes at each timeout before `until_us`. */
 static void advance_time(struct run_record *self, int64_t until_us) {
-    for (int64_t t_us = state_next_change(&self->state, self->state.now_us); t_us < until_us;
-         t_us = state_next_change(&self->state, t_us))
+    for (int64_t t_us = state_next_change_us(&self->state, self->state.now_us); t_us < until_us;
+         t_us = state_next_change_us(&self->state, t_us))
         update_nodes(self, t_us);
 }
 
@@ -250,10 +252,10 @@ static void update_network(struct run_record *self, int64_t now_us) {
         interval.state = LANE_HELD_LINKS;
     else if (cuts_any(cuts))
         interval.state = cuts_are_clean(cuts) ? LANE_PARTITION : LANE_CUT_LINKS;
-    if (interval.state == LANE_PARTITION && cuts_sides(cuts, side) == 2)
+    if (interval.state == LANE_PARTITION && cuts_split_into_groups(cuts, side) == 2)
         interval.detail = side[set_count(side[1]) < set_count(side[0])].bits;
 
-    timeline_set(&self->timeline, TIMELINE_NETWORK, interval);
+    timeline_begin_interval(&self->timeline, TIMELINE_NETWORK, interval);
 }
 
 /* Receives the intervals of downtime and split brain. */
@@ -265,10 +267,12 @@ static void on_interval(struct summary_intervals *intervals,
     if (interval->until_us <= self->from_us)
         return;
 
-    timeline_set(&self->timeline, lane,
-                 (struct lane_interval){ .from_us = time_max(interval->from_us, self->from_us),
-                                         .state = is_downtime ? LANE_DOWNTIME : LANE_SPLIT_BRAIN });
-    timeline_set(&self->timeline, lane, (struct lane_interval){ .from_us = interval->until_us });
+    timeline_begin_interval(
+        &self->timeline, lane,
+        (struct lane_interval){ .from_us = time_max(interval->from_us, self->from_us),
+                                .state = is_downtime ? LANE_DOWNTIME : LANE_SPLIT_BRAIN });
+    timeline_begin_interval(&self->timeline, lane,
+                            (struct lane_interval){ .from_us = interval->until_us });
 }
 
 /* ---- events ---- */
@@ -279,7 +283,7 @@ static struct command_context context_of(const struct state *state, const struct
                                          const struct roles *roles) {
     struct command_context context = {
         .roles = *roles,
-        .leader = state->has_many_leaders
+        .leader = state->is_multi_primary
                       ? SET_EMPTY
                       : set_intersect(roles->leader, state_leaders(state, state->now_us)),
         .live = state_live(state),
@@ -349,12 +353,12 @@ static void record_action(struct run_record *self, const struct event *event,
     add_item(self, &self->contexts, &context, sizeof context);
 
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
-        caption_add_command_name(&event->command, &self->header, &label);
+        caption_append_command(&event->command, &self->header, &label);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
-        text_addf(&label, "%s violated", property_title(event->property));
+        text_appendf(&label, "%s violated", property_title(event->property));
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, label.data);
     }
 }
@@ -373,8 +377,8 @@ static void record_role(struct run_record *self, const struct event *event) {
 
 static void record_event(struct run_record *self, const struct event *event,
                          const struct roles *roles) {
-    if (event->kind == EVENT_COMMAND &&
-        (command_is_note(&event->command, NOTE_TIME) || command_has(&event->command, IS_IMPLICIT)))
+    if (event->kind == EVENT_COMMAND && (command_is_note(&event->command, NOTE_TIME) ||
+                                         command_has_trait(&event->command, IS_IMPLICIT)))
         return;
 
     switch (event->kind) {
@@ -405,7 +409,7 @@ static void record_event(struct run_record *self, const struct event *event,
     }
 }
 
-void run_record_on_event(struct run_record *self, const struct event *event) {
+void run_record_handle_event(struct run_record *self, const struct event *event) {
     if (self == NULL)
         return;
 
@@ -416,7 +420,7 @@ void run_record_on_event(struct run_record *self, const struct event *event) {
     update_incident(self, event);
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
     state_apply_event(&self->state, event);
-    const struct roles roles = role_tracker_on_event(&self->tracker, event, &self->state);
+    const struct roles roles = role_tracker_handle_event(&self->tracker, event, &self->state);
 
     if (report->record_event == NULL || !report->record_event(self, event))
         record_event(self, event, &roles);
@@ -450,14 +454,14 @@ void run_record_start_from(struct run_record *self, const struct state *state) {
     update_network(self, state->now_us);
 }
 
-void run_record_end(struct run_record *self, int64_t now_us) {
+void run_record_finish(struct run_record *self, int64_t now_us) {
     if (self == NULL)
         return;
 
     const struct subject_report *report = subject_report_of(self->header.subject);
     now_us = time_max(now_us, self->state.now_us);
     advance_time(self, now_us);
-    if (self->state.events > 0)
+    if (self->state.event_count > 0)
         copy_timeout_steps(self, &self->incident, now_us);
     summary_intervals_end(&self->intervals, &self->state, now_us);
     self->summary = summary_of(&self->state, now_us);

@@ -47,7 +47,7 @@ void sections_add_broken_rules(struct document *document, struct rule_set broken
 
 void sections_add_title(struct document *document, const char *title, const char *description) {
     struct text date = text_local(32);
-    calendar_add_date(&date, sys_wall_clock_us(), DATE_WITH_YEAR);
+    calendar_append_date(&date, sys_wall_clock_us(), DATE_WITH_YEAR);
     document_add(document, BLOCK_TITLE, "%s", title);
     document_add(document, BLOCK_NOTE,
                  "%s%sThe report was written on %s by %s, a test bench for leader elections.",
@@ -58,13 +58,13 @@ void sections_add_run_title(struct document *document, const struct trace_header
     const struct report_phrases phrases = phrases_of(header);
     struct text title = text_local(2 * PROGRAM_BYTES);
     if (header->scenario[0] != '\0')
-        text_addf(&title, "%s: a test of ", header->scenario);
+        text_appendf(&title, "%s: a test of ", header->scenario);
     else
-        text_add(&title, "A test of ");
+        text_append(&title, "A test of ");
 
-    text_addf(&title, "%s", phrases.name);
+    text_appendf(&title, "%s", phrases.name);
     sections_add_title(document, title.data, phrases.description);
-    sections_add_broken_rules(document, header->elect.broken);
+    sections_add_broken_rules(document, header->elect.broken_rules);
 }
 
 enum tone sections_verdict_tone(int exit_code) {
@@ -137,7 +137,7 @@ void sections_add_overlap_note(struct document *document, const struct summary *
     else if (is_split)
         meaning = "Only the time in which both acted as the leader counts as split brain.";
     document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s for %s. %s",
-                           summary->has_many_leaders ? "Two sides claimed to lead"
+                           summary->is_multi_primary ? "Two sides claimed to lead"
                                                      : "Two nodes claimed to lead",
                            summary_time(summary->claim_overlap_us).data, meaning);
 }
@@ -166,29 +166,29 @@ static void add_metric(struct document *document, const struct summary *summary,
         summary_describe_metric(summary, metric, &value);
     } else if (!is_measured && metric == SUMMARY_FAILOVER &&
                summary->leadership == LEADERSHIP_VACANT) {
-        text_add(&value, cell.data);
+        text_append(&value, cell.data);
     } else if (!is_measured) {
-        text_add(&value, "not measured");
+        text_append(&value, "not measured");
         tone = TONE_WARNING;
     } else if (metric == SUMMARY_LOST_WRITES) {
-        text_addf(&value, "%s of %s", cell.data, short_count(summary->acknowledged_writes).data);
+        text_appendf(&value, "%s of %s", cell.data, short_count(summary->acknowledged_writes).data);
     } else if (summary->is_busy[metric]) {
-        text_addf(&value, "%s" SUMMARY_BUSY_MARK,
-                  summary_time(summary_value(summary, metric)).data);
+        text_appendf(&value, "%s" SUMMARY_BUSY_MARK,
+                     summary_time(summary_value(summary, metric)).data);
         tone = is_damage ? TONE_BAD : TONE_WARNING;
     } else if (summary->is_ongoing[metric]) {
-        text_add(&value, summary_time(summary_value(summary, metric)).data);
+        text_append(&value, summary_time(summary_value(summary, metric)).data);
     } else if (metric == SUMMARY_SPLIT_BRAIN && summary->is_split_instantaneous) {
-        text_add(&value, "0 s"); /* explained by sections_add_overlap_note() */
+        text_append(&value, "0 s"); /* explained by sections_add_overlap_note() */
     } else {
-        text_add(&value, summary_value(summary, metric) == 0 ? "none" : cell.data);
+        text_append(&value, summary_value(summary, metric) == 0 ? "none" : cell.data);
     }
 
     if (metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric])
-        text_add(&value, " (" SUMMARY_ONGOING ")");
+        text_append(&value, " (" SUMMARY_ONGOING ")");
 
     if (metric == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
-        text_add(&value, " so far");
+        text_append(&value, " so far");
         tone = TONE_WARNING;
     }
 
@@ -244,7 +244,7 @@ void sections_add_metrics_line(struct document *document, const struct summary *
     sections_add_overlap_note(document, summary, header);
 }
 
-void sections_define_metrics(struct document *document, const struct trace_header *header) {
+void sections_add_metric_definitions(struct document *document, const struct trace_header *header) {
     const struct report_phrases phrases = phrases_of(header);
     for (enum summary_metric metric = 0; metric < SUMMARY_METRIC_COUNT; metric++)
         document_add(document, BLOCK_TERM, "%s\t%s", metric_title(metric),
@@ -258,7 +258,7 @@ void sections_define_metrics(struct document *document, const struct trace_heade
 
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us) {
-    if (record->state.events == 0) {
+    if (record->state.event_count == 0) {
         document_add(document, BLOCK_PARAGRAPH, "The run ended before anything happened.");
         return;
     }
@@ -299,7 +299,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
         enum tone tone = is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
 
         if (action[i].kind == EVENT_COMMAND) {
-            caption_add_command_name(command, &record->header, &description);
+            caption_append_command(command, &record->header, &description);
             tone = command_disturbs(command) ? TONE_STRONG : TONE_PLAIN;
             caption_describe_command(command, run_record_context(record, i), &record->header,
                                      &effect);
@@ -308,8 +308,8 @@ void sections_add_actions(struct document *document, const struct run_record *re
         }
 
         if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)
-            text_addf(&effect, "This is the check that %s.",
-                      phrases_of(&record->header).check[action[i].property]);
+            text_appendf(&effect, "This is the check that %s.",
+                         phrases_of(&record->header).check[action[i].property]);
 
         add_gap(document, &record->actions, i);
         document_add_with_tone(document, BLOCK_ROW, tone, "%s\t%s\t%s",
@@ -319,7 +319,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
 }
 
 static enum tone step_tone(const struct incident_step *step) {
-    if (incident_step_has(step, IS_HIGHLIGHTED))
+    if (incident_step_has_flag(step, IS_HIGHLIGHTED))
         return TONE_BAD;
     return incident_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
 }
@@ -338,8 +338,8 @@ static void add_incident(struct document *document, const struct run_record *rec
         add_gap(document, &record->steps, i);
         incident_step_describe(&step[i], INCIDENT_FULL, &description);
         if (step[i].kind == INCIDENT_WRITE_REFUSED)
-            text_add(&description,
-                     " (the resource is a simulated store to which each leader writes)");
+            text_append(&description,
+                        " (the resource is a simulated store to which each leader writes)");
         document_add_with_tone(document, BLOCK_ROW, step_tone(&step[i]), "%s\t%s",
                                compact_timestamp(step[i].t_us).data, description.data);
     }
@@ -356,7 +356,7 @@ void sections_add_history(struct document *document, const struct run_record *re
     add_incident(document, record);
 }
 
-void sections_add_folded_history(struct document *document, const struct run_record *record) {
+void sections_add_collapsed_history(struct document *document, const struct run_record *record) {
     document_add(document, BLOCK_FOLD, "What was done, and the incident summary");
     sections_add_actions(document, record);
     add_incident(document, record);
@@ -366,7 +366,8 @@ void sections_add_folded_history(struct document *document, const struct run_rec
 /* ---- settings ---- */
 
 /* Adds the value of a setting in a run, or nothing if the run does not have it. */
-static void add_value(const struct trace_header *header, enum setting setting, struct text *out) {
+static void append_value(const struct trace_header *header, enum setting setting,
+                         struct text *out) {
     struct text line = text_local(COMMAND_LINE_BYTES);
     struct settings settings;
     settings_from_header(header, &settings);
@@ -381,15 +382,15 @@ static void add_value(const struct trace_header *header, enum setting setting, s
     /* Show microseconds as milliseconds, for readability. */
     const int digits = (int)strspn(value, "0123456789");
     if (digits > 3 && text_equal(value + digits, "us"))
-        text_addf(out, "%.*s.%.3sms", digits - 3, value, value + digits - 3);
+        text_appendf(out, "%.*s.%.3sms", digits - 3, value, value + digits - 3);
     else
-        text_addf(out, "%s", value);
+        text_appendf(out, "%s", value);
 }
 
 void sections_add_setting_rows(struct document *document, const struct trace_header *header) {
     for (enum setting setting = 0; setting < settings_count(); setting++) {
         struct text value = text_local(COMMAND_LINE_BYTES);
-        add_value(header, setting, &value);
+        append_value(header, setting, &value);
         if (value.length > 0)
             document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_name(setting), value.data,
                          phrases_of(header).setting[setting]);
@@ -400,7 +401,7 @@ void sections_add_settings_table(struct document *document, const struct run_rec
     const struct trace_header *header = &record->header;
     const struct subject_report *report = subject_report_of(header->subject);
     document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
-    document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
+    document_add(document, BLOCK_ROW, "test bench\t%s", header->tool_version);
 
     if (report->add_settings != NULL)
         report->add_settings(document, record);

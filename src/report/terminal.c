@@ -60,7 +60,7 @@ static void put_wrapped(struct cursor *self, int indent, const char *prefix, con
         move_to(self, indent);
         put(self, prefix);
 
-        const size_t bytes = text_fit_words(text, LINE_COLS - self->col);
+        const size_t bytes = text_fitting_words_length(text, LINE_COLS - self->col);
         put_bytes(self, text, bytes);
         end_line(self);
         text += bytes + strspn(text + bytes, " ");
@@ -93,8 +93,8 @@ static struct table_layout lay_out(const struct block *head) {
     for (int i = 0; i < layout.columns; i++) {
         layout.width_cols[i] = text_columns(layout.column[i].heading);
         layout.has_headings |= layout.width_cols[i] > 0;
-        for (const struct block *row = head->next; block_is_row(row); row = row->next) {
-            const int cols = text_columns(row->cell[layout.column[i].cell]);
+        for (const struct block *info = head->next; block_is_row(info); info = info->next) {
+            const int cols = text_columns(info->cell[layout.column[i].cell]);
             if (cols > layout.width_cols[i])
                 layout.width_cols[i] = cols;
         }
@@ -112,7 +112,7 @@ static void put_last_cell(struct cursor *self, const char *text, int column_cols
     }
 
     const int free_cols = LINE_COLS - self->col;
-    if (free_cols < WRAPPED_MIN_COLS && text[text_fit(text, free_cols)] != '\0') {
+    if (free_cols < WRAPPED_MIN_COLS && text[text_fitting_length(text, free_cols)] != '\0') {
         end_line(self);
         move_to(self, BELOW_ROW_COLS);
     }
@@ -142,8 +142,8 @@ static void put_table(struct cursor *self, const struct block *head) {
     const struct table_layout layout = lay_out(head);
     if (layout.has_headings)
         put_row(self, &layout, head);
-    for (const struct block *row = head->next; block_is_row(row); row = row->next)
-        put_row(self, &layout, row);
+    for (const struct block *info = head->next; block_is_row(info); info = info->next)
+        put_row(self, &layout, info);
 }
 
 /* ---- the document ---- */

@@ -25,19 +25,19 @@ void timeline_init(struct timeline *self, const struct trace_header *header) {
         text_copy(self->names.name[node], NAME_BYTES, node_name(node));
 }
 
-void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *out) {
+void timeline_append_time(const struct timeline *self, int64_t t_us, struct text *out) {
     if (self->header != NULL) {
-        text_add(out, compact_timestamp(t_us).data);
+        text_append(out, compact_timestamp(t_us).data);
         return;
     }
 
     const struct wall_clock *clock = &self->wall_clock;
-    if (calendar_time_of_day(clock->began_us) + self->end_us >= US_PER_DAY) {
-        calendar_add_date(out, clock->began_us + t_us,
-                          clock->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-        text_add_char(out, ' ');
+    if (calendar_time_of_day(clock->origin_us) + self->end_us >= US_PER_DAY) {
+        calendar_append_date(out, clock->origin_us + t_us,
+                             clock->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+        text_append_char(out, ' ');
     }
-    calendar_add_time(out, clock->began_us + t_us, 1);
+    calendar_append_time(out, clock->origin_us + t_us, 1);
 }
 
 void timeline_free(struct timeline *self) {
@@ -79,7 +79,7 @@ static int merge_short_intervals(struct lane_interval *interval, int count, int6
     return new_count;
 }
 
-void timeline_set(struct timeline *self, int lane, struct lane_interval interval) {
+void timeline_begin_interval(struct timeline *self, int lane, struct lane_interval interval) {
     struct buffer *buffer = &self->lane[lane];
     struct lane_interval *all = (void *)buffer->data;
     int count = (int)(buffer_bytes(buffer) / sizeof interval);
@@ -125,7 +125,7 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
     static const char ellipsis[] = "…";
     struct timeline_mark mark = { .t_us = t_us, .kind = kind };
     struct text text = text_init(mark.label, sizeof mark.label - strlen(ellipsis));
-    text_addf(&text, "%s", label);
+    text_appendf(&text, "%s", label);
     if (text.truncated)
         memcpy(mark.label + text.length, ellipsis, sizeof ellipsis);
 
@@ -144,8 +144,8 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
 /* Makes the bins twice as wide. */
 static void widen_bins(struct timeline *self) {
     for (int i = 0; i < TIMELINE_BINS; i++) {
-        const struct write_bin narrow = self->bin[i];
-        self->bin[i] = (struct write_bin){ 0 };
+        const struct rate_bin narrow = self->bin[i];
+        self->bin[i] = (struct rate_bin){ 0 };
         self->bin[i / 2].acknowledged += narrow.acknowledged;
         self->bin[i / 2].lost += narrow.lost;
         for (enum app_series series = 0; series < SERIES_COUNT; series++)
@@ -181,15 +181,17 @@ void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_u
     *(lost ? &self->lost : &self->acknowledged) += count;
 }
 
-void timeline_add_app(struct timeline *self, enum app_series series, int64_t t_us, uint32_t count) {
+void timeline_add_app_count(struct timeline *self, enum app_series series, int64_t t_us,
+                            uint32_t count) {
     t_us = time_min(time_max(t_us, 0), TRACE_TIME_MAX_US);
     while (t_us / self->bin_us >= TIMELINE_BINS)
         widen_bins(self);
 
-    if (self->app[SERIES_SUCCESSES] + self->app[SERIES_ERRORS] == 0 || t_us < self->app_from_us)
+    if (self->app_total[SERIES_SUCCESSES] + self->app_total[SERIES_ERRORS] == 0 ||
+        t_us < self->app_from_us)
         self->app_from_us = t_us;
     self->bin[t_us / self->bin_us].app[series] += count;
-    self->app[series] += count;
+    self->app_total[series] += count;
 }
 
 /* ---- close-ups ---- */
@@ -226,8 +228,8 @@ static struct timeline_window longest_unseen(const struct timeline *self, int64_
     return best;
 }
 
-int timeline_close_ups(struct timeline_window whole,
-                       struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]) {
+int timeline_find_close_ups(struct timeline_window whole,
+                            struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]) {
     /* An interval below 1/50 of the whole is too narrow to show its cause. */
     enum { READABLE_PART = 50 };
     const int64_t below_us = (whole.until_us - whole.from_us) / READABLE_PART;

@@ -6,9 +6,9 @@
 #include "runtime/io/builtin.h"
 
 const struct builtin *system_find(const char *command) {
-    return builtin_row(systems, command, strcspn(command, " "));
+    return builtin_lookup(systems, command, strcspn(command, " "));
 }
 
 const struct builtin *store_find(const char *command) {
-    return builtin_row(stores, command, strcspn(command, " "));
+    return builtin_lookup(stores, command, strcspn(command, " "));
 }

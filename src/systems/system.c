@@ -64,7 +64,7 @@ struct system {
     struct host host; /* processes, roles and frames in flight, as for node programs */
     struct node_kind kind;
     const struct system_setup *setup; /* in the host's header */
-    uint8_t nodes;
+    uint8_t node_count;
 
     struct members members;
     struct virtual_network network;
@@ -86,8 +86,8 @@ struct system {
     int64_t wall_clock_origin_us; /* wall time at cluster time 0, as last noted; 0: not yet */
 };
 
-static struct system *system_of(struct network *ring) {
-    return (struct system *)((char *)ring - offsetof(struct system, host.sim.network));
+static struct system *system_of(struct network *network) {
+    return (struct system *)((char *)network - offsetof(struct system, host.sim.network));
 }
 
 /* has_event_space() checks that this step has capacity for the events of one more frame, line or
@@ -99,12 +99,12 @@ static bool has_event_space(const struct system *self) {
 }
 
 static void abort_run(struct system *self, enum err err, const struct err_info *info) {
-    if (err == ERR_NONE || self->base.broken)
+    if (err == ERR_NONE || self->base.has_failed)
         return;
 
     self->base.failure = err;
     self->base.failure_info = *info;
-    self->base.broken = true;
+    self->base.has_failed = true;
 }
 
 /* ---- frames and lines from the members ---- */
@@ -128,13 +128,13 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
         return;
 
     if (!text_equal(state_line_role(&line), self->host.node[id].reported.role))
-        workload_on_role_change(&self->workload, id);
+        workload_handle_role_change(&self->workload, id);
 
     const bool is_store_node = set_has(self->service.store, id);
     self->reports_leaders |= line.has_leader && !is_store_node;
-    const bool has_changed = is_store_node
-                                 ? service_handle_store_state(&self->service, id, &line)
-                                 : state_line_report(&self->host, id, &line, self->reports_leaders);
+    const bool has_changed =
+        is_store_node ? service_handle_store_state(&self->service, id, &line)
+                      : state_line_emit_changes(&self->host, id, &line, self->reports_leaders);
     if (!self->startup.is_ready)
         startup_track_leader(&self->startup);
     else if (has_changed && set_is_empty(workload_separated_leaders(&self->workload)))
@@ -153,7 +153,7 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         return;
     if (impact_counter_handle_line(&self->impacts, id, line))
         return;
-    if (workload_handle_member_line(&self->workload, id, line))
+    if (workload_handle_node_line(&self->workload, id, line))
         return;
 
     const char *rest = line + strcspn(line, " ");
@@ -163,21 +163,21 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     }
 
     struct text text = text_local(EVENT_TEXT_BYTES);
-    text_addf(&text, "%s%s", node_name(id), rest);
+    text_appendf(&text, "%s%s", node_name(id), rest);
     if (text_starts_with(line, "note "))
-        network_note(&self->host.sim.network, NOTE_PLAIN, text.data);
+        network_emit_note(&self->host.sim.network, NOTE_PLAIN, text.data);
     else if (text_starts_with(line, "warning "))
-        network_note(&self->host.sim.network, NOTE_WARNING, text.data);
+        network_emit_note(&self->host.sim.network, NOTE_WARNING, text.data);
     else
-        host_error(&self->host, id, text.data);
+        host_report_error(&self->host, id, text.data);
 }
 
 /* Returns true if the member's output should be read now.  A paused service instance must still
  * deliver what it printed just before the pause. */
 static bool should_read_from(const struct system *self, uint8_t id) {
-    const struct network *ring = &self->host.sim.network;
-    return network_is_running(ring, id) ||
-           (ring->node[id].alive && set_has(self->service.instances, id));
+    const struct network *network = &self->host.sim.network;
+    return network_is_running(network, id) ||
+           (network->node[id].alive && set_has(self->service.instances, id));
 }
 
 /* Handles a member's frames, lines and exit.  Returns true if there may be more. */
@@ -197,14 +197,14 @@ static bool receive(struct system *self, uint8_t id) {
             return true;
 
         /* PROCESS_EXITED comes only after all lines have been read. */
-        const enum process_read_result got =
+        const enum process_read_result result =
             process_read_line(&host->node[id].process, &line, &length);
-        if (got == PROCESS_EXITED)
+        if (result == PROCESS_EXITED)
             break;
-        if (got != PROCESS_LINE)
+        if (result != PROCESS_LINE)
             return false;
 
-        text_add_n(&text, line, length);
+        text_append_n(&text, line, length);
         on_line(self, id, text.data);
     }
 
@@ -234,13 +234,13 @@ static bool receive_external(struct system *self, uint8_t id) {
         struct err_info info;
         const char *line;
         size_t length;
-        const enum process_read_result got = process_read_line(process, &line, &length);
-        if (got == PROCESS_EXITED)
+        const enum process_read_result result = process_read_line(process, &line, &length);
+        if (result == PROCESS_EXITED)
             abort_run(self, err_describe(&info, ERR_UNSUPPORTED, "the %s has ended", name), &info);
-        if (got != PROCESS_LINE)
+        if (result != PROCESS_LINE)
             return has_frames;
 
-        text_add_n(&text, line, length);
+        text_append_n(&text, line, length);
         if (id == EXTERNAL_APP)
             application_handle_line(&self->startup.application, text.data, self->startup.is_ready);
         else
@@ -257,23 +257,24 @@ static bool receive_external(struct system *self, uint8_t id) {
 static void note_time_of_day(struct system *self) {
     enum { DRIFT_MAX_US = 100000 };
     struct text date = text_local(32), time = text_local(32);
-    const int64_t day_us = sys_wall_clock_us(),
-                  drift_us = day_us - self->host.sim.network.now_us - self->wall_clock_origin_us;
+    const int64_t wall_clock_us = sys_wall_clock_us(),
+                  drift_us =
+                      wall_clock_us - self->host.sim.network.now_us - self->wall_clock_origin_us;
     /* Without a log directory the logs are not saved, so no note is needed. */
     if (self->setup->log_dir[0] == '\0' || llabs(drift_us) < DRIFT_MAX_US)
         return;
 
     self->wall_clock_origin_us += drift_us;
-    calendar_add_date(&date, day_us, DATE_WITH_YEAR);
-    calendar_add_time(&time, day_us, 3);
-    network_note(&self->host.sim.network, NOTE_TIME,
-                 text_temp("the time is %sT%sZ", date.data, time.data));
+    calendar_append_date(&date, wall_clock_us, DATE_WITH_YEAR);
+    calendar_append_time(&time, wall_clock_us, 3);
+    network_emit_note(&self->host.sim.network, NOTE_TIME,
+                      text_temp("the time is %sT%sZ", date.data, time.data));
 }
 
 static void tick_actions(struct system *self) {
     actions_tick(&self->actions);
-    if (self->actions.failure.text[0] != '\0')
-        abort_run(self, ERR_USAGE, &self->actions.failure);
+    if (self->actions.startup_error.text[0] != '\0')
+        abort_run(self, ERR_USAGE, &self->actions.startup_error);
     if (self->actions.has_finished_action && !self->startup.is_switchover_pending)
         workload_request_read(&self->workload);
     self->actions.has_finished_action = false;
@@ -285,20 +286,20 @@ static void tick_actions(struct system *self) {
 /* Runs ten times a second: reports on the clients, checks whether the cluster has started, and
  * requests the next writes and reads. */
 static void tick(struct system *self) {
-    struct network *ring = &self->host.sim.network;
+    struct network *network = &self->host.sim.network;
     struct err_info info;
     note_time_of_day(self);
     tick_actions(self);
-    workload_report(&self->workload);
-    workload_compare(&self->workload);
+    workload_emit_events(&self->workload);
+    workload_tick_comparison(&self->workload);
 
     const bool was_ready = self->startup.is_ready;
     abort_run(self, startup_tick(&self->startup, &info), &info);
     if (self->startup.is_ready && !was_ready)
-        log_scanner_start(&self->logs);
+        log_scanner_handle_cluster_start(&self->logs);
 
-    self->next_tick_us = clients_next_tick_us(ring->now_us, self->startup.is_ready);
-    const bool ends_second = self->next_tick_us % US_PER_S < WRITE_EVERY_US;
+    self->next_tick_us = clients_next_tick_us(network->now_us, self->startup.is_ready);
+    const bool ends_second = self->next_tick_us % US_PER_S < WRITE_INTERVAL_US;
 
     /* The clients that must start a read now. */
     const struct node_set reads = workload_next_reads(&self->workload);
@@ -310,8 +311,8 @@ static void tick(struct system *self) {
         (self->startup.is_ready ? was_ready
                                 : set_is_empty(query_with_role(&self->host, ROLE_NAME_STARTING)));
 
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!network_is_running(ring, id))
+    for (uint8_t id = 0; id < self->node_count; id++) {
+        if (!network_is_running(network, id))
             continue;
 
         if (writes)
@@ -321,9 +322,9 @@ static void tick(struct system *self) {
 
         /* A closed stdout cannot be polled, so check for the exit at each tick.  Once a second,
          * truncate logs that have grown too large. */
-        self->has_input[id] |= self->host.node[id].process.out < 0;
+        self->has_input[id] |= self->host.node[id].process.stdout_fd < 0;
         if (ends_second && process_trim_log(&self->host.node[id].process))
-            log_scanner_trimmed(&self->logs, id);
+            log_scanner_handle_truncation(&self->logs, id);
     }
 
     if (writes && self->setup->has_external_client)
@@ -333,7 +334,7 @@ static void tick(struct system *self) {
         if (!is_external_running(self, id))
             continue;
 
-        self->has_input[id] |= members_process(&self->members, id)->out < 0;
+        self->has_input[id] |= members_process(&self->members, id)->stdout_fd < 0;
         if (ends_second)
             process_trim_log(members_process(&self->members, id));
     }
@@ -342,22 +343,22 @@ static void tick(struct system *self) {
 /* ---- the thread ---- */
 
 /* Freezes the members that are paused, or all while the clock is stopped, and thaws the others. */
-static void sync_frozen(struct network *ring) {
-    struct system *self = system_of(ring);
-    /* The pacer is also paused before time begins, which must not freeze the members.
+static void sync_pause_state(struct network *network) {
+    struct system *self = system_of(network);
+    /* The cluster clock is also paused before time begins, which must not freeze the members.
      * paused_since_ns lets do_pending_work() measure the pause afterwards. */
-    const bool paused = self->base.has_started && self->base.pacer.paused;
+    const bool paused = self->base.has_started && self->base.clock.paused;
     if (paused && self->paused_since_ns == 0)
         self->paused_since_ns = sys_real_ns();
 
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        if (ring->node[id].alive)
-            members_freeze(&self->members, id, paused || ring->node[id].paused);
+    for (uint8_t id = 0; id < self->node_count; id++) {
+        if (network->node[id].alive)
+            members_set_paused(&self->members, id, paused || network->node[id].paused);
     }
 
     for (uint8_t id = CLIENT_EXTERNAL; id < SANDBOXES_MAX; id++) {
         if (is_external_running(self, id))
-            members_freeze(&self->members, id, paused);
+            members_set_paused(&self->members, id, paused);
     }
 }
 
@@ -367,13 +368,14 @@ static int64_t do_pending_work(struct system *self) {
     struct cluster *cluster = &self->base;
     struct sim *sim = &self->host.sim;
     bool more = false;
-    sync_frozen(&sim->network);
-    if (cluster->pacer.paused)
-        return 1000 * WRITE_EVERY_US;
+    sync_pause_state(&sim->network);
+    if (cluster->clock.paused)
+        return 1000 * WRITE_INTERVAL_US;
     /* Add a note after a pause of more than a second. */
     if (self->paused_since_ns != 0 && sys_real_ns() - self->paused_since_ns > 1000 * US_PER_S)
-        network_note(&self->host.sim.network, NOTE_PLAIN,
-                     "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
+        network_emit_note(
+            &self->host.sim.network, NOTE_PLAIN,
+            "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
 
     self->paused_since_ns = 0;
 
@@ -390,15 +392,16 @@ static int64_t do_pending_work(struct system *self) {
     while (sim_next_us(sim) <= sim->network.now_us && has_event_space(self))
         (void)sim_step(sim, sim->network.now_us, &cluster->sink);
 
-    for (uint8_t id = 0; id < self->nodes; id++) {
+    for (uint8_t id = 0; id < self->node_count; id++) {
         if (!should_read_from(self, id) || !self->has_input[id])
             continue;
         self->has_input[id] = receive(self, id);
         more |= self->has_input[id];
-        cluster->broken |= self->host.node[id].process.no_memory;
+        cluster->has_failed |= self->host.node[id].process.is_out_of_memory;
     }
 
-    if (fencing_is_due(&self->fencing) || !set_is_empty(actions_due_restarts(&self->actions)) ||
+    if (fencing_has_due_request(&self->fencing) ||
+        !set_is_empty(actions_due_restarts(&self->actions)) ||
         self->startup.application.stage == APPLICATION_REQUESTED)
         cluster_request_owner(cluster);
 
@@ -415,11 +418,11 @@ static int64_t do_pending_work(struct system *self) {
     while (has_event_space(self) && log_follower_emit(&self->follower))
         continue;
 
-    cluster->broken |= self->host.no_memory || self->workload.clients.out_of_memory ||
-                       self->network.connections.out_of_memory || self->follower.out_of_memory;
-    /* Wake up at the pacer's limit, too, so that the members are frozen when it pauses. */
+    cluster->has_failed |= self->host.is_out_of_memory || self->workload.clients.out_of_memory ||
+                           self->network.connections.out_of_memory || self->follower.out_of_memory;
+    /* Wake up at the cluster clock's limit, too, so that the members are frozen when it pauses. */
     const int64_t next_us = time_min(time_min(sim_next_us(sim), self->next_tick_us),
-                                     time_min(search_us, cluster->pacer.limit_us));
+                                     time_min(search_us, cluster->clock.pause_at_us));
     return more || next_us < sim->network.now_us ? 0 : 1000 * (next_us - sim->network.now_us);
 }
 
@@ -429,30 +432,30 @@ static int64_t run_iteration(struct task *task) {
     struct system *self = (struct system *)task->cluster;
     /* fds[0] is the pipe that wakes the task.  The rest are the results of the last sleep, in
      * the order of the task_watch() calls below; -1 keeps a place and is ignored by poll(). */
-    for (int i = 0; i < 2 * self->nodes; i++)
+    for (int i = 0; i < 2 * self->node_count; i++)
         self->has_input[i / 2] |= task->fds[1 + i].revents != 0;
-    const struct pollfd *external_fds = &task->fds[1 + 2 * self->nodes];
+    const struct pollfd *external_fds = &task->fds[1 + 2 * self->node_count];
     for (int i = 0; i < 2 * (SANDBOXES_MAX - CLIENT_EXTERNAL); i++)
         self->has_input[CLIENT_EXTERNAL + i / 2] |= external_fds[i].revents != 0;
     const int64_t wait_ns = do_pending_work(self);
 
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        const bool watched = should_read_from(self, id) && !self->base.pacer.paused;
+    for (uint8_t id = 0; id < self->node_count; id++) {
+        const bool watched = should_read_from(self, id) && !self->base.clock.paused;
         task_watch(task,
                    watched && network_is_running(self->base.network, id)
                        ? virtual_network_socket(&self->network, id)
                        : -1,
                    POLLIN);
-        task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
+        task_watch(task, watched ? self->host.node[id].process.stdout_fd : -1, POLLIN);
     }
 
     for (uint8_t id = CLIENT_EXTERNAL; id < SANDBOXES_MAX; id++) {
-        const bool watched = is_external_running(self, id) && !self->base.pacer.paused;
+        const bool watched = is_external_running(self, id) && !self->base.clock.paused;
         task_watch(task, watched ? virtual_network_socket(&self->network, id) : -1, POLLIN);
-        task_watch(task, watched ? members_process(&self->members, id)->out : -1, POLLIN);
+        task_watch(task, watched ? members_process(&self->members, id)->stdout_fd : -1, POLLIN);
     }
 
-    task_watch(task, self->base.pacer.paused ? -1 : self->members.exec_pipe[0], POLLIN);
+    task_watch(task, self->base.clock.paused ? -1 : self->members.exec_pipe[0], POLLIN);
     return wait_ns;
 }
 
@@ -469,29 +472,29 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
 
 /* Starts a new incarnation of a member whose process is running: emits its START `event`, restores
  * its disk and cable faults, and sets its role to "starting". */
-static bool on_node_start(struct network *ring, uint8_t id, struct event *event) {
-    struct system *self = system_of(ring);
+static bool on_node_start(struct network *network, uint8_t id, struct event *event) {
+    struct system *self = system_of(network);
     self->host.node[id].is_init_sent = true; /* it gets no `init` */
     /* The callback for programs resets the node's reports and emits the event. */
-    (void)program_nodes.start(ring, id, event);
-    members_send_disk(&self->members, id);
+    (void)program_nodes.start(network, id, event);
+    members_send_disk_fault(&self->members, id);
     virtual_network_sync_carriers(&self->network);
-    actions_start(&self->actions, id);
-    log_follower_restart(&self->follower, id);
-    settings_query_restart(&self->startup.settings, &self->host, id);
+    actions_handle_node_start(&self->actions, id);
+    log_follower_handle_node_start(&self->follower, id);
+    settings_query_handle_node_start(&self->startup.settings, &self->host, id);
     on_state(self, id, ROLE_NAME_STARTING);
     service_sync_nodes(&self->service);
     return true;
 }
 
 /* Clears the state of a member that goes down, except its disk fault. */
-static void on_node_stop(struct network *ring, uint8_t id) {
-    struct system *self = system_of(ring);
+static void on_node_stop(struct network *network, uint8_t id) {
+    struct system *self = system_of(network);
     virtual_network_detach(&self->network, id);
-    members_forget(&self->members, id);
+    members_handle_node_down(&self->members, id);
     self->has_input[id] = false;
-    actions_stop(&self->actions, id);
-    workload_forget(&self->workload, id);
+    actions_handle_node_down(&self->actions, id);
+    workload_handle_node_down(&self->workload, id);
     service_sync_nodes(&self->service);
 }
 
@@ -502,15 +505,16 @@ static struct node_set power_off(struct system *self, struct node_set targets, b
     if (!cluster_begin_step(&self->base))
         return down;
 
-    const struct node_set stopping = members_stopping(&self->members);
-    for (uint8_t id = 0; id < self->nodes; id++) {
+    const struct node_set stopping = members_stopping_nodes(&self->members);
+    for (uint8_t id = 0; id < self->node_count; id++) {
         if (!set_has(targets, id))
             continue;
 
         if (!kill_running && set_has(stopping, id))
-            network_note(&self->host.sim.network, NOTE_WARNING,
-                         text_temp("%s was still shutting down at `revive`, and has lost power",
-                                   node_name(id)));
+            network_emit_note(
+                &self->host.sim.network, NOTE_WARNING,
+                text_temp("%s was still shutting down at `revive`, and has lost power",
+                          node_name(id)));
 
         /* members_terminate() ends the process below, without the lock. */
         if (kill_running || set_has(stopping, id))
@@ -527,34 +531,34 @@ static struct node_set power_off(struct system *self, struct node_set targets, b
 /* Starts a member that is down and whose processes have exited.  Returns false if the cluster
  * cannot continue. */
 static bool power_on(struct system *self, uint8_t id) {
-    struct network *ring = self->base.network;
-    ring->err = host_prepare_disk(&self->host, id, &ring->info);
-    if (ring->err == ERR_NONE)
-        ring->err = start_member(self, id, &ring->info);
-    if (ring->err != ERR_NONE || !cluster_begin_step(&self->base))
+    struct network *network = self->base.network;
+    network->err = host_prepare_disk(&self->host, id, &network->info);
+    if (network->err == ERR_NONE)
+        network->err = start_member(self, id, &network->info);
+    if (network->err != ERR_NONE || !cluster_begin_step(&self->base))
         return false;
 
-    network_start(ring, id);
-    sync_frozen(ring);
+    network_start(network, id);
+    sync_pause_state(network);
     cluster_end_step(&self->base);
     return true;
 }
 
 /* Executes the next due fencing request.  Call without the lock. */
-static void execute_fence_request(struct network *ring) {
-    struct system *self = system_of(ring);
+static void execute_fence_request(struct network *network) {
+    struct system *self = system_of(network);
     struct fence_request request;
     if (!cluster_begin_step(&self->base))
         return;
 
-    if (!fencing_begin(&self->fencing, &request)) {
+    if (!fencing_dequeue_due(&self->fencing, &request)) {
         cluster_end_step(&self->base);
         return;
     }
 
     if (request.action != FENCE_ON)
         host_end_incarnation(&self->host, request.target);
-    const bool is_off = !ring->node[request.target].alive;
+    const bool is_off = !network->node[request.target].alive;
     cluster_end_step(&self->base);
 
     if (is_off)
@@ -574,7 +578,7 @@ static void execute_fence_request(struct network *ring) {
 /* Starts the application's sandbox, if that is due.  Call without the lock. */
 static void start_application(struct system *self) {
     struct application *application = &self->startup.application;
-    struct network *ring = self->base.network;
+    struct network *network = self->base.network;
     if (!cluster_begin_step(&self->base))
         return;
 
@@ -585,8 +589,8 @@ static void start_application(struct system *self) {
         return;
 
     int packet_fd = -1;
-    ring->err = members_start(&self->members, EXTERNAL_APP, &packet_fd, &ring->info);
-    if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) {
+    network->err = members_start(&self->members, EXTERNAL_APP, &packet_fd, &network->info);
+    if (network->err != ERR_NONE || !cluster_begin_step(&self->base)) {
         sys_close(&packet_fd);
         return;
     }
@@ -608,12 +612,12 @@ static void finish_restarts(struct system *self) {
         continue;
 }
 
-static void run_owner_tasks(struct network *ring) {
-    start_application(system_of(ring));
-    if (ring->err == ERR_NONE)
-        finish_restarts(system_of(ring));
-    if (ring->err == ERR_NONE)
-        execute_fence_request(ring);
+static void run_owner_tasks(struct network *network) {
+    start_application(system_of(network));
+    if (network->err == ERR_NONE)
+        finish_restarts(system_of(network));
+    if (network->err == ERR_NONE)
+        execute_fence_request(network);
 }
 
 /* Kills the processes of `targets`, then forwards the frames with which their kernels close the
@@ -628,7 +632,7 @@ static void crash(struct system *self, struct node_set targets) {
         packet_fds[id] =
             crashes ? fcntl(virtual_network_socket(&self->network, id), F_DUPFD_CLOEXEC, 0) : -1;
         if (crashes && packet_fds[id] < 0)
-            network_note(
+            network_emit_note(
                 &self->host.sim.network, NOTE_WARNING,
                 text_temp("%s's connections are not closed: %s", node_name(id), strerror(errno)));
     }
@@ -648,13 +652,13 @@ static void crash(struct system *self, struct node_set targets) {
 }
 
 /* Starts all members at time 0.  Always returns true, since there is nothing to wait for. */
-static bool start_all_nodes(struct network *ring) {
-    struct system *self = system_of(ring);
+static bool start_all_nodes(struct network *network) {
+    struct system *self = system_of(network);
     if (!cluster_begin_step(&self->base))
         return true;
 
-    for (uint8_t id = 0; id < self->nodes; id++)
-        network_start(ring, id);
+    for (uint8_t id = 0; id < self->node_count; id++)
+        network_start(network, id);
     cluster_end_step(&self->base);
     return true;
 }
@@ -671,8 +675,8 @@ static void read_leaders_separately(struct system *self) {
 
 /* Called for each command, without the lock.  Kills or revives members.  Any command other than a
  * note, a search or a comparison counts as a fault, after which the clients read back. */
-static void apply_lifecycle_command(struct network *ring, const struct command *command) {
-    struct system *self = system_of(ring);
+static void apply_lifecycle_command(struct network *network, const struct command *command) {
+    struct system *self = system_of(network);
     struct node_set revived = SET_EMPTY;
     if (command->kind == COMMAND_KILL)
         (void)power_off(self, command->nodes, true);
@@ -682,7 +686,7 @@ static void apply_lifecycle_command(struct network *ring, const struct command *
     if (command->kind == COMMAND_REVIVE)
         revived = power_off(self, command->nodes, false);
 
-    for (uint8_t id = 0; id < self->nodes; id++) {
+    for (uint8_t id = 0; id < self->node_count; id++) {
         if (set_has(revived, id) && !power_on(self, id))
             return;
     }
@@ -700,65 +704,67 @@ static void apply_lifecycle_command(struct network *ring, const struct command *
     cluster_end_step(&self->base);
 }
 
-static void before_command(struct network *ring, const struct command *command) {
-    log_scanner_command(&system_of(ring)->logs, command);
+static void before_command(struct network *network, const struct command *command) {
+    log_scanner_handle_command(&system_of(network)->logs, command);
 }
 
-static void command_node(struct network *ring, uint8_t id, const struct command *command) {
-    struct system *self = system_of(ring);
+static void handle_node_command(struct network *network, uint8_t id,
+                                const struct command *command) {
+    struct system *self = system_of(network);
     service_sync_nodes(&self->service);
     actions_handle_command(&self->actions, id, command);
     members_handle_command(&self->members, id, command);
 }
 
-static void sync_links(struct network *ring, const struct command *command) {
-    virtual_network_sync_links(&system_of(ring)->network, command);
+static void sync_links(struct network *network, const struct command *command) {
+    virtual_network_sync_links(&system_of(network)->network, command);
 }
 
-static void handle_system_command(struct network *ring, const struct command *command) {
+static void handle_system_command(struct network *network, const struct command *command) {
     if (system_command_kind(command) == SYSTEM_COMMAND_RESET)
-        virtual_network_reset(&system_of(ring)->network, command->from, command->to);
-    else if (command_changes_rules(command))
-        sync_links(ring, command);
+        virtual_network_reset_connections(&system_of(network)->network, command->from, command->to);
+    else if (command_changes_firewall(command))
+        sync_links(network, command);
     else if (command_compares_members(command))
-        workload_request_comparison(&system_of(ring)->workload);
+        workload_request_comparison(&system_of(network)->workload);
 }
 
-static void deliver(struct network *ring, uint8_t id, const struct frame *frame) {
-    virtual_network_deliver(&system_of(ring)->network, id, frame);
+static void deliver(struct network *network, uint8_t id, const struct frame *frame) {
+    virtual_network_deliver(&system_of(network)->network, id, frame);
 }
 
 /* All members of a real system have their own clock. */
-static struct node_set nodes_with_own_clock(struct network *ring, struct node_set among) {
-    (void)ring;
+static struct node_set nodes_with_independent_clock(struct network *network,
+                                                    struct node_set among) {
+    (void)network;
     return among;
 }
 
 /* Appends what the cluster is waiting for.  Returns true if only failing clients keep it from
  * starting. */
-static bool describe_delay(struct network *ring, struct text *out) {
-    struct system *self = system_of(ring);
+static bool describe_delay(struct network *network, struct text *out) {
+    struct system *self = system_of(network);
     if (!cluster_begin_step(&self->base))
         return false;
 
     if (!self->startup.is_ready) {
-        text_add(out, ": ");
-        startup_describe(&self->startup, self->base.has_started, out);
+        text_append(out, ": ");
+        startup_describe_delay(&self->startup, self->base.has_started, out);
     } else if (self->workload.is_read_forced) {
-        text_add(out, ": ");
+        text_append(out, ": ");
         workload_describe_read_delay(&self->workload, out);
     }
 
-    query_describe_nodes("; ", members_stopping(&self->members), "still shutting down", out);
-    const bool is_broken = startup_is_broken(&self->startup);
+    query_describe_nodes("; ", members_stopping_nodes(&self->members), "still shutting down", out);
+    const bool is_broken = startup_has_broken_command(&self->startup);
     cluster_end_step(&self->base);
     return is_broken;
 }
 
 /* ---- opening and closing ---- */
 
-static void close_system(struct network *ring) {
-    struct system *self = system_of(ring);
+static void close_system(struct network *network) {
+    struct system *self = system_of(network);
     members_close(&self->members);
     virtual_network_close(&self->network);
     workload_close(&self->workload);
@@ -779,13 +785,13 @@ static enum err open_all(struct system *self, struct err_info *info) {
     if (err == ERR_NONE)
         err = virtual_network_label_ports(&self->network, self->members.config.ports, info);
     if (err == ERR_NONE)
-        err = members_make_shared(&self->members, info);
+        err = members_create_shared_dir(&self->members, info);
     if (err == ERR_NONE)
         err = members_save_logs(&self->members, info);
     if (err == ERR_NONE)
         err = log_follower_open(&self->follower, &self->logs, self->members.config.name, info);
 
-    for (uint8_t id = 0; err == ERR_NONE && id < self->nodes; id++)
+    for (uint8_t id = 0; err == ERR_NONE && id < self->node_count; id++)
         err = start_member(self, id, info);
     if (err == ERR_NONE && self->setup->has_external_client)
         err = start_member(self, CLIENT_EXTERNAL, info);
@@ -807,23 +813,23 @@ static struct system *new_system(const struct trace_header *header,
         .start = on_node_start,
         .stop = on_node_stop,
         .receive = deliver,
-        .next_local_us = program_nodes.next_local_us,
+        .next_timer_local_us = program_nodes.next_timer_local_us,
         .on_timer = program_nodes.on_timer,
-        .command = command_node,
-        .custom_command = handle_system_command,
+        .handle_command = handle_node_command,
+        .handle_custom_command = handle_system_command,
         .before_command = before_command,
         .links_changed = sync_links,
-        .begin = start_all_nodes,
+        .start_all = start_all_nodes,
         .kill_or_revive = apply_lifecycle_command,
-        .serve_nodes = run_owner_tasks,
-        .sync_pause_state = sync_frozen,
-        .independent_clocks = nodes_with_own_clock,
+        .handle_node_requests = run_owner_tasks,
+        .sync_pause_state = sync_pause_state,
+        .independent_clocks = nodes_with_independent_clock,
         .describe_delay = describe_delay,
         .last_stderr = program_nodes.last_stderr,
         .close = close_system,
     };
     self->host.sim.network.kind = &self->kind;
-    self->nodes = header->elect.nodes;
+    self->node_count = header->elect.nodes;
     self->setup = self->members.setup;
 
     self->has_work_patterns = programs_print_work(&header->programs);
@@ -846,7 +852,7 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     struct system *self = new_system(header, config, launcher);
     *out = NULL;
     if (self == NULL)
-        return cluster_no_memory(info);
+        return cluster_out_of_memory_error(info);
 
     const enum err err = open_all(self, info);
     if (err == ERR_NONE)

@@ -39,24 +39,24 @@ static bool is_text(int code) {
 /* Consumes the key and returns true if it is part of a paste.  Pasted text goes into the open input
  * line or is dropped; it must never act as keys. */
 static bool consume_paste(struct dashboard *d, int code) {
-    static int64_t until_us = TIME_PAST;
+    static int64_t until_us = TIME_DISTANT_PAST;
     static bool has_pending_space; /* a line break is pending, to be typed as a space */
     const bool is_break = code == CODE_ENTER || code == CODE_TAB;
     /* The terminal brackets a paste with PASTE_BEGIN and PASTE_END.  Each character extends
      * until_us; other keys, such as arrows, are not part of the paste. */
-    const bool is_pasting = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
+    const bool is_pasting = d->real_now_us < until_us && (is_text(code) || code == CODE_PASTE_END);
     if (code != CODE_PASTE_BEGIN && !is_pasting)
         return false;
 
-    until_us = code == CODE_PASTE_END ? TIME_PAST : d->real_us + PASTE_TIMEOUT_US;
+    until_us = code == CODE_PASTE_END ? TIME_DISTANT_PAST : d->real_now_us + PASTE_TIMEOUT_US;
 
     /* Join the text into one line, which only a typed Enter submits. */
     if (page_on_top(d)->kind != PAGE_INPUT) {
         status_message_error(d, "pasted text is not treated as keys; press : to enter a statement");
     } else if (is_text(code) && !is_break) {
         if (has_pending_space)
-            input_type(d, ' ');
-        input_type(d, code);
+            input_insert_char(d, ' ');
+        input_insert_char(d, code);
     }
 
     has_pending_space = is_break;
@@ -69,16 +69,16 @@ static bool consume_paste(struct dashboard *d, int code) {
 static bool lesson_accept_key(struct dashboard *d, int *code) {
     struct runner_page page;
     if (!dashboard_scenario_step(d, &page) ||
-        !runner_on_key(&d->session->runner, code_name(*code).data))
+        !runner_handle_key(&d->session->runner, key_code_name(*code).data))
         return false;
 
-    journal_add_key(d, code_name(*code).data);
+    journal_add_key(d, key_code_name(*code).data);
     *code = CODE_NONE;
     /* A plain Enter only turns the page. */
     d->lesson.is_handling_key =
-        page.awaits == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER).data);
+        page.awaits == PAGE_KEY && !text_equal(page.text, key_code_name(CODE_ENTER).data);
     if (d->lesson.is_handling_key) /* Enter also stands for the requested key */
-        *code = code_by_name(page.text, strlen(page.text));
+        *code = key_code_by_name(page.text, strlen(page.text));
 
     return true;
 }
@@ -91,7 +91,7 @@ static bool offer_to_lesson(struct dashboard *d, int *code) {
     if (*code != CODE_ENTER || !lesson_is_off_track(d))
         return lesson_accept_key(d, code);
 
-    lesson_return(d);
+    lesson_return_to_page(d);
     *code = CODE_NONE;
     return true;
 }
@@ -107,18 +107,18 @@ static void finish_lesson_key(struct dashboard *d) {
 
 /* Calls the handler of `key`, which may be NULL, unless it changes the cluster and that is not
  * allowed. */
-static void call_handler(struct dashboard *d, const struct key *key, int code) {
+static void call_handler(struct dashboard *d, const struct key_binding *key, int code) {
     /* Handlers bound to several keys read d->key. */
-    d->key = code;
+    d->last_key = code;
     if (key != NULL && ((key->flags & KEY_CHANGES_CLUSTER) == 0 || action_prepare(d)))
         key->press(d);
 }
 
 /* Presses `key`, which may be NULL.  A lesson may turn Enter into another key. */
-static void press_key(struct dashboard *d, const struct key *key, int code) {
+static void press_key(struct dashboard *d, const struct key_binding *key, int code) {
     const int pressed = code;
     /* On a scenario's last page, Enter begins the next scenario. */
-    if (code == CODE_ENTER && d->overlay_count == 0 && course_enter(d))
+    if (code == CODE_ENTER && d->overlay_count == 0 && course_handle_enter_key(d))
         return;
 
     const bool is_accepted = offer_to_lesson(d, &code);
@@ -137,16 +137,16 @@ static void press_key(struct dashboard *d, const struct key *key, int code) {
  * a node, seeks to a time, or presses the key shown there. */
 static void click_at(struct dashboard *d, int row, int col) {
     /* Event lines are thin, so also accept a click one row above or below. */
-    struct click click = cells_click(d->cells, row, col);
+    struct click click = cells_get_click(d->cells, row, col);
     const int code = (int)click.number;
     for (int off = -1; off <= 1 && click.target == CLICK_NOTHING; off += 2) {
-        const struct click near = cells_click(d->cells, row + off, col);
+        const struct click near = cells_get_click(d->cells, row + off, col);
         if (near.target == CLICK_EVENT)
             click = near;
     }
 
     /* The comparison cluster may have more nodes than the main one. */
-    if (click.target == CLICK_NODE && click.number >= d->view->nodes) {
+    if (click.target == CLICK_NODE && click.number >= d->view->node_count) {
         status_message_error(d, "%s exists only in the second cluster",
                              node_name((uint8_t)click.number));
         return;
@@ -154,13 +154,13 @@ static void click_at(struct dashboard *d, int row, int col) {
 
     /* Index 0 stands for the full page, below all others. */
     for (int i = d->overlay_count; i >= 0; i--) {
-        const struct page *page = i > 0 ? d->overlay[i - 1] : page_full(d);
-        if (page->click != NULL && page->click(d, click))
+        const struct page *page = i > 0 ? d->overlays[i - 1] : page_current_full(d);
+        if (page->handle_click != NULL && page->handle_click(d, click))
             return;
     }
 
     if (click.target == CLICK_NODE)
-        d->selected = (uint8_t)click.number;
+        d->selected_node = (uint8_t)click.number;
     if (click.target == CLICK_TIME)
         timeline_seek(d, click.number);
 
@@ -172,7 +172,8 @@ static void click_at(struct dashboard *d, int row, int col) {
 /* Returns true if `code` is a fault or repair key that closes the top page. */
 static bool passes_through(const struct dashboard *d, int code) {
     const struct page *top = page_on_top(d);
-    const struct key *below = keymap_find_on(d, page_full(d), KEYS_PAGE_AND_SHARED, code);
+    const struct key_binding *below =
+        keymap_find_on(d, page_current_full(d), KEYS_PAGE_AND_SHARED, code);
     if (!top->passes_fault_keys || below == NULL || (below->flags & KEY_CHANGES_CLUSTER) == 0)
         return false;
 
@@ -181,7 +182,7 @@ static bool passes_through(const struct dashboard *d, int code) {
 
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
-    REQUIRE(d->selected < d->view->nodes);
+    REQUIRE(d->selected_node < d->view->node_count);
 
     /* Ignore Enter while the journal is replayed to return to a lesson's page. */
     if (journal_is_replaying() && code == CODE_ENTER)
@@ -197,14 +198,14 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         return;
     if (d->cast != NULL && code != CODE_RESIZE && code != CODE_MOUSE &&
         page_on_top(d)->kind != PAGE_INPUT)
-        ansi_cast_marker(d->cast, code_name(code).data, clock_now_us());
+        ansi_record_marker(d->cast, key_code_name(code).data, clock_now_us());
 
     if (code == CODE_ESC && d->overlay_count == 0 && pending_cancel(d))
         return;
     if (passes_through(d, code))
         page_close_overlays(d);
 
-    const struct key *key = keymap_find(d, code);
+    const struct key_binding *key = keymap_find(d, code);
     /* A redraw keeps the status message. */
     if (key == NULL || key->press != key_redraw)
         status_message_clear(d);
@@ -214,13 +215,13 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {
         press_key(d, key, code);
-    } else if (!input_type(d, code) && is_text(code)) {
+    } else if (!input_insert_char(d, code) && is_text(code)) {
         const int node = code - (code >= 'a' ? 'a' : 'A');
-        if (keymap_find_on(d, page_full(d), KEYS_PAGE_AND_SHARED, code) != NULL)
-            status_message_error(d, "%s does nothing here: Esc first", code_name(code).data);
-        else if (d->overlay_count == 0 && node >= 0 && node < d->view->nodes)
+        if (keymap_find_on(d, page_current_full(d), KEYS_PAGE_AND_SHARED, code) != NULL)
+            status_message_error(d, "%s does nothing here: Esc first", key_code_name(code).data);
+        else if (d->overlay_count == 0 && node >= 0 && node < d->view->node_count)
             status_message_error(d, "this key does nothing; %c selects node %s",
-                                 key_of_node((uint8_t)node), node_name((uint8_t)node));
+                                 key_for_node((uint8_t)node), node_name((uint8_t)node));
         else
             status_message_error(d, "this key does nothing; ? lists the keys");
     }

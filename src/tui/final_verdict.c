@@ -40,10 +40,10 @@ static void capture_session(struct session *session, const char *label) {
     const int64_t now_us = time_max(session->now_us, session->monitor.state.now_us);
 
     if (label[0] != '\0')
-        text_addf(&name, "%s, ", label);
+        text_appendf(&name, "%s, ", label);
     else if (title.verdict_name[0] != '\0')
-        text_addf(&name, "%.80s, ", title.verdict_name);
-    text_addf(&name, "after %s", summary_time(now_us).data);
+        text_appendf(&name, "%.80s, ", title.verdict_name);
+    text_appendf(&name, "after %s", summary_time(now_us).data);
 
     struct results results;
     results_init(&results, NULL);
@@ -63,16 +63,16 @@ static void capture_session(struct session *session, const char *label) {
 void final_verdict_capture(const struct dashboard *d) {
     struct text label = text_local(100);
     document_free(&captured);
-    captured.is_ascii = d->ascii;
+    captured.is_ascii = d->is_ascii;
 
     if (d->comparison != NULL)
-        comparison_label(d->comparison, COMPARISON_FIRST, &label);
+        comparison_append_label(d->comparison, COMPARISON_FIRST, &label);
     capture_session(d->session, label.data);
     if (d->comparison == NULL)
         return;
 
     label = text_init(label.data, label.capacity);
-    comparison_label(d->comparison, COMPARISON_SECOND, &label);
+    comparison_append_label(d->comparison, COMPARISON_SECOND, &label);
     capture_session(&d->comparison->session, label.data);
 }
 

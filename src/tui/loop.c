@@ -62,7 +62,7 @@ static struct {
  * position is not loaded yet, leaves opening_us set for a retry. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
-        if (!playhead_before_violation(d->playhead))
+        if (!playhead_seek_before_violation(d->playhead))
             return;
         status_message_info(d,
                             "this is just before the first failure: . steps forward, Space plays");
@@ -83,9 +83,9 @@ static void handle_keys(struct dashboard *d) {
     struct term_key keys[KEYS_PER_ITERATION];
     int count = 0;
     for (; count < KEYS_PER_ITERATION; count++) {
-        keys[count] = display_read();
-        if (keys[count].code == CODE_LOST)
-            dashboard_end_by_signal(d, SIGHUP);
+        keys[count] = display_read_key();
+        if (keys[count].code == CODE_TERMINAL_LOST)
+            dashboard_exit_on_signal(d, SIGHUP);
         if (keys[count].code == CODE_NONE || d->should_exit)
             break;
         /* The user has taken over, so stop seeking to the opening position. */
@@ -100,13 +100,13 @@ static void handle_keys(struct dashboard *d) {
 
 /* Sets the size of the screen.  A script's `resize` takes precedence over --size, and that over
  * the display's own size. */
-static void find_size(struct dashboard *d) {
-    display_size(&d->rows, &d->cols);
+static void update_size(struct dashboard *d) {
+    display_get_size(&d->rows, &d->cols);
 
-    if (d->next->command_line->rows > 0)
-        d->rows = d->next->command_line->rows;
-    if (d->next->command_line->cols > 0)
-        d->cols = d->next->command_line->cols;
+    if (d->next_run->command_line->rows > 0)
+        d->rows = d->next_run->command_line->rows;
+    if (d->next_run->command_line->cols > 0)
+        d->cols = d->next_run->command_line->cols;
 
     if (d->script_rows > 0)
         d->rows = d->script_rows;
@@ -117,17 +117,18 @@ static void find_size(struct dashboard *d) {
 /* Draws and optionally records a frame, unless nothing has changed or the last frame was less than
  * FRAME_MIN_US ago. */
 static void draw(struct dashboard *d) {
-    if ((!d->needs_redraw && !loop.needs_repaint) || d->real_us - d->drawn_us < FRAME_MIN_US)
+    if ((!d->needs_redraw && !loop.needs_repaint) ||
+        d->real_now_us - d->last_draw_us < FRAME_MIN_US)
         return;
 
-    find_size(d);
+    update_size(d);
     /* Advance the comparison cluster.  Keep redrawing until it has caught up. */
-    const bool caught_up = ingest_comparison(d);
+    const bool caught_up = ingest_comparison_events(d);
     screen_draw(d);
     loop.needs_repaint = !display_draw(d->cells, d->theme);
-    d->drawn_us = clock_now_us();
+    d->last_draw_us = clock_now_us();
     if (d->cast != NULL)
-        ansi_cast_frame(d->cast, d->cells, d->theme, d->drawn_us);
+        ansi_record_frame(d->cast, d->cells, d->theme, d->last_draw_us);
 
     d->needs_redraw = !caught_up;
 }
@@ -148,37 +149,37 @@ static int wait_ms(const struct dashboard *d) {
         return 0;
 
     /* Below 1000 permille is slow motion. */
-    const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : FRAME_FULL_SPEED_US;
+    const int64_t frame_us = speed_current_permille(d) < 1000 ? FRAME_US : FRAME_FULL_SPEED_US;
     int64_t due_us = message_expiry_us(d);
     if (d->needs_redraw || loop.needs_repaint)
-        due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
+        due_us = time_min(due_us, d->last_draw_us + FRAME_MIN_US);
     if (d->is_live && !d->has_ended) { /* even when paused, since a step produces events */
         /* A running scenario's lines must be executed on time. */
-        const bool has_scenario = !d->is_paused && d->session->runner.count > 0;
-        due_us = time_min(due_us, d->polled_us + (has_scenario ? SCENARIO_US : frame_us));
+        const bool has_scenario = !d->is_paused && d->session->runner.line_count > 0;
+        due_us = time_min(due_us, d->last_poll_us + (has_scenario ? SCENARIO_US : frame_us));
     }
 
     if (d->playhead->is_playing)
-        due_us = time_min(due_us, d->playback_us + frame_us);
+        due_us = time_min(due_us, d->last_playback_us + frame_us);
     /* A key script (--keys) advances once per iteration, so keep iterating. */
     if (d->is_scripted)
-        due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
+        due_us = time_min(due_us, d->real_now_us + FRAME_MIN_US);
     if (due_us == TIME_NEVER)
         return -1;
 
     /* Round up, to avoid waking early. */
-    return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
+    return (int)((time_max(due_us - d->real_now_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
 /* Runs one iteration: waits, handles signals, events and keys, draws, and advances the key
  * script. */
 static void iterate(struct dashboard *d) {
     const bool keys = display_wait(wait_ms(d));
-    d->real_us = clock_now_us();
+    d->real_now_us = clock_now_us();
 
     const struct display_signals signals = display_take_signals();
-    if (signals.terminating != 0)
-        dashboard_end_by_signal(d, signals.terminating);
+    if (signals.terminating_signal != 0)
+        dashboard_exit_on_signal(d, signals.terminating_signal);
     else if (signals.stop)
         suspend_process(d);
     else if (signals.continued)
@@ -205,7 +206,7 @@ static void iterate(struct dashboard *d) {
         handle_keys(d);
     course_update_progress(d);
 
-    if (d->real_us >= message_expiry_us(d))
+    if (d->real_now_us >= message_expiry_us(d))
         status_message_clear(d);
     if (!d->should_exit)
         draw(d);
@@ -230,7 +231,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     memset(d, 0, offsetof(struct dashboard, script_rows));
     memset(&loop, 0, sizeof loop);
     d->session = session;
-    d->next = next;
+    d->next_run = next;
 
     /* Later runs keep the user's current theme. */
     if (next->number == 1) {
@@ -240,11 +241,11 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
         d->is_theme_chosen = options->has_theme || d->theme == THEME_MONO;
     }
 
-    d->ascii = options->ascii;
+    d->is_ascii = options->ascii;
     d->is_readonly = options->readonly;
     d->can_quit = display_can_quit();
-    d->is_scripted = options->keys != NULL;
-    d->is_live = !session->recorded;
+    d->is_scripted = options->key_script != NULL;
+    d->is_live = !session->reads_trace;
     d->is_loading = !d->is_live;
     d->playback_speed_permille = options->has_speed ? options->speed_permille : 1000;
     d->speed_permille = d->playback_speed_permille;
@@ -261,7 +262,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     }
 
     d->playhead->history.bytes_max =
-        options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
+        options->history_bytes_max > 0 ? options->history_bytes_max : HISTORY_BYTES_MAX;
     playhead_subscribe(d->playhead, session);
     speed_apply(d);
     dashboard_update_view(d);
@@ -294,7 +295,7 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
 }
 
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asciicast *cast) {
-    const bool first = d->next->number == 1;
+    const bool first = d->next_run->number == 1;
     struct err_info info = { "" };
     if (!d->is_live)
         open_trace(d, at_us);
@@ -305,33 +306,33 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asc
         return EXIT_SIGNAL_BASE + signals_pending();
 
     waiting_disable(); /* the status line reports long waits from here on */
-    const enum err err = display_open(!d->next->command_line->no_terminal, &info);
+    const enum err err = display_open(!d->next_run->command_line->no_terminal, &info);
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 
     /* May have arrived before the display installed its handlers. */
-    dashboard_end_by_signal(d, signals_pending());
+    dashboard_exit_on_signal(d, signals_pending());
 
-    d->ascii |= !display_is_unicode();
-    find_size(d);
-    d->playback_us = clock_now_us();
-    d->real_us = d->playback_us;
-    d->status_shown_us = d->playback_us;
+    d->is_ascii |= !display_is_unicode();
+    update_size(d);
+    d->last_playback_us = clock_now_us();
+    d->real_now_us = d->last_playback_us;
+    d->status_shown_us = d->last_playback_us;
     /* Allow the first frame immediately. */
-    d->drawn_us = d->real_us - FRAME_MIN_US;
+    d->last_draw_us = d->real_now_us - FRAME_MIN_US;
     d->cast = cast;
     d->needs_redraw = true;
     /* Suggest keys only in an interactive, writable run without a scenario. */
-    d->shows_welcome =
-        first && d->is_live && !d->is_readonly && !d->is_scripted && d->session->runner.count == 0;
+    d->shows_welcome = first && d->is_live && !d->is_readonly && !d->is_scripted &&
+                       d->session->runner.line_count == 0;
 
     if (first && *warning != '\0') {
         status_message_error(d, "%s", warning);
         d->status_shown_us += MESSAGE_US; /* show a warning for longer */
     }
 
-    if (d->next->has_comparison && !compare_mode_toggle(d))
-        menu_comparison(d);
+    if (d->next_run->has_comparison && !compare_mode_toggle(d))
+        menu_open_comparison(d);
     seek_begin(d);
     draw(d);
 
@@ -339,9 +340,9 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asc
         iterate(d);
 
     /* A signal may have made a write fail before the loop saw it. */
-    dashboard_end_by_signal(d, display_take_signals().terminating);
+    dashboard_exit_on_signal(d, display_take_signals().terminating_signal);
     display_close();
     /* A script error can be printed only after the terminal is restored. */
-    script_report(d);
+    script_print_failure(d);
     return d->exit_code;
 }

@@ -15,14 +15,14 @@ const char *reference_view_name(int i) {
     return NULL;
 }
 
-void reference_keys(struct manual *out) {
+void reference_print_keys(struct manual *out) {
     for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
-        const struct key *keys[KEYS_MAX];
+        const struct key_binding *keys[KEYS_MAX];
         /* The keys that all pages share are listed only for the first page. */
-        const int count = keymap_in_manual(&dashboard_pages, *page, keys);
+        const int count = keymap_list_manual_keys(&dashboard_pages, *page, keys);
         if (count > 0)
-            manual_heading(out, (*page)->title);
+            manual_print_heading(out, (*page)->title);
         for (int i = 0; i < count; i++)
-            manual_row(out, keys[i]->label, keys[i]->help);
+            manual_print_row(out, keys[i]->label, keys[i]->help);
     }
 }

@@ -73,11 +73,11 @@ static bool read_keys(struct reader *in) {
         const struct reader before = *in;
         const char *word = "";
         const size_t length = reader_any_word(in, &word);
-        const int code = code_by_name(word, length);
+        const int code = key_code_by_name(word, length);
         if (code == CODE_NONE) { /* try every name, so that the error lists them */
             *in = before;
-            for (int i = 0; i < CODE_NAME_COUNT; i++)
-                reader_word(in, code_names[i].name);
+            for (int i = 0; i < KEY_CODE_NAME_COUNT; i++)
+                reader_word(in, key_code_names[i].name);
             return reader_fail(in);
         }
 
@@ -226,7 +226,7 @@ static void rewind_script(const char *bytes, size_t length) {
 
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error) {
-    /* setup_read() stops at SCRIPT_BYTES_MAX, so a file of that length may be truncated. */
+    /* setup_read_file() stops at SCRIPT_BYTES_MAX, so a file of that length may be truncated. */
     if (length >= SCRIPT_BYTES_MAX) {
         *error = (struct statement_error){ .column = 1 };
         text_format(error->message, sizeof error->message, "the file is larger than %d bytes",
@@ -257,7 +257,7 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
     if (from_stdin && has_terminal)
         return setup_usage_error("--keys -: the dashboard has stdin" EXCLUSIVE_ADVICE);
 
-    const int code = setup_read(path, bytes, SCRIPT_BYTES_MAX, &length);
+    const int code = setup_read_file(path, bytes, SCRIPT_BYTES_MAX, &length);
     if (code != EXIT_PASS) {
         print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
         return code;
@@ -303,7 +303,7 @@ static bool write_screen(struct dashboard *d, const char *path) {
 
     enum screenshot_format format = SCREENSHOT_TEXT;
     /* An unknown extension leaves the format as it is. */
-    screenshot_format(path, &format);
+    screenshot_format_from_path(path, &format);
     /* The script is untrusted: the file must be new, below the working directory, and not reached
      * through a link. */
     FILE *file = output_create(path, true, &script.failure);
@@ -384,11 +384,11 @@ void script_advance(struct dashboard *d) {
 
         if (!step.is_running) {
             step.is_running = true;
-            step.real_us = d->real_us;
+            step.real_us = d->real_now_us;
             step.cluster_us = cluster_us;
         }
 
-        if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us))
+        if (!try_step(d, d->real_now_us - step.real_us, cluster_us - step.cluster_us))
             break;
 
         /* A statement with several keys stays the current one until its last is pressed. */
@@ -398,12 +398,12 @@ void script_advance(struct dashboard *d) {
     if (script.failure.text[0] == '\0')
         return;
 
-    d->should_exit = true; /* script_report() prints the error */
+    d->should_exit = true; /* script_print_failure() prints the error */
     /* A write error is a system error; a timed-out wait is a test failure. */
     d->exit_code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 
-void script_report(const struct dashboard *d) {
+void script_print_failure(const struct dashboard *d) {
     if (script.failure.text[0] == '\0')
         return;
     print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,

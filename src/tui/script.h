@@ -21,4 +21,4 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
 /* Executes the steps that are ready.  A failure ends the dashboard. */
 void script_advance(struct dashboard *d);
 /* Prints the script's failure, if any.  Call it after the terminal is restored. */
-void script_report(const struct dashboard *d);
+void script_print_failure(const struct dashboard *d);

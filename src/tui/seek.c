@@ -18,8 +18,8 @@ enum {
 };
 
 static void open_view(struct dashboard *d) {
-    if (d->next->command_line->view != NULL)
-        page_open_named(d, d->next->command_line->view);
+    if (d->next_run->command_line->view != NULL)
+        page_open_named(d, d->next_run->command_line->view);
 }
 
 void seek_stop(struct dashboard *d) {
@@ -40,7 +40,7 @@ void seek_stop(struct dashboard *d) {
 /* Simulates one step.  Returns false when the target is reached. */
 static bool advance(struct dashboard *d) {
     const bool replays = journal_is_replaying();
-    int64_t to_us = replays ? d->present_us : d->next->command_line->at_us;
+    int64_t to_us = replays ? d->present_us : d->next_run->command_line->at_us;
     if (replays && d->is_up_to_date && !journal_replay_step(d, &to_us))
         return false;
 
@@ -62,9 +62,9 @@ void seek_continue(struct dashboard *d) {
 }
 
 void seek_begin(struct dashboard *d) {
-    const bool first = d->next->number == 1;
+    const bool first = d->next_run->number == 1;
     journal_begin_run(d);
-    if (journal_is_replaying() || (first && d->is_live && d->next->command_line->has_at)) {
+    if (journal_is_replaying() || (first && d->is_live && d->next_run->command_line->has_at)) {
         d->is_seeking = true;
         d->shows_welcome = false;
         seek_continue(d);

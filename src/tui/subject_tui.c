@@ -11,7 +11,7 @@
 #include "tui/draw/style.h"
 
 const char *subject_phrase(const struct subject *subject, enum tui_phrase phrase) {
-#define X(symbol, words) words,
+#define X(symbol, text) text,
     static const char *const defaults[] = { PHRASES(X) };
 #undef X
     const char *custom = subject_tui_of(subject)->phrases[phrase];

@@ -63,19 +63,19 @@ static int reject_without_terminal(const struct tui_options *options, const char
             return exit_code_report(err, &info);
 
         trace_source_close(&source);
-        text_add(&alternative, "explain -vv");
+        text_append(&alternative, "explain -vv");
         for (int i = 0; i < options->source_count; i++) {
-            text_add_char(&alternative, ' ');
-            text_add_shell_path(&alternative, options->sources[i]);
+            text_append_char(&alternative, ' ');
+            text_append_shell_path(&alternative, options->sources[i]);
         }
     } else {
-        struct diagnostics diagnostics = { .exit = EXIT_PASS };
+        struct diagnostics diagnostics = { .exit_code = EXIT_PASS };
         if (options->source_count > 0)
             free(setup_load(options->sources[0], &diagnostics));
-        if (diagnostics.exit != EXIT_PASS)
+        if (diagnostics.exit_code != EXIT_PASS)
             return diagnostics_print(&diagnostics);
 
-        text_add(&alternative, "run SCENARIO   (ringleader list scenarios)");
+        text_append(&alternative, "run SCENARIO   (ringleader list scenarios)");
     }
 
     err_info_set(&info,
@@ -107,17 +107,17 @@ static int check_comparison(const struct trace_header *first) {
 /* Opens the files of --trace and --record, and returns an exit code.  Creates neither unless both
  * may be written.  One asciicast spans all runs. */
 static int open_outputs(const struct tui_options *options, struct asciicast *cast) {
-    const char *trace = options->trace;
-    const char *record = cast->file == NULL ? options->record : NULL;
+    const char *trace = options->trace_path;
+    const char *record = cast->file == NULL ? options->record_path : NULL;
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
         return setup_usage_error("the dashboard has stdout for itself; name a file instead of -");
-    if (record != NULL && screenshot_format(record, &(enum screenshot_format){ 0 }))
+    if (record != NULL && screenshot_format_from_path(record, &(enum screenshot_format){ 0 }))
         return setup_usage_error("--record writes an asciicast; name it NAME.cast");
-    if ((trace != NULL && output_check(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE,
-                                       &info) != ERR_NONE) ||
-        (record != NULL && output_check(tui_options_overwrite_policy(options), record,
-                                        OUTPUT_RECORDING, &info) != ERR_NONE))
+    if ((trace != NULL && output_check_overwrite(tui_options_overwrite_policy(options), trace,
+                                                 OUTPUT_TRACE, &info) != ERR_NONE) ||
+        (record != NULL && output_check_overwrite(tui_options_overwrite_policy(options), record,
+                                                  OUTPUT_RECORDING, &info) != ERR_NONE))
         return exit_code_report(ERR_USAGE, &info);
 
     if (trace != NULL) {
@@ -140,7 +140,7 @@ static bool is_lesson(const struct scenario *scenario) {
     if (scenario == NULL)
         return false;
 
-    const struct builtin *builtin = builtin_find(scenario->header.name);
+    const struct builtin *builtin = builtin_find(scenario->settings.name);
     if (builtin != NULL && builtin - builtins < lesson_count())
         return true;
 
@@ -161,8 +161,8 @@ static bool has_verdict(void) {
         return false;
 
     const bool is_scripted =
-        next.command_line->keys != NULL || (scenario != NULL && scenario->count > 0);
-    return is_scripted || session.recorded ||
+        next.command_line->key_script != NULL || (scenario != NULL && scenario->count > 0);
+    return is_scripted || session.reads_trace ||
            verdict_expectation_count(&session.monitor.verdict) > 0;
 }
 
@@ -225,13 +225,13 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
         return shown;
 
     /* Scenario lines that were never reached are not a failure. */
-    return has_verdict() ? exit_code_worse(closed, session.monitor.verdict.exit) : closed;
+    return has_verdict() ? exit_code_most_severe(closed, session.monitor.verdict.exit) : closed;
 }
 
 /* Loads the key script into `script`, and shows one run after another.  Returns an exit code. */
 static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX],
                      struct asciicast *cast) {
-    const char *keys = options->keys;
+    const char *keys = options->key_script;
     int code = keys != NULL ? script_load(keys, !options->no_terminal, script) : EXIT_PASS;
 
     struct tui_options with_config = *options;
@@ -241,7 +241,7 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     progress_read(&with_config);
 
     if (code == EXIT_PASS)
-        code = next_run_first(&next, &with_config);
+        code = next_run_prepare_first(&next, &with_config);
 
     /* Each run owns its scenario, because `next` may be loaded with another while it is shown. */
     for (bool has_next = code == EXIT_PASS; has_next;) {
@@ -251,20 +251,20 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
         const int shown = show_run(scenario, warning, cast);
         free(scenario);
         /* A signal decides the exit code; otherwise the most important one of all runs does. */
-        code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
+        code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_most_severe(code, shown);
         has_next = next.is_starting && (shown <= EXIT_VIOLATED || shown == EXIT_INCONCLUSIVE);
     }
 
     free(next.scenario);
     /* If a later run could not start, the verdict of the previous one is not the result. */
     if (code != EXIT_USAGE && code != EXIT_ENVIRONMENT && final_verdict_print(stdout) != ERR_NONE)
-        code = exit_code_worse(code, exit_code_report(ERR_NO_MEMORY, NULL));
+        code = exit_code_most_severe(code, exit_code_report(ERR_NO_MEMORY, NULL));
 
     /* After a system error, such as a failed write, do not report a second one. */
     if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
-        const enum err err = output_close(cast->file, options->record, &info);
-        code = exit_code_worse(code, exit_code_report(err, &info));
+        const enum err err = output_close(cast->file, options->record_path, &info);
+        code = exit_code_most_severe(code, exit_code_report(err, &info));
     }
 
     return code;

@@ -19,8 +19,8 @@
 /* Waits up to `ms` (-1: no limit) for a key.  The stack is unwound meanwhile (--asyncify in
  * web.mk), so no caller may be reached through a function pointer. */
 JS_IMPORT("wait") void page_wait(int ms);
-/* Reads the NUL-terminated name of the next key (code_names, or "Click").  Returns false if there
- * is none. */
+/* Reads the NUL-terminated name of the next key (key_code_names, or "Click").  Returns false if
+ * there is none. */
 JS_IMPORT("key") bool page_key(char *name, size_t bytes, int *row, int *col);
 /* Gets the size of the screen, in cells. */
 JS_IMPORT("size") void page_size(int *rows, int *cols);
@@ -34,7 +34,7 @@ JS_IMPORT("frame") void page_frame(const char *json, size_t length);
 
 /* ---- parts of a frame (web_controls.c) ---- */
 
-/* Writes these members of a frame, in which a KEY is a name from code_name():
+/* Writes these members of a frame, in which a KEY is a name from key_code_name():
  *     "buttons"  four [KEY, LABEL, IS_ENABLED], in fixed positions by function
  *     "asked"    the index of the button that a lesson waits for, or -1
  *     "quiz"     the buttons are the choices of a question

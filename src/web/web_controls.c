@@ -91,7 +91,7 @@ struct shown_button {
 /* Returns whether the key with this code deserves a button now.  On the main page, the keys that
  * step (.) and start the clock (space) replace the kill button only if the run is stuck without
  * them.  Every other key deserves one. */
-static bool deserves_button(const struct dashboard *d, int code) {
+static bool should_show_button(const struct dashboard *d, int code) {
     if (page_on_top(d) != &main_page)
         return true;
     if (code == '.')
@@ -105,8 +105,8 @@ static bool deserves_button(const struct dashboard *d, int code) {
  * keymap row for each of its labels, and the useful row is chosen. */
 static struct shown_button button_for(const struct dashboard *d, int code, const char *label) {
     /* Rows with the same label are the same key. */
-    const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
-    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    const struct key_binding *keys[KEYS_MAX], *key = keymap_find(d, code);
+    const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     bool useful = false;
     if (key == NULL)
         return (struct shown_button){ code, "", false };
@@ -120,7 +120,7 @@ static struct shown_button button_for(const struct dashboard *d, int code, const
 
     if (label == NULL)
         label = key->footer_text != NULL ? key->footer_text : "";
-    return (struct shown_button){ code, label, useful && deserves_button(d, code) };
+    return (struct shown_button){ code, label, useful && should_show_button(d, code) };
 }
 
 /* Chooses the button in each slot for the top page, according to the table `buttons`. */
@@ -141,7 +141,7 @@ static void place_buttons(const struct dashboard *d, struct shown_button shown[B
     /* A page without rows in the table gets its first keys. */
     for (int i = 0; !placed && page->keys != NULL && i < BUTTON_COUNT - 1; i++) {
         int codes[KEY_CODES_MAX];
-        if (page->keys[i].label == NULL || key_codes(&page->keys[i], codes) == 0)
+        if (page->keys[i].label == NULL || key_get_codes(&page->keys[i], codes) == 0)
             break;
         shown[i] = button_for(d, codes[0], NULL);
     }
@@ -153,8 +153,8 @@ static void place_buttons(const struct dashboard *d, struct shown_button shown[B
 /* Returns the button of the useful key whose label starts a lesson's request, such as r for "revive
  * A".  Its code is CODE_NONE if there is no such key. */
 static struct shown_button button_for_request(const struct dashboard *d, const char *request) {
-    const struct key *keys[KEYS_MAX];
-    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    const struct key_binding *keys[KEYS_MAX];
+    const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
         const int code = keymap_footer_code(d, keys[i]);
         if (code != CODE_NONE && keys[i]->footer_text != NULL &&
@@ -172,13 +172,13 @@ static int place_request(const struct dashboard *d, const struct runner_page *pa
                          struct shown_button shown[BUTTON_COUNT]) {
     static char label[STATUS_MESSAGE_BYTES];
     struct text name = text_init(label, sizeof label);
-    lesson_pane_name_button(d, page, &name);
+    lesson_pane_append_button_label(d, page, &name);
 
     /* Enter executes any requested command, but keyboard users are shown its key. */
     struct shown_button requested = { CODE_ENTER, label, true };
     if (page->awaits == PAGE_KEY)
-        requested.code = code_by_name(page->text, strlen(page->text));
-    else if (!touch_is_on())
+        requested.code = key_code_by_name(page->text, strlen(page->text));
+    else if (!touch_is_enabled())
         requested = button_for_request(d, page->text);
     if (requested.code == CODE_NONE || text_equal(requested.label, LESSON_CONTINUE))
         return BUTTON_COUNT - 1;
@@ -203,8 +203,8 @@ struct lesson_buttons {
 
 /* Adapts the buttons to a lesson: the last one continues it, another performs its request, and a
  * question has one button per choice. */
-static struct lesson_buttons follow_lesson(const struct dashboard *d,
-                                           struct shown_button shown[BUTTON_COUNT]) {
+static struct lesson_buttons adapt_to_lesson(const struct dashboard *d,
+                                             struct shown_button shown[BUTTON_COUNT]) {
     struct runner_page page;
     if (d->overlay_count > 0 || !(dashboard_shows_lesson(d) || course_is_next_ready(d)))
         return (struct lesson_buttons){ .requested = -1 };
@@ -216,7 +216,7 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
 
     if (page.awaits == PAGE_COMMAND || page.awaits == PAGE_KEY)
         return (struct lesson_buttons){ .requested = place_request(d, &page, shown) };
-    if (page.awaits != PAGE_GUESS)
+    if (page.awaits != PAGE_CHOICE)
         return (struct lesson_buttons){ .requested = -1 };
 
     _Static_assert((int)CHOICES_MAX <= (int)BUTTON_COUNT, "a slot for each choice");
@@ -232,7 +232,7 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
 
 /* Returns whether a key is listed under the "more" button: it must be useful now, have a
  * description, and neither need a keyboard nor have another control. */
-static bool is_listed(const struct dashboard *d, const struct key *key) {
+static bool is_listed(const struct dashboard *d, const struct key_binding *key) {
     if (key->footer_text == NULL && key->help == NULL)
         return false;
     /* Digits select a node as a click does, and input_keys edit a line
@@ -245,23 +245,23 @@ static bool is_listed(const struct dashboard *d, const struct key *key) {
 
 /* Returns whether a key belongs to the page on top itself, and that is not the main page.  A
  * page's own keys have rank 0. */
-static bool is_page_key(const struct dashboard *d, const struct key *key) {
+static bool is_page_key(const struct dashboard *d, const struct key_binding *key) {
     return page_on_top(d) != &main_page && key->rank == 0;
 }
 
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown_button shown[BUTTON_COUNT];
-    const struct key *keys[KEYS_MAX];
-    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    const struct key_binding *keys[KEYS_MAX];
+    const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     place_buttons(d, shown);
-    const struct lesson_buttons lesson = follow_lesson(d, shown);
+    const struct lesson_buttons lesson = adapt_to_lesson(d, shown);
     writer_put(json, "asked", lesson.requested);
     writer_put(json, "quiz", lesson.is_quiz);
     writer_begin(json, "buttons", '[');
 
     for (int i = 0; i < BUTTON_COUNT; i++) {
         writer_begin(json, NULL, '[');
-        writer_put(json, NULL, shown[i].code != CODE_NONE ? code_name(shown[i].code).data : "");
+        writer_put(json, NULL, shown[i].code != CODE_NONE ? key_code_name(shown[i].code).data : "");
         writer_put(json, NULL, shown[i].label);
         writer_put(json, NULL, shown[i].useful);
         writer_end(json);
@@ -289,15 +289,15 @@ void buttons_write(struct dashboard *d, struct writer *json) {
         writer_begin(json, NULL, '[');
         for (; *at != '\0'; at += strspn(at, " ")) {
             const size_t length = strcspn(at, " ");
-            const int code = code_by_name(at, length);
+            const int code = key_code_by_name(at, length);
             if (code != CODE_NONE)
-                writer_put(json, NULL, code_name(code).data);
+                writer_put(json, NULL, key_code_name(code).data);
             at += length;
         }
 
         writer_end(json);
         writer_put(json, NULL, label);
-        writer_put(json, NULL, touch_hint(keys[i]->help != NULL ? keys[i]->help : "").data);
+        writer_put(json, NULL, touch_adapt_hint(keys[i]->help != NULL ? keys[i]->help : "").data);
         writer_put(json, NULL, is_page_key(d, keys[i]));
         writer_end(json);
     }
@@ -311,7 +311,7 @@ enum { SPEECH_BYTES = 4096 };
 
 /* Appends the text of the screen rows [from, to).  Each run of blanks, box drawing or blocks
  * (U+2500 to U+259F) becomes one blank. */
-static void add_rows(const struct cells *cells, int from, int to, struct text *out) {
+static void append_rows(const struct cells *cells, int from, int to, struct text *out) {
     bool gap = false;
     for (int at = from * cells->cols; at < to * cells->cols; at++) {
         const struct cell *cell = &cells->cell[at / cells->cols][at % cells->cols];
@@ -325,8 +325,8 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
         }
 
         if (gap && out->length > 0)
-            text_add_char(out, ' ');
-        cell_add_text(cell, out);
+            text_append_char(out, ' ');
+        cell_append_text(cell, out);
         gap = false;
     }
 }
@@ -336,27 +336,28 @@ static void describe_node(const struct dashboard *d, uint8_t node, struct text *
     const struct state *state = d->view->state;
     const uint8_t leader = state_accepted_leader(state, node, d->now_us);
     struct node_set unreached = SET_EMPTY;
-    text_addf(out, "%s: %s, term %u", node_name(node),
-              status_name(state_status(state, node, d->now_us)), (unsigned)state->node[node].term);
+    text_appendf(out, "%s: %s, term %u", node_name(node),
+                 status_name(state_status(state, node, d->now_us)),
+                 (unsigned)state->node[node].term);
     if (leader != NODE_NONE && leader != node)
-        text_addf(out, ", follows %s", node_name(leader));
+        text_appendf(out, ", follows %s", node_name(leader));
 
-    for (uint8_t other = 0; other < d->view->nodes; other++) {
-        if (other != node && !cuts_reach(&state->cuts, node, other))
+    for (uint8_t other = 0; other < d->view->node_count; other++) {
+        if (other != node && !cuts_can_reach(&state->cuts, node, other))
             unreached = set_with(unreached, other);
     }
 
     if (!set_is_empty(unreached))
-        text_addf(out, ", does not reach %s", short_set(unreached).data);
-    text_add(out, ". ");
+        text_appendf(out, ", does not reach %s", short_set(unreached).data);
+    text_append(out, ". ");
 }
 
 /* Appends the screen reader's text for the top page: the page's own description, the selected node,
  * or the text of the page's rows. */
-static void describe_opened(const struct dashboard *d, struct text *out) {
+static void describe_top_page(const struct dashboard *d, struct text *out) {
     const struct page *page = page_on_top(d);
     struct layout layout;
-    screen_layout(d, &layout);
+    screen_compute_layout(d, &layout);
     if (layout.is_too_small)
         return;
     /* While the search dialog covers the menu, describe the menu. */
@@ -368,20 +369,20 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     if (page->describe_for_screen_reader != NULL) {
         page->describe_for_screen_reader(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
-        add_rows(d->cells, layout.message.row, d->cells->rows, out);
+        append_rows(d->cells, layout.message.row, d->cells->rows, out);
     } else if (page == &help_page) {
-        add_rows(d->cells, 0, layout.message.row - layout.timeline.rows, out);
+        append_rows(d->cells, 0, layout.message.row - layout.timeline.rows, out);
     } else if (page == &main_page) {
         if (d->playhead->is_past)
-            text_addf(out, "In the past, at %s. ", short_time(d->now_us).data);
+            text_appendf(out, "In the past, at %s. ", short_time(d->now_us).data);
         else if (d->is_paused)
-            text_add(out, "The clock is stopped. ");
-        text_add(out, "The selected node is ");
-        describe_node(d, d->selected, out);
+            text_append(out, "The clock is stopped. ");
+        text_append(out, "The selected node is ");
+        describe_node(d, d->selected_node, out);
     } else if (page == &prompt_page) {
-        text_add(out, prompt_error());
+        text_append(out, prompt_error());
     } else if (page->kind != PAGE_INPUT) {
-        add_rows(d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
+        append_rows(d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
     }
 }
 
@@ -394,7 +395,7 @@ static void write_incident(const struct incident *incident, const char *prefix,
         if (incident->steps[i].kind == INCIDENT_CANDIDATE_AGAIN)
             continue;
 
-        text_add(&text, prefix);
+        text_append(&text, prefix);
         incident_step_describe(&incident->steps[i], INCIDENT_SHORT, &text);
         writer_put(json, NULL, text.data);
     }
@@ -408,9 +409,9 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     if (!dashboard_lesson_page(d, &page))
         return;
 
-    lesson_pane_add_text(&page, &text);
+    lesson_pane_append_text(&page, &text);
     for (int i = 0; i < page.choice_count; i++)
-        text_addf(&text, " Answer %d: %s.", i + 1, page.choice[i]);
+        text_appendf(&text, " Answer %d: %s.", i + 1, page.choice[i]);
     writer_put(json, NULL, d->session->runner.this_page.note);
     writer_put(json, NULL, text.data);
 
@@ -426,12 +427,12 @@ void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct
     const struct incident incident = last_incident_shown(d);
     if (was_key_pressed) {
         struct text text = text_init(opened, sizeof opened);
-        describe_opened(d, &text);
+        describe_top_page(d, &text);
     }
 
     writer_begin(json, "says", '[');
     /* An echo only repeats the command, which the incident already includes. */
-    writer_put(json, NULL, d->status_is_echo ? "" : touch_hint(d->status_message).data);
+    writer_put(json, NULL, d->status_is_echo ? "" : touch_adapt_hint(d->status_message).data);
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);
     write_lesson(d, json);

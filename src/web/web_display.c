@@ -65,7 +65,8 @@ static bool continues_slice(const struct cells *cells, int row, int first, int c
     if (head->rune < 0x80)
         return cell->rune < 0x80 && cell->mark[0] == 0;
 
-    return head->rune == cell->rune && cell->mark[0] == 0 && screenshot_stroke(head->rune) != NULL;
+    return head->rune == cell->rune && cell->mark[0] == 0 &&
+           screenshot_find_stroke(head->rune) != NULL;
 }
 
 /* Writes the slice that begins at column `first` in the form that frame_write() describes, and
@@ -76,7 +77,7 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
     const struct cell *line = cells->cell[row];
     int col = first;
     do
-        cell_add_text(&line[col++], &text);
+        cell_append_text(&line[col++], &text);
     while (col < cells->cols && continues_slice(cells, row, first, col));
 
     writer_begin(json, NULL, '[');
@@ -96,7 +97,7 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
  *               COLUMNS is present only for foreign text
  *     looks     by STYLE, [FOREGROUND, BACKGROUND, ATTRIBUTES], as 0xRRGGBB and THEME_* bits
  *     keyLook   the STYLE of keys
- *     strokes   {CHARACTER: [WIDTH, PATH]} from screenshot_stroke()
+ *     strokes   {CHARACTER: [WIDTH, PATH]} from screenshot_find_stroke()
  *     timeline  its row, or -1
  *     typing    a line is being edited
  *     wrong     the error in that line
@@ -110,7 +111,7 @@ static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme
     const struct page *page = page_on_top(d);
     struct writer json = { .out = out };
     struct layout layout;
-    screen_layout(d, &layout);
+    screen_compute_layout(d, &layout);
     writer_begin(&json, NULL, '{');
     writer_begin(&json, "lines", '[');
 
@@ -141,14 +142,14 @@ static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme
         writer_begin(&json, "strokes", '{');
 
         for (uint32_t rune = LINES_FIRST; rune < LINES_END; rune++) {
-            const struct screenshot_stroke *stroke = screenshot_stroke(rune);
+            const struct screenshot_stroke *stroke = screenshot_find_stroke(rune);
             struct text name = text_local(CELL_BYTES + 1);
             if (stroke == NULL)
                 continue;
 
-            text_add_codepoint(&name, rune);
+            text_append_codepoint(&name, rune);
             writer_begin(&json, name.data, '[');
-            writer_put(&json, NULL, stroke->width);
+            writer_put(&json, NULL, stroke->width_px);
             writer_put(&json, NULL, stroke->path);
             writer_end(&json);
         }
@@ -199,14 +200,14 @@ bool display_is_unicode(void) {
     return true;
 }
 
-void display_size(int *rows, int *cols) {
+void display_get_size(int *rows, int *cols) {
     page_size(rows, cols);
     *rows = clamp(*rows, 1, CELLS_ROWS_MAX);
     *cols = clamp(*cols, 1, CELLS_COLS_MAX);
 }
 
 /* Uses the browser's theme until the user chooses one. */
-static void follow_theme(struct dashboard *d) {
+static void apply_browser_theme(struct dashboard *d) {
     if (d->is_theme_chosen)
         return;
 
@@ -229,10 +230,10 @@ static uint32_t mix(uint32_t hash, uint32_t value) {
  * vote and leader. */
 static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
     struct incident incident = view->incident;
-    incident_on_time(&incident, view->state, now_us);
+    incident_handle_time(&incident, view->state, now_us);
     hash = mix(mix(hash, (uint32_t)incident.began_us), (uint32_t)incident.count);
 
-    for (uint8_t i = 0; i < view->nodes; i++) {
+    for (uint8_t i = 0; i < view->node_count; i++) {
         const struct state_node *node = &view->state->node[i];
         hash = mix(mix(hash, state_status(view->state, i, now_us)), node->term);
         hash = mix(mix(hash, node->voted_for), node->follows);
@@ -243,7 +244,7 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
 
 /* Returns a hash that changes with every event except heartbeats and the passing of time. */
 static uint32_t content_hash(const struct dashboard *d) {
-    uint32_t hash = mix((uint32_t)d->session->runner.index, (uint32_t)d->session->runner.page);
+    uint32_t hash = mix((uint32_t)d->session->runner.line_index, (uint32_t)d->session->runner.page);
     /* The status message's length stands in for its text: a missed change only delays a frame. */
     hash = mix(mix(hash, (uint32_t)strlen(d->status_message)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
@@ -271,10 +272,11 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     const uint32_t content = content_hash(d);
     const bool is_only_animation =
         !was_key_pressed && !dashboard_time_is_stopped(d) && content == sent.content;
-    if (is_only_animation && prefers("calm") && d->real_us - sent.real_us < REDUCED_MOTION_FRAME_US)
+    if (is_only_animation && prefers("calm") &&
+        d->real_now_us - sent.real_us < REDUCED_MOTION_FRAME_US)
         return true;
 
-    follow_theme(d);
+    apply_browser_theme(d);
 
     char *json = NULL;
     size_t length = 0;
@@ -290,7 +292,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     if (!is_complete)
         return false;
 
-    sent = (struct sent){ d->theme, content, d->real_us };
+    sent = (struct sent){ d->theme, content, d->real_now_us };
     was_key_pressed = false;
     return true;
 }
@@ -300,14 +302,14 @@ bool display_wait(int ms) {
     return true;
 }
 
-struct term_key display_read(void) {
+struct term_key display_read_key(void) {
     struct term_key key = { .code = CODE_NONE };
     char name[16];
     if (!page_key(name, sizeof name, &key.row, &key.col))
         return key;
 
     /* A key that has no code of ours must not look like no key at all. */
-    key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
+    key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : key_code_by_name(name, strlen(name));
     if (key.code == CODE_NONE)
         key.code = CODE_OTHER;
     was_key_pressed = true;
@@ -317,7 +319,7 @@ struct term_key display_read(void) {
 /* ---- what only a terminal needs ------------------------------------------------------------ */
 
 void display_close(void) {}
-void display_redraw(void) {}
+void display_invalidate(void) {}
 void display_suspend(void) {}
 void display_resume(void) {}
 void display_reopen_stdin(void) {}

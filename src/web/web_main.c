@@ -49,7 +49,7 @@ int main(int argc, char **argv) {
 
     if (!settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
-        options.settings.specified |= SETTING_BIT(ENGINE);
+        options.settings.specified_mask |= SETTING_BIT(ENGINE);
     }
 
     if (command == &cmd_run)

@@ -42,8 +42,8 @@ enum err programs_open(struct err_info *info) {
 
 void programs_set_determinism_seed(uint64_t seed) {}
 
-enum err programs_find(const char *command, struct err_info *info) {
-    if (programs_on_path(command))
+enum err programs_check_command(const char *command, struct err_info *info) {
+    if (programs_is_on_path(command))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " NATIVE_BUILD_ADVICE,
                         command);
@@ -51,10 +51,10 @@ enum err programs_find(const char *command, struct err_info *info) {
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
-    return programs_find(command, info);
+    return programs_check_command(command, info);
 }
 
-bool programs_on_path(const char *word) {
+bool programs_is_on_path(const char *word) {
     return text_equal(word, example_programs[0].name);
 }
 
@@ -63,7 +63,7 @@ bool programs_claim_determinism_check(uint64_t seed) {
     return false;
 }
 
-bool programs_assume_idle_machine(void) {
+bool programs_assume_quiet_machine(void) {
     return true;
 }
 
@@ -91,8 +91,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
      * pipes. */
     self->pid = page_program_start();
     self->launcher = launcher;
-    self->in = -1;
-    self->out = -1;
+    self->stdin_fd = -1;
+    self->stdout_fd = -1;
     return ERR_NONE;
 }
 
@@ -147,8 +147,8 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     }
 
     const size_t bytes = page_program_write(self->pid, line, length);
-    self->no_memory |= !buffer_reserve(output, bytes);
-    if (self->no_memory)
+    self->is_out_of_memory |= !buffer_reserve(output, bytes);
+    if (self->is_out_of_memory)
         return false;
 
     page_program_read(output->data + output->end, bytes);
@@ -172,10 +172,10 @@ bool process_has_files(const struct process *self) {
     return false;
 }
 
-void process_remove_dir(const struct process *self) {}
+void process_remove_node_dir(const struct process *self) {}
 bool process_trim_log(struct process *self) {
     return false;
 }
-void process_log_path(const struct process *self, struct text *path) {}
-void process_stderr_tail(const struct process *self, struct text *out) {}
-void process_last_stderr(const struct process *self, struct text *out) {}
+void process_append_log_path(const struct process *self, struct text *path) {}
+void process_append_error_line(const struct process *self, struct text *out) {}
+void process_append_last_stderr_line(const struct process *self, struct text *out) {}

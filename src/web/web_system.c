@@ -52,7 +52,7 @@ bool sys_has_processes(void) {
     return false;
 }
 
-bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
+bool sys_start_thread(pthread_t *out, void *(*run)(void *), void *argument) {
     errno = ENOSYS;
     return false;
 }

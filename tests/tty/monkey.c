@@ -35,10 +35,10 @@ static unsigned pick(unsigned below) {
 /* Collects the key codes of all pages, except those that quit. */
 static void collect_codes(void) {
     for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
-        const struct key *keys[KEYS_MAX];
-        for (int k = keymap_of_page(&dashboard_pages, *page, keys); k-- > 0;) {
+        const struct key_binding *keys[KEYS_MAX];
+        for (int k = keymap_list_keys(&dashboard_pages, *page, keys); k-- > 0;) {
             int each[KEY_CODES_MAX];
-            for (int n = key_codes(keys[k], each); n-- > 0;) {
+            for (int n = key_get_codes(keys[k], each); n-- > 0;) {
                 bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;
                 for (int i = 0; i < code_count; i++)
                     known = known || codes[i] == each[n];

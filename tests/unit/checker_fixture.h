@@ -30,15 +30,15 @@ static inline void note_violation(struct event_sink *sink, const struct event *e
     if (event->kind != EVENT_VIOLATION || found == NULL)
         return;
     assert_true(event->t_us <= trace.now_us);
-    violated_us = event_violated_us(event);
+    violated_us = event_violation_start_us(event);
     if (found->length == 0)
         details_text = text_init(details, sizeof details);
-    text_addf(&details_text, "%s%s", found->length > 0 ? " | " : "", event->detail);
-    text_addf(found, "%s%s", found->length > 0 ? " " : "", property_code(event->property));
+    text_appendf(&details_text, "%s%s", found->length > 0 ? " | " : "", event->detail);
+    text_appendf(found, "%s%s", found->length > 0 ? " " : "", property_code(event->property));
 }
 
 static inline void put_to_monitor(const struct event *event) {
-    monitor_event(&monitor, event);
+    monitor_handle_event(&monitor, event);
 }
 
 /* Restarts the monitor with these properties and the current trace.header. */
@@ -54,9 +54,9 @@ static inline void check_line(const char *line, struct text *out) {
     if (*line == '\0')
         monitor_check_deadlines(&monitor, trace.now_us);
     else if (text_equal(line, "details"))
-        text_add(out, details);
+        text_append(out, details);
     else if (text_equal(line, "when"))
-        text_addf(out, "%lld us", (long long)violated_us);
+        text_appendf(out, "%lld us", (long long)violated_us);
     else
         put_line(line);
 

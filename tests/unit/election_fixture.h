@@ -54,7 +54,7 @@ static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
                                      .vote_timeout_us = MS(300),     /* P */
                                      .pre_vote_interval_us = MS(50), /* E */
                                      .stagger_us = MS(2),            /* D */
-                                     .ring_us = MS(30),              /* R */
+                                     .round_us = MS(30),             /* R */
                                      .leader_write_us = MS(100) };
 }
 
@@ -69,7 +69,7 @@ static inline void set_state(const char *text) {
         REQUIRE(++node.role < ROLE_COUNT);
     node.hard_state.voted_for = NODE_NONE;
     node.last_pre_vote_us = node.lease_until_us = node.candidate_since_us = node.next_heartbeat_us =
-        TIME_PAST;
+        TIME_DISTANT_PAST;
     if (node.role != ROLE_FOLLOWER) {
         node.hard_state = (struct hard_state){ 1, node.id };
         node.vote_until_us = MS(300);
@@ -102,7 +102,7 @@ static inline void set_state(const char *text) {
         else if (text_equal(word, "resigned"))
             node.resigned = true;
         else if (text_equal(word, "backoff"))
-            node.backoff = (uint8_t)next_number(&line);
+            node.backoff_exponent = (uint8_t)next_number(&line);
         else
             fail_msg("`%s` in `%s`", word, text);
     }
@@ -187,14 +187,14 @@ static inline void show_differences(struct text *out, const struct message *sent
     assert_int_equal(sent->kind, usual->kind);
     assert_int_equal(sent->origin, usual->origin);
     if (sent->term != usual->term)
-        text_addf(out, ", term %s", term_of(sent->term).data);
+        text_appendf(out, ", term %s", term_of(sent->term).data);
     if (sent->sent_us != usual->sent_us)
-        text_addf(out, ", sent %s", ms_of(sent->sent_us).data);
+        text_appendf(out, ", sent %s", ms_of(sent->sent_us).data);
     if (sent->needed_term != usual->needed_term)
-        text_addf(out, ", need %s", term_of(sent->needed_term).data);
+        text_appendf(out, ", need %s", term_of(sent->needed_term).data);
     if (set_equal(sent->votes, usual->votes))
         return;
-    text_addf(out, ", votes %s", letters(sent->votes).data);
+    text_appendf(out, ", votes %s", letters(sent->votes).data);
 }
 
 /* `known` is the node's state as implied by the effects so far, and `received` is the input
@@ -206,63 +206,65 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
     switch (effect->kind) {
     case EFFECT_PERSIST:
         known->hard_state = effect->hard_state;
-        text_addf(out, "store term %s for %s", term_of(known->hard_state.term).data,
-                  node_name(known->hard_state.voted_for));
+        text_appendf(out, "store term %s for %s", term_of(known->hard_state.term).data,
+                     node_name(known->hard_state.voted_for));
         return;
     case EFFECT_SEND:
         if (message->origin != node.id || message->reason == REASON_HOP_TIMEOUT) {
-            text_addf(out, "%s %s", message->direct ? "answer" : "pass to", node_name(effect->to));
+            text_appendf(out, "%s %s", message->direct ? "answer" : "pass to",
+                         node_name(effect->to));
             show_differences(out, message, received);
         } else {
             const struct message fresh =
                 new_message(message->kind, node.id, known->hard_state.term, now_us);
-            text_addf(out, "%s%s to %s", message_names[message->kind], directly,
-                      node_name(effect->to));
+            text_appendf(out, "%s%s to %s", message_names[message->kind], directly,
+                         node_name(effect->to));
             show_differences(out, message, &fresh);
         }
         return;
     case EFFECT_SKIP:
         *received = *message;
-        text_addf(out, "skip %s", node_name(effect->to));
+        text_appendf(out, "skip %s", node_name(effect->to));
         return;
     case EFFECT_DROP:
-        text_addf(out, "drop%s", effect->drop_reason == DROP_SUPERSEDED ? " " : "");
+        text_appendf(out, "drop%s", effect->drop_reason == DROP_SUPERSEDED ? " " : "");
         if (effect->drop_reason == DROP_SUPERSEDED)
-            text_add(out, name_of(message).data);
+            text_append(out, name_of(message).data);
         else
             assert_string_equal(name_of(message).data, name_of(received).data);
-        text_addf(out, ": %s", drop_table[effect->drop_reason].name);
+        text_appendf(out, ": %s", drop_table[effect->drop_reason].name);
         return;
     case EFFECT_PRE_VOTE:
         known->last_pre_vote_us = now_us;
-        text_add(out, "campaign");
+        text_append(out, "campaign");
         break;
     case EFFECT_ROLE:
         known->role = effect->role;
         if (known->role == ROLE_FOLLOWER) { /* guaranteed by elect_check_invariants() */
             known->lease_until_us = known->candidate_since_us = known->next_heartbeat_us =
-                TIME_PAST;
+                TIME_DISTANT_PAST;
             known->lease_term = 0;
         }
-        text_addf(out, "%s by rule %d", role_names[effect->role],
-                  reason_table[effect->reason].rule);
+        text_appendf(out, "%s by rule %d", role_names[effect->role],
+                     reason_table[effect->reason].rule);
         break;
     case EFFECT_LEASE:
         known->lease_until_us = effect->until_us;
         known->lease_term = effect->term;
-        text_addf(out, "lease %s by %s", ms_of(effect->until_us).data, letters(effect->votes).data);
+        text_appendf(out, "lease %s by %s", ms_of(effect->until_us).data,
+                     letters(effect->votes).data);
         break;
     case EFFECT_VOTE:
         known->vote_until_us = effect->until_us;
-        text_addf(out, "bound %s", ms_of(effect->until_us).data);
+        text_appendf(out, "bound %s", ms_of(effect->until_us).data);
         assert_int_equal(effect->hard_state.voted_for, known->hard_state.voted_for);
         break;
     case EFFECT_FOLLOW:
         known->is_following = true;
-        text_addf(out, "follow %s", node_name(effect->hard_state.voted_for));
+        text_appendf(out, "follow %s", node_name(effect->hard_state.voted_for));
         break;
     case EFFECT_RELEASE:
-        text_addf(out, "free of %s", node_name(effect->hard_state.voted_for));
+        text_appendf(out, "free of %s", node_name(effect->hard_state.voted_for));
         break;
     }
     assert_int_equal(effect->term, known->hard_state.term);
@@ -276,27 +278,27 @@ static inline void show_changes(struct text *out, const struct elect *known) {
     assert_int_equal(node.lease_until_us, known->lease_until_us);
     assert_int_equal(node.lease_term, known->lease_term);
     if (node.vote_until_us != known->vote_until_us) {
-        text_addf(&all, ", bound %s", ms_of(node.vote_until_us).data);
+        text_appendf(&all, ", bound %s", ms_of(node.vote_until_us).data);
     }
     if (node.is_following != known->is_following)
-        text_add(&all, node.is_following ? ", follows" : ", no leader");
+        text_append(&all, node.is_following ? ", follows" : ", no leader");
     if (node.last_pre_vote_us != known->last_pre_vote_us)
-        text_addf(&all, ", tried %s", ms_of(node.last_pre_vote_us).data);
+        text_appendf(&all, ", tried %s", ms_of(node.last_pre_vote_us).data);
     if (node.candidate_since_us != known->candidate_since_us) {
-        text_addf(&all, ", since %s", ms_of(node.candidate_since_us).data);
+        text_appendf(&all, ", since %s", ms_of(node.candidate_since_us).data);
     }
     if (node.next_heartbeat_us != known->next_heartbeat_us)
-        text_addf(&all, ", beat %s", ms_of(node.next_heartbeat_us).data);
+        text_appendf(&all, ", beat %s", ms_of(node.next_heartbeat_us).data);
     if (!set_equal(node.collected_votes, known->collected_votes)) {
-        text_addf(&all, ", answers %s", letters(node.collected_votes).data);
+        text_appendf(&all, ", answers %s", letters(node.collected_votes).data);
     }
     if (node.resigned != known->resigned) {
-        text_add(&all, node.resigned ? ", resigned" : ", not resigned");
+        text_append(&all, node.resigned ? ", resigned" : ", not resigned");
     }
-    if (node.backoff != known->backoff)
-        text_addf(&all, ", backoff %d", node.backoff);
+    if (node.backoff_exponent != known->backoff_exponent)
+        text_appendf(&all, ", backoff %d", node.backoff_exponent);
     if (all.length > 0)
-        text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.data + 2);
+        text_appendf(out, "%s| %s", out->length > 0 ? " " : "", all.data + 2);
 }
 
 /* ---- invariants of every step ---- */
@@ -377,12 +379,12 @@ static inline void apply(const char *line, struct text *out) {
             continue;
         if (sends && effect > effects.items && effect[-1].kind == EFFECT_SEND &&
             effect[-1].message.direct && effect->message.direct) {
-            text_add(out, node_name(effect->to)); /* the same message to several nodes */
+            text_append(out, node_name(effect->to)); /* the same message to several nodes */
             show_differences(out, &effect->message, &effect[-1].message);
             continue;
         }
         if (out->length > 0)
-            text_add(out, "; ");
+            text_append(out, "; ");
         show_effect(out, effect, &known, &input.message, input.now_us);
     }
     show_changes(out, &known);
@@ -392,20 +394,20 @@ static inline void step(const char *line, struct text *out) {
     static struct elect before;
     static char last[200];
     if (consume(&line, "deadline")) {
-        text_add(out, ms_of(elect_deadline(&node, &config)).data);
+        text_append(out, ms_of(elect_deadline_us(&node, &config)).data);
     } else if (consume(&line, "waiting")) {
         for (int i = 0; i < node.pending_hop_count; i++) {
             const struct pending_hop *hop = &node.pending_hops[i];
-            text_addf(out, "%s%s at %s until %s", i > 0 ? ", " : "", name_of(&hop->message).data,
-                      node_name(hop->to), ms_of(hop->deadline_us).data);
+            text_appendf(out, "%s%s at %s until %s", i > 0 ? ", " : "", name_of(&hop->message).data,
+                         node_name(hop->to), ms_of(hop->deadline_us).data);
         }
     } else if (consume(&line, "without")) {
         assert_uint_in_range(rule_by_name(line), 0, RULE_COUNT - 1);
         node = before;
-        config.broken = rule_break(config.broken, rule_by_name(line));
-        tried_without.bits |= config.broken.bits;
+        config.broken_rules = rule_set_with(config.broken_rules, rule_by_name(line));
+        tried_without.bits |= config.broken_rules.bits;
         apply(last, out);
-        config.broken = (struct rule_set){ 0 };
+        config.broken_rules = (struct rule_set){ 0 };
     } else if (node_of(line) != NODE_NONE) {
         set_state(line);
     } else {

@@ -65,15 +65,15 @@ static inline const struct facts *read_log(const char *text) {
 static inline const char *totals(const struct facts *facts) {
     static char bytes[100];
     return text_format(bytes, sizeof bytes, "%d logs, %d lines, %d damaged, %d without a stamp",
-                       (int)facts->log_count, (int)facts->lines, (int)facts->damaged,
+                       (int)facts->log_count, (int)facts->lines, (int)facts->damaged_lines,
                        (int)facts->lines_without_time);
 }
 
 static inline const char *date_of(int64_t us) {
     static char bytes[40];
     struct text out = text_init(bytes, sizeof bytes);
-    calendar_add_date(&out, us, DATE_WITH_YEAR);
-    text_add_char(&out, ' ');
-    calendar_add_time(&out, us, 3);
+    calendar_append_date(&out, us, DATE_WITH_YEAR);
+    text_append_char(&out, ' ');
+    calendar_append_time(&out, us, 3);
     return bytes;
 }

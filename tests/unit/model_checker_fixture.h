@@ -35,12 +35,12 @@ static const char *const fault_words[BOUND_COUNT] = {
 
 static inline struct explore_config config_for(struct setup setup) {
     struct explore_config config = { .elect = { .nodes = setup.nodes, .policy = setup.policy },
-                                     .term_spread = EXPLORE_TERMS_MAX,
-                                     .channel = 2,
+                                     .max_term_spread = EXPLORE_TERMS_MAX,
+                                     .queue_capacity = 2,
                                      .ticks = { .hop = setup.hop },
                                      .has_drift = setup.drift,
                                      .has_arbitrary_start = setup.any,
-                                     .faults_between_ticks = setup.between_ticks,
+                                     .faults_only_between_ticks = setup.between_ticks,
                                      .checks_liveness = setup.liveness,
                                      .reductions = setup.full ? 1 << REDUCE_TERMS : REDUCE_ALL,
                                      .properties = UINT32_MAX };
@@ -54,7 +54,8 @@ static inline struct explore_config config_for(struct setup setup) {
         config.bound[kind] = count;
     }
     for (int i = 0; i < 2 && setup.broken[i] != NULL; i++) {
-        config.elect.broken = rule_break(config.elect.broken, rule_by_name(setup.broken[i]));
+        config.elect.broken_rules =
+            rule_set_with(config.elect.broken_rules, rule_by_name(setup.broken[i]));
     }
     (void)explore_configure(&config, EXPLORE_UNIT_US);
     return config;

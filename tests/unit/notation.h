@@ -34,7 +34,7 @@ static inline struct short_text letters(struct node_set set) {
 
 static inline struct short_text ms_of(int64_t us) {
     struct short_text out = { "never" };
-    if (us == TIME_PAST || us == TIME_NEVER)
+    if (us == TIME_DISTANT_PAST || us == TIME_NEVER)
         return out;
     snprintf(out.data, sizeof out.data, "%.12g", (double)us / 1000);
     return out;
@@ -54,7 +54,8 @@ static inline uint32_t next_number(char **line) {
 
 static inline int64_t next_time(char **line) {
     const char *word = next_word(line);
-    return text_equal(word, "never") ? TIME_PAST : (int64_t)(strtod(word, NULL) * 1000 + 0.5);
+    return text_equal(word, "never") ? TIME_DISTANT_PAST
+                                     : (int64_t)(strtod(word, NULL) * 1000 + 0.5);
 }
 
 /* Parses "pre-vote", "heartbeat" and so on.  Returns MESSAGE_COUNT for other words. */

@@ -13,28 +13,28 @@ static inline void print_line(const struct scenario_line *line, struct text *out
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;
     if (!needs_none || !line->is_relative || line->time.amount != 0) {
         if (line->is_relative)
-            text_add_char(out, '+');
-        text_add(out, short_symbolic_duration(line->time).data);
-        text_add_char(out, ' ');
+            text_append_char(out, '+');
+        text_append(out, short_symbolic_duration(line->time).data);
+        text_append_char(out, ' ');
     }
-    text_add(out, line->is_built_in_only ? "built-in " : "");
+    text_append(out, line->is_built_in_only ? "built-in " : "");
     statement_print(&line->statement, out);
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
 }
 
 static inline void scenario_print(const struct scenario *self, struct text *out) {
-    settings_print(&self->header, out);
+    settings_print(&self->settings, out);
     if (self->needs_line > 0)
-        text_addf(out, "needs %s\n", self->needs);
+        text_appendf(out, "needs %s\n", self->needs);
     if (self->intended_for[0] != '\0')
-        text_addf(out, "suits %s\n", self->intended_for);
+        text_appendf(out, "suits %s\n", self->intended_for);
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         /* An empty line separates two pages. */
         const bool is_say = i > 0 && line[-1].statement.kind == STATEMENT_SAY &&
                             line->statement.kind == STATEMENT_SAY;
-        if (is_say && scenario_page_lines(&line[-1], 2, 0) == 1)
-            text_add_char(out, '\n');
+        if (is_say && scenario_count_page_lines(&line[-1], 2, 0) == 1)
+            text_append_char(out, '\n');
         print_line(line, out);
     }
 }

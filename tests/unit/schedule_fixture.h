@@ -12,5 +12,5 @@ static inline struct scheduled_fault fault_at(enum fault_trigger trigger, const 
                                      .link = { 1, 2 },
                                      .trigger = trigger,
                                      .delay_tenths = 5,
-                                     .length_tenths = 20 };
+                                     .duration_tenths = 20 };
 }

@@ -41,12 +41,12 @@ static void (*on_event)(const struct event *event);
 
 static inline void show_message(struct text *out, const struct event *event) {
     const bool sends = event->kind == EVENT_SEND;
-    text_addf(out, " %s's %s #%d %s %s", node_name(event->origin), message_names[event->message],
-              (int)event->id, sends ? "to" : "from", node_name(sends ? event->to : event->from));
-    if (sends && event->copy_of != 0)
-        text_addf(out, ", copy %d", (int)event->copy_of);
+    text_appendf(out, " %s's %s #%d %s %s", node_name(event->origin), message_names[event->message],
+                 (int)event->id, sends ? "to" : "from", node_name(sends ? event->to : event->from));
+    if (sends && event->duplicate_of != 0)
+        text_appendf(out, ", copy %d", (int)event->duplicate_of);
     if (event->kind == EVENT_DROP)
-        text_addf(out, ", reason %s", drop_table[event->drop_reason].name);
+        text_appendf(out, ", reason %s", drop_table[event->drop_reason].name);
 }
 
 static inline void show_event(struct text *out, const struct event *event) {
@@ -60,40 +60,41 @@ static inline void show_event(struct text *out, const struct event *event) {
     };
     const bool bounces = event->kind == EVENT_WRITE && !event->accepted;
     if (verbs[event->kind] != NULL) {
-        text_addf(out, "%s %s", node_name(event->node), bounces ? "bounces" : verbs[event->kind]);
+        text_appendf(out, "%s %s", node_name(event->node),
+                     bounces ? "bounces" : verbs[event->kind]);
     }
     switch (event->kind) {
     case EVENT_START:
         assert_int_equal(event->revived, event->t_us > 0);
         if (event->voted_for == NODE_NONE)
             return;
-        text_addf(out, " in term %u, voted %s, until %s", event->term, node_name(event->voted_for),
-                  ms_of(event->vote_until_us).data);
+        text_appendf(out, " in term %u, voted %s, until %s", event->term,
+                     node_name(event->voted_for), ms_of(event->vote_until_us).data);
         return;
     case EVENT_ROLE:
-        text_addf(out, " %s in term %u", role_names[event->role], event->term);
+        text_appendf(out, " %s in term %u", role_names[event->role], event->term);
         if (event->reason == REASON_LEASE_EXPIRED)
-            text_add(out, ": its lease is over");
+            text_append(out, ": its lease is over");
         return;
     case EVENT_VOTE:
-        text_addf(out, " %s in term %u until %s", node_name(event->leader), event->term,
-                  ms_of(event->vote_until_us).data);
+        text_appendf(out, " %s in term %u until %s", node_name(event->leader), event->term,
+                     ms_of(event->vote_until_us).data);
         return;
     case EVENT_LEASE:
-        text_addf(out, " term %u by %s until %s", event->term, letters(event->votes).data,
-                  ms_of(event->lease_until_us).data);
+        text_appendf(out, " term %u by %s until %s", event->term, letters(event->votes).data,
+                     ms_of(event->lease_until_us).data);
         if (sim.network.config.policy == QUORUM_ACTIVE)
-            text_addf(out, ", list %u", event->membership_version);
+            text_appendf(out, ", list %u", event->membership_version);
         return;
     case EVENT_FOLLOW:
     case EVENT_RELEASE:
-        text_addf(out, " %s in term %u", node_name(event->leader), event->term);
+        text_appendf(out, " %s in term %u", node_name(event->leader), event->term);
         return;
     case EVENT_LEADER_WRITE:
     case EVENT_WRITE:
-        text_addf(out, " in term %u", event->term);
+        text_appendf(out, " in term %u", event->term);
         if (bounces)
-            text_addf(out, ": the fence is at %u", event->highest_token);
+            text_appendf(out, ": the fence is at %u", event->highest_token);
         return;
     case EVENT_SEND:
     case EVENT_DELIVER:
@@ -101,14 +102,14 @@ static inline void show_event(struct text *out, const struct event *event) {
         show_message(out, event);
         return;
     case EVENT_SKIP:
-        text_addf(out, " %s", node_name(event->skipped));
+        text_appendf(out, " %s", node_name(event->skipped));
         return;
     case EVENT_MEMBERSHIP:
-        text_addf(out, "list %u %s", event->membership_version, letters(event->members).data);
+        text_appendf(out, "list %u %s", event->membership_version, letters(event->members).data);
         if (!set_is_empty(event->joining))
-            text_addf(out, " joining %s", letters(event->joining).data);
+            text_appendf(out, " joining %s", letters(event->joining).data);
         if (!set_is_empty(event->leaving))
-            text_addf(out, " leaving %s", letters(event->leaving).data);
+            text_appendf(out, " leaving %s", letters(event->leaving).data);
         return;
     case EVENT_COMMAND:
         command_print(&event->command, out);
@@ -129,9 +130,9 @@ static inline void put_event(struct event_sink *self, const struct event *event)
     const bool is_shown = shown_kinds[0] == '\0' || strstr(text_temp(" %s ", shown_kinds), word);
     if (!is_shown && event->kind != EVENT_COMMAND)
         return;
-    text_addf(actual_trace, "%s ", ms_of(event->t_us).data);
+    text_appendf(actual_trace, "%s ", ms_of(event->t_us).data);
     show_event(actual_trace, event);
-    text_add(actual_trace, "\n");
+    text_append(actual_trace, "\n");
 }
 static struct event_sink sink = { put_event };
 
@@ -183,7 +184,7 @@ static inline void expect_trace(const char *expected, const char *file, int line
         struct command parsed;
         if (*rest == '\0') {
             run_until(t_us);
-            text_addf(actual_trace, "%s\n", ms_of(t_us).data);
+            text_appendf(actual_trace, "%s\n", ms_of(t_us).data);
         } else if (command_parse(rest, sim.network.config.nodes, &parsed)) {
             run_until(t_us);
             command(rest);

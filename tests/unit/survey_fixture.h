@@ -19,8 +19,8 @@ static inline void begin_results(void) {
     results_free(&results);
     results_init(&results, &survey_results);
     results.subject = "It";
-    results.total[SURVEY_NODES] = 3;
-    results.total[SURVEY_REPEATS] = 1;
+    results.totals[SURVEY_NODES] = 3;
+    results.totals[SURVEY_REPEATS] = 1;
 }
 
 static inline struct entry *add_entry(const char *name) {

@@ -1,7 +1,7 @@
 /* Unit test helpers on top of cmocka.  Provides a main() that runs each TEST in order.
  *
  *     static void square(const char *line, struct text *out) {
- *         text_add_int(out, atoi(line) * atoi(line));
+ *         text_append_int(out, atoi(line) * atoi(line));
  *     }
  *
  *     TEST(a_square_is_never_negative) {
@@ -101,7 +101,7 @@ static inline void run_script_lines(void (*step)(const char *input, struct text 
     bool good = true;
     for (int number = 1; *script != '\0'; number++) {
         struct text input = text_local(SCRIPT_LINE_BYTES), actual = text_local(SCRIPT_LINE_BYTES);
-        text_add_n(&input, script, strcspn(script, "\n"));
+        text_append_n(&input, script, strcspn(script, "\n"));
         assert_false(input.truncated);
         script += input.length + (script[input.length] == '\n');
 

@@ -81,17 +81,17 @@ static inline const char *last_event(void) {
         command_print(&event.command, &out);
         return bytes;
     }
-    text_addf(&out, "%s %s", node_name(event.node), event_info[kind].name);
+    text_appendf(&out, "%s %s", node_name(event.node), event_info[kind].name);
     if (kind == EVENT_START && event.revived)
-        text_add(&out, " again");
+        text_append(&out, " again");
     if (kind == EVENT_SEND || kind == EVENT_DELIVER)
-        text_addf(&out, " %s", event.message_type);
+        text_appendf(&out, " %s", event.message_type);
     if (kind == EVENT_ERROR)
-        text_addf(&out, " %s", event.detail);
+        text_appendf(&out, " %s", event.detail);
     if (kind == EVENT_STORE)
-        text_addf(&out, " %s", event.stored_value);
+        text_appendf(&out, " %s", event.stored_value);
     if (kind == EVENT_WRITE)
-        text_add(&out, event.accepted ? " accepted" : " refused");
+        text_append(&out, event.accepted ? " accepted" : " refused");
     return bytes;
 }
 
@@ -180,10 +180,10 @@ static inline void finish(void) {
     cluster_stop(cluster);
     run_to(TIME_NEVER);
     const enum err err = cluster->network->err;
-    const uint64_t events = cluster->network->events + TOTAL(EVENT_CLOCK);
+    const uint64_t events = cluster->network->event_count + TOTAL(EVENT_CLOCK);
     close_cluster();
     assert_int_equal(err, ERR_NONE);
-    assert_int_equal(ring.events, events);
+    assert_int_equal(ring.event_count, events);
 }
 
 /* ---- leaks ---- */

@@ -121,7 +121,7 @@ static inline void read_details(char *line, struct event *event, int64_t *vote_u
         else if (text_equal(word, "reordered"))
             event->reordered = true;
         else if (text_equal(word, "copy"))
-            event->copy_of = next_number(&line);
+            event->duplicate_of = next_number(&line);
         else if (text_equal(word, "type"))
             text_copy(event->message_type, EVENT_WORD_BYTES, next_word(&line));
         else if (text_equal(word, "reason")) {
@@ -228,13 +228,13 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     event.membership_version = trace.version;
     event.revived = event.kind == EVENT_START && trace.now_us > 0;
     event.accepted = is_verb(verb, "passes");
-    event.has_exited = event.kind == EVENT_ERROR;
+    event.has_ended = event.kind == EVENT_ERROR;
     if (is_verb(verb, "resigns"))
         event.reason = REASON_RESIGNED;
 
-    *vote_until_us = TIME_PAST;
+    *vote_until_us = TIME_DISTANT_PAST;
     read_details(text_temp("%s", details), &event, vote_until_us);
-    if (*vote_until_us == TIME_PAST) {
+    if (*vote_until_us == TIME_DISTANT_PAST) {
         *vote_until_us = time_plus(event.lease_until_us,
                                    config->timers.vote_timeout_us - config->timers.lease_us);
     }

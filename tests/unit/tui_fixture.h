@@ -71,7 +71,7 @@ static inline void advance(int64_t us) {
     enum { STEP_US = 10000 };
     for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
         clock_advance(STEP_US);
-        d.real_us = clock_now_us();
+        d.real_now_us = clock_now_us();
         ingest_events(&d);
         playback_advance(&d);
         pending_update(&d);
@@ -93,7 +93,7 @@ static inline void open_ring(const char *settings) {
     clock_set_manual();
     settings_init(&none);
     assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
-    assert_true(setup_header(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    assert_true(setup_build_header(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };

@@ -24,9 +24,9 @@ int64_t calendar_time_of_day(int64_t us);
 enum date_style { DATE_WITHOUT_YEAR, DATE_WITH_YEAR };
 
 /* Appends "Dec 23" or "2026-12-23". */
-void calendar_add_date(struct text *out, int64_t us, enum date_style style);
+void calendar_append_date(struct text *out, int64_t us, enum date_style style);
 /* Appends "22:03:11" with 0 to 6 decimals, rounded down. */
-void calendar_add_time(struct text *out, int64_t us, int decimals);
+void calendar_append_time(struct text *out, int64_t us, int decimals);
 
 /* Appends a time zone, given in seconds east of UTC: "UTC", "+01:00". */
-void calendar_add_zone(struct text *out, int32_t zone_s);
+void calendar_append_zone(struct text *out, int32_t utc_offset_s);

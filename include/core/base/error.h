@@ -60,4 +60,4 @@ const char *err_text(enum err err);
 enum exit_code err_exit_code(enum err err);
 /* Returns the more severe exit code, or `a` on a tie.  From most to least severe: 1, signals, 4, 2,
  * 3, 0. */
-int exit_code_worse(int a, int b);
+int exit_code_most_severe(int a, int b);

@@ -100,7 +100,7 @@ bool reader_quoted(struct reader *self, char *out, size_t bytes);
 bool reader_rest_of_line(struct reader *self, char *out, size_t bytes);
 
 /* Appends a space and the string, quoted for reader_quoted(). */
-void reader_print_quoted(const char *string, struct text *out);
+void reader_append_quoted(const char *string, struct text *out);
 
 /* Reads a word matching [a-z][a-z0-9_-]*.  `description` is as for reader_int(). */
 bool reader_identifier(struct reader *self, const char *description, char *out, size_t bytes);

@@ -31,45 +31,45 @@ struct text text_init(char *buffer, size_t bytes);
 #define text_local(size) text_init((char[size]){ 0 }, size)
 
 /* Appends a string without escaping. */
-void text_add(struct text *self, const char *string);
+void text_append(struct text *self, const char *string);
 /* Appends `length` bytes without escaping.  The string need not be NUL-terminated. */
-void text_add_n(struct text *self, const char *string, size_t length);
+void text_append_n(struct text *self, const char *string, size_t length);
 /* Appends one byte.  If a multi-byte character does not fit, its earlier bytes are removed and
  * further appends are ignored. */
-void text_add_char(struct text *self, char c);
-void text_add_spaces(struct text *self, int count);        /* none if count is negative */
-void text_add_codepoint(struct text *self, uint32_t code); /* encoded as UTF-8 */
+void text_append_char(struct text *self, char c);
+void text_append_spaces(struct text *self, int count);        /* none if count is negative */
+void text_append_codepoint(struct text *self, uint32_t code); /* encoded as UTF-8 */
 /* Copies a string into a buffer of size `bytes`, truncating at a character boundary. */
 void text_copy(char *out, size_t bytes, const char *string);
 
 /* Appends like printf, but escapes the arguments of %s and %c.  Their width counts columns and
  * their precision counts characters. */
-void text_addf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
-void text_vaddf(struct text *self, const char *format, va_list arguments)
+void text_appendf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void text_vappendf(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
-/* Formats into out[0, bytes) as text_addf() does, and returns `out`. */
+/* Formats into out[0, bytes) as text_appendf() does, and returns `out`. */
 char *text_format(char *out, size_t bytes, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Returns a formatted string with the lifetime of the enclosing block. */
 #define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
 
-void text_add_int(struct text *self, int64_t value);
+void text_append_int(struct text *self, int64_t value);
 /* Appends the separator before item `index` of `count`: nothing, ", ", or `last` (such as " and
  * "). */
-void text_add_separator(struct text *self, int index, int count, const char *last);
+void text_append_separator(struct text *self, int index, int count, const char *last);
 /* Returns the plural suffix for `count`: "" or "s". */
 static inline const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
 }
 
-/* A small string returned by value: text_addf(out, "for %s", short_time(us).data). */
+/* A small string returned by value: text_appendf(out, "for %s", short_time(us).data). */
 struct short_text {
     char data[32];
 };
 
-/* Formats like text_addf(), truncating if necessary. */
+/* Formats like text_appendf(), truncating if necessary. */
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* Formats a time, rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and
+/* Formats a time, rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_DISTANT_PAST and
  * TIME_NEVER. */
 struct short_text short_time(int64_t us);
 struct short_text short_letters(struct node_set set); /* "ABC", "" */
@@ -95,22 +95,23 @@ enum { ESCAPED_CHAR_BYTES = 13 }; /* one escaped character and its NUL */
 bool text_is_unprintable(uint32_t code);
 /* Appends the first character of `string`, as \uXXXX if it is unprintable or invalid UTF-8.
  * Returns the number of bytes consumed. */
-size_t text_add_escaped_char(struct text *self, const char *string);
+size_t text_append_escaped_char(struct text *self, const char *string);
 /* Appends a string quoted as one argument for pasting into bash or zsh.  Unlike
- * text_add_posix_quoted(), escapes unprintable characters with $'...'. */
-void text_add_shell_word(struct text *self, const char *word);
-/* Like text_add_shell_word(), but prepends ./ to a path that looks like an option. */
-void text_add_shell_path(struct text *self, const char *path);
+ * text_append_posix_quoted(), escapes unprintable characters with $'...'. */
+void text_append_shell_word(struct text *self, const char *word);
+/* Like text_append_shell_word(), but prepends ./ to a path that looks like an option. */
+void text_append_shell_path(struct text *self, const char *path);
 /* Appends a string as one POSIX shell argument, in single quotes if necessary. */
-void text_add_posix_quoted(struct text *self, const char *argument);
+void text_append_posix_quoted(struct text *self, const char *argument);
 /* Returns the display width of a string after escaping.  A character unknown to the locale counts
  * as 1. */
 int text_columns(const char *string);
 /* Returns the length in bytes of the longest prefix that fits in `columns`, including combining
  * marks. */
-size_t text_fit(const char *string, int columns);
-/* Like text_fit(), but breaks only before a space, so a single long word may exceed `columns`. */
-size_t text_fit_words(const char *text, int columns);
+size_t text_fitting_length(const char *string, int columns);
+/* Like text_fitting_length(), but breaks only before a space, so a single long word may exceed
+ * `columns`. */
+size_t text_fitting_words_length(const char *text, int columns);
 
 /* ---- parsing ---- */
 

@@ -4,8 +4,8 @@
 #include <stdint.h>
 
 /* Node-local time and cluster time are stored in different structs; both start near 0. */
-#define TIME_PAST INT64_MIN  /* minus infinity: unset or already expired */
-#define TIME_NEVER INT64_MAX /* plus infinity: no deadline */
+#define TIME_DISTANT_PAST INT64_MIN /* minus infinity: unset or already expired */
+#define TIME_NEVER INT64_MAX        /* plus infinity: no deadline */
 #define US_PER_MS INT64_C(1000)
 #define US_PER_S INT64_C(1000000)
 #define US_PER_DAY (86400 * US_PER_S)
@@ -19,7 +19,7 @@ static inline int64_t time_plus(int64_t a, int64_t b) {
         return INT64_MIN;
     return a + b;
 }
-/* Returns a - b, saturating at TIME_PAST and TIME_NEVER. */
+/* Returns a - b, saturating at TIME_DISTANT_PAST and TIME_NEVER. */
 static inline int64_t time_minus(int64_t a, int64_t b) {
     if (b < 0 && a > INT64_MAX + b)
         return INT64_MAX;

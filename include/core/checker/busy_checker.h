@@ -10,7 +10,7 @@
 struct monitor;
 
 /* The most significant failure of a run; see main_failure_rank() in monitor.c. */
-struct main_failure {
+struct ranked_failure {
     int rank; /* 0: nothing has failed */
     bool is_violation;
     uint8_t property; /* if is_violation */
@@ -30,10 +30,10 @@ enum overdue_kind {
 
 /* A failure that depends on timing within an interval. */
 struct timed_failure {
-    struct main_failure failure;
-    struct missed_limit miss;
+    struct ranked_failure failure;
+    struct missed_limit missed_limit;
     enum overdue_kind overdue;
-    int64_t uncounted_us; /* for a total: its value before the limit applied */
+    int64_t initial_total_us; /* for a total: its value before the limit applied */
 };
 
 /* An empty interval: machine load cannot explain the failure. */
@@ -46,23 +46,23 @@ enum { TIMED_FAILURES_MAX = 16 }; /* older failures are classified for good */
 
 /* Part of struct monitor; zero-initialized. */
 struct busy_checker {
-    struct main_failure certain; /* main failure that load cannot explain */
+    struct ranked_failure certain; /* main failure that load cannot explain */
     /* Main failure that load explains, of those evicted from `timed`. */
-    struct main_failure uncertain;
+    struct ranked_failure uncertain;
     int64_t error_from_us, error_until_us; /* interval of the last EVENT_ERROR */
-    int count;
+    int timed_count;
     struct timed_failure timed[TIMED_FAILURES_MAX]; /* oldest first */
 };
 
 /* Records an EVENT_EXPECT or EVENT_VIOLATION that fails the run. */
 void busy_checker_add_failure(struct monitor *monitor, const struct event *event,
-                              const struct main_failure *failure);
+                              const struct ranked_failure *failure);
 /* Handles an event already applied to the state.  Returns true if the classification may have
  * changed. */
-bool busy_checker_event(struct monitor *monitor, const struct event *event);
+bool busy_checker_handle_event(struct monitor *monitor, const struct event *event);
 /* Returns until when the run should continue, to compensate limits that started by planned_end_us
- * for time lost to machine load.  Returns TIME_PAST if there is no need. */
+ * for time lost to machine load.  Returns TIME_DISTANT_PAST if there is no need. */
 int64_t busy_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Sets *out to the main failure, preferring a certain one.  Returns true if it is certain, meaning
  * that machine load cannot explain it.  Requires at least one failure. */
-bool busy_checker_main_failure(const struct monitor *monitor, struct main_failure *out);
+bool busy_checker_main_failure(const struct monitor *monitor, struct ranked_failure *out);

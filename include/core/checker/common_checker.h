@@ -27,9 +27,9 @@ struct monitor;
 /* Monitor hooks.  They add violations to monitor->found. */
 
 /* Checks an event before it is applied to the state. */
-void common_checker_before(struct monitor *monitor, const struct event *event);
+void common_checker_before_event(struct monitor *monitor, const struct event *event);
 /* Checks the deadlines up to now_us.  Outages count only once the cluster has started. */
-void common_checker_time(struct monitor *monitor, int64_t now_us);
+void common_checker_handle_time(struct monitor *monitor, int64_t now_us);
 /* Returns until when the run must continue to decide an outage that began by planned_end_us, or
- * TIME_PAST. */
+ * TIME_DISTANT_PAST. */
 int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);

@@ -27,7 +27,7 @@
 #include "core/trace/subject.h"
 
 struct monitor {
-    struct event_sink sink; /* for engines: calls monitor_event() */
+    struct event_sink sink; /* for engines: calls monitor_handle_event() */
     /* Borrowed, or NULL; receives each event before `state` changes. */
     struct event_sink *downstream;
 
@@ -39,25 +39,26 @@ struct monitor {
 
     uint64_t seq;                 /* of the last event */
     struct trace_verdict verdict; /* always up to date */
-    struct main_failure main_failure;
+    struct ranked_failure main_failure;
     bool is_failure_uncertain; /* machine load can explain every failure so far */
     struct busy_checker busy;
     bool has_expected_violation;
     bool has_error, error_is_exit; /* these and the next two describe the last EVENT_ERROR */
     uint8_t error_node;
     int64_t error_us;
-    char warning[NOTE_BYTES]; /* see NOTE_WARNING */
-    char gave_up[NOTE_BYTES]; /* the text of a NOTE_GAVE_UP, or "" */
-    int64_t gave_up_us;       /* the time of that note */
-    struct node_set damaged;  /* may exit because of disk damage; set by the subject's checker */
-    int64_t exempt_until_us;  /* earlier downtime is not counted; set by the subject's checker */
-    PRIVATE_STORAGE(1024);    /* for the subject's checker */
-    struct state state;       /* after all events so far */
+    char warning[NOTE_BYTES];        /* see NOTE_WARNING */
+    char gave_up_reason[NOTE_BYTES]; /* the text of a NOTE_GAVE_UP, or "" */
+    int64_t gave_up_us;              /* the time of that note */
+    struct node_set
+        disk_damaged;        /* may exit because of disk damage; set by the subject's checker */
+    int64_t exempt_until_us; /* earlier downtime is not counted; set by the subject's checker */
+    PRIVATE_STORAGE(1024);   /* for the subject's checker */
+    struct state state;      /* after all events so far */
 
     /* Private to the checkers. */
     struct trace_header header;
     struct violations found;    /* for the current event */
-    int64_t reported_outage_us; /* when the last reported outage began, or TIME_PAST */
+    int64_t reported_outage_us; /* when the last reported outage began, or TIME_DISTANT_PAST */
     struct safety_checker safety;
     struct liveness_checker liveness;
     struct program_checker programs;
@@ -69,7 +70,7 @@ struct monitor {
 void monitor_init(struct monitor *self, const struct trace_header *header,
                   struct event_sink *downstream);
 /* Processes the next event and assigns its sequence number.  Each violation is reported once. */
-void monitor_event(struct monitor *self, const struct event *event);
+void monitor_handle_event(struct monitor *self, const struct event *event);
 /* Checks the deadlines up to now_us.  Returns the next deadline, or TIME_NEVER.  A violation's
  * timestamp does not depend on when it is detected, so callers may ignore the result. */
 int64_t monitor_check_deadlines(struct monitor *self, int64_t now_us);
@@ -77,11 +78,11 @@ int64_t monitor_check_deadlines(struct monitor *self, int64_t now_us);
 void monitor_add_violation(struct monitor *self, const struct violation *violation);
 /* Counts and applies a recorded event, but forwards nothing: its violations are already in the
  * trace. */
-void monitor_replay(struct monitor *self, const struct event *event);
+void monitor_replay_event(struct monitor *self, const struct event *event);
 
 /* Returns until when a run must continue, without new commands, to decide the checks pending at
- * planned_end_us, such as a leader overlap that has just begun.  Returns TIME_PAST if none is
- * pending.  Call it again after each event. */
+ * planned_end_us, such as a leader overlap that has just begun.  Returns TIME_DISTANT_PAST if none
+ * is pending.  Call it again after each event. */
 int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end_us);
 /* Returns the properties that could not be checked in a run ending at now_us, with the reasons. */
 struct unchecked monitor_unchecked(const struct monitor *self, int64_t now_us);

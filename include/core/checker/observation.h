@@ -17,15 +17,15 @@
 
 /* All zero until the first fault.  Times are cluster time. */
 struct observation {
-    int64_t minimum_us;  /* end according to the first two rules */
-    int64_t until_us;    /* the end, if no reaction is pending */
-    int64_t deadline_us; /* for a reaction */
+    int64_t earliest_end_us;      /* end according to the first two rules */
+    int64_t until_us;             /* the end, if no reaction is pending */
+    int64_t reaction_deadline_us; /* for a reaction */
     bool awaits_reaction;
 };
 
 /* Handles an event already applied to the state. */
-void observation_event(struct observation *self, const struct state *state,
-                       const struct event *event);
+void observation_handle_event(struct observation *self, const struct state *state,
+                              const struct event *event);
 
 /* Returns the current end of the period, or 0 if there was no fault.  A run that has already failed
  * does not wait for a reaction, which may never come. */

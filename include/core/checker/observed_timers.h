@@ -10,9 +10,9 @@
 
 /* Zero-initialized.  A time of 0 means unknown. */
 struct observed_timers {
-    int64_t heartbeat_us; /* longest gap between two messages from a leader to one node */
-    int64_t timeout_us;   /* shortest time from losing the leader until a node acted */
-    uint64_t last_id;     /* of the last message of any node */
+    int64_t heartbeat_us;        /* longest gap between two messages from a leader to one node */
+    int64_t election_timeout_us; /* shortest time from losing the leader until a node acted */
+    uint64_t last_id;            /* of the last message of any node */
 
     struct observed_node {
         /* Its messages up to this ID were sent before it stopped leading. */
@@ -25,9 +25,9 @@ struct observed_timers {
 
 /* Handles an event already applied to the state.  Only the timers of `healthy` nodes are
  * measured. */
-void observed_timers_event(struct observed_timers *self, const struct state *state,
-                           struct node_set healthy, const struct event *event);
+void observed_timers_handle_event(struct observed_timers *self, const struct state *state,
+                                  struct node_set healthy, const struct event *event);
 
 /* Returns true if, with this round-trip time, the reply to the next heartbeat is known to arrive
  * before any election timeout. */
-bool observed_timers_tolerate(const struct observed_timers *self, int64_t round_trip_us);
+bool observed_timers_tolerate_round_trip(const struct observed_timers *self, int64_t round_trip_us);

@@ -20,9 +20,9 @@ enum { OVERLAP_HOPS = 3 };
 enum { CLAIMS_MAX = 32 }; /* open claims; further ones are not checked */
 
 struct program_checker {
-    int64_t overlap_us; /* maximum time with two leaders that have no terms */
-    bool has_reports;   /* some node has reported its state or stored a value */
-    bool reports_term;  /* a durable term */
+    int64_t max_overlap_us; /* maximum time with two leaders that have no terms */
+    bool has_reports;       /* some node has reported its state or stored a value */
+    bool reports_term;      /* a durable term */
     bool reports_lease, reports_leader;
     struct node_set lost_data;            /* nodes that may have lost their data at some time */
     char misnamed_role[EVENT_WORD_BYTES]; /* a role that probably means `leader` */
@@ -41,7 +41,7 @@ struct program_checker {
         STUCK_ONE_WAY,
         STUCK_PARTIAL
     } stuck_partition; /* at the last recovery violation */
-    /* The periods with two leaders to which overlap_us applies. */
+    /* The periods with two leaders to which max_overlap_us applies. */
     struct overlap_tracker {
         struct overlap_sum sum;
         int64_t fault_us;
@@ -56,15 +56,15 @@ struct program_checker {
         uint8_t other_leader; /* another node that has led the term, or NODE_NONE */
         uint32_t term;        /* or TERM_NONE */
         int64_t claimed_us, due_us;
-        uint64_t last_id; /* the last message sent before the claim */
-        uint32_t inbound; /* how many of those are still in flight to the leader */
-        bool may_be_lost; /* the message that would inform the leader may be lost */
+        uint64_t last_id;       /* the last message sent before the claim */
+        uint32_t inbound_count; /* how many of those are still in flight to the leader */
+        bool may_be_lost;       /* the message that would inform the leader may be lost */
     } claim[CLAIMS_MAX];
     uint64_t last_id; /* of all messages sent so far */
     struct program_checker_node {
-        uint32_t term;      /* last durable term reported, or TERM_NONE */
-        uint32_t min_term;  /* the term must not fall below this; or TERM_NONE */
-        int64_t confirm_us; /* when a polled report is confirmed, or TIME_NEVER */
+        uint32_t term;         /* last durable term reported, or TERM_NONE */
+        uint32_t min_term;     /* the term must not fall below this; or TERM_NONE */
+        int64_t confirm_at_us; /* when a polled report is confirmed, or TIME_NEVER */
         bool has_disk_fault;
         bool has_stored;
         bool disk_failed; /* since its last store */
@@ -73,15 +73,15 @@ struct program_checker {
             hung_after_send; /* blocked on its disk; after sending a message in the same response */
         bool ever_led;       /* with or without a term */
         bool maybe_ever_led; /* crashed during a response, perhaps before reporting leadership */
-        bool maybe_led_any;  /* the same, and its last message had no term */
-        struct term_set maybe_led;  /* terms that it may have led without reporting */
-        int64_t sent_us;            /* when it sent its last message */
-        uint32_t sent_term;         /* the term in that message */
-        uint32_t inbound;           /* messages in flight to it */
-        int64_t last_loss_us;       /* when it last crashed or a message to it was lost */
-        int64_t leading_since_us;   /* TIME_NEVER unless leading and not paused */
-        int64_t lease_us;           /* end of its reported lease */
-        struct node_set heard_from; /* senders of the messages received in this incarnation */
+        bool maybe_led_any_term;         /* the same, and its last message had no term */
+        struct term_set maybe_led_terms; /* terms that it may have led without reporting */
+        int64_t sent_us;                 /* when it sent its last message */
+        uint32_t sent_term;              /* the term in that message */
+        uint32_t inbound_count;          /* messages in flight to it */
+        int64_t last_loss_us;            /* when it last crashed or a message to it was lost */
+        int64_t leading_since_us;        /* TIME_NEVER unless leading and not paused */
+        int64_t lease_until_us;          /* end of its reported lease */
+        struct node_set received_from;   /* senders of the messages received in this incarnation */
         struct node_set reported_overlaps; /* leaders already reported as overlapping with it */
     } node[NODES_MAX];
 };
@@ -93,21 +93,21 @@ struct subject_checker;
 extern const struct subject_checker program_checker_ops;
 
 /* Records that a node may have lost its data, so that its terms may start over. */
-void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id);
+void program_checker_handle_data_loss(struct monitor *monitor, uint8_t node_id);
 
 /* Monitor hooks.  They add violations to monitor->found. */
 
 /* Initializes monitor->programs. */
 void program_checker_init(struct monitor *monitor);
 /* Checks the deadlines up to now_us.  Does nothing while the cluster is starting. */
-void program_checker_time(struct monitor *monitor, int64_t now_us);
+void program_checker_handle_time(struct monitor *monitor, int64_t now_us);
 /* Checks an event already applied to the state, including for stability. */
-void program_checker_event(struct monitor *monitor, const struct event *event);
+void program_checker_handle_event(struct monitor *monitor, const struct event *event);
 /* Returns the interval on which a violation depends. */
-struct timed_failure program_checker_span(const struct monitor *monitor,
-                                          const struct event *violation);
+struct timed_failure program_checker_timed_failure(const struct monitor *monitor,
+                                                   const struct event *violation);
 /* Returns until when the run must continue to decide the checks pending at planned_end_us, or
- * TIME_PAST. */
+ * TIME_DISTANT_PAST. */
 int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Returns the properties that could not be checked in a run ending at now_us, with the reasons. */
 struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_t now_us);

@@ -21,7 +21,7 @@ struct safety_checker_node {
     uint8_t vote;                      /* its vote in `term`, or NODE_NONE */
     uint8_t last_voted_for;            /* or NODE_NONE */
     int64_t vote_until_us;             /* expiry of that vote */
-    int64_t lease_us;                  /* lease expiry; TIME_PAST: no lease */
+    int64_t lease_until_us;            /* lease expiry; TIME_DISTANT_PAST: no lease */
     uint32_t lease_term;               /* the fencing token that its writes must carry */
     struct node_set members;           /* the membership when its lease was granted */
     struct node_set reported_overlaps; /* leaders already reported as overlapping with it */
@@ -33,10 +33,10 @@ struct safety_checker_node {
 };
 
 struct safety_checker {
-    uint8_t nodes;
+    uint8_t node_count;
     enum quorum_policy policy;
     struct node_set members;
-    uint32_t version;
+    uint32_t membership_version;
     uint32_t granted_term;     /* the highest granted so far */
     uint8_t granted_node;      /* its holder; NODE_NONE before the first grant */
     uint32_t fence_token;      /* the highest fencing token accepted */
@@ -48,8 +48,8 @@ struct safety_checker {
 /* Initializes the checker.  Keeps no pointer to the header. */
 void safety_checker_init(struct safety_checker *self, const struct trace_header *header);
 /* Checks an event and appends any violations to `out`. */
-void safety_checker_event(struct safety_checker *self, const struct event *event,
-                          struct violations *out);
+void safety_checker_handle_event(struct safety_checker *self, const struct event *event,
+                                 struct violations *out);
 /* Returns the size of the struct's used prefix for this node count; a copy may omit the rest. */
 static inline size_t safety_checker_bytes(uint8_t nodes) {
     return offsetof(struct safety_checker, node) + nodes * sizeof(struct safety_checker_node);

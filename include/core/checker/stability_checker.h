@@ -24,28 +24,29 @@ struct stability_checker {
     struct node_set unresponsive; /* polled nodes that are starting, stopping or not responding */
     int64_t tainted_until_us;     /* until then, a delivered tainted message may have an effect */
     uint8_t replying_to;     /* sender of the message that the leader is handling, or NODE_NONE */
-    int64_t lease_us;        /* the leader's last reported lease expiry, or TIME_NEVER */
+    int64_t lease_until_us;  /* the leader's last reported lease expiry, or TIME_NEVER */
     int64_t last_command_us; /* when a fault last began or ended */
     int64_t elected_us;      /* since when the leader has been tracked */
-    int64_t wakeups;         /* timer expiries of the leader since elected_us */
+    int64_t timer_expiries;  /* timer expiries of the leader since elected_us */
     uint8_t disruptor;       /* a follower that started a later term without cause, or NODE_NONE */
     struct observed_timers timers;
     struct stability_checker_node {
         bool is_settled;             /* follows the leader, with timers unaffected by faults */
         bool may_hold_votes;         /* received a tainted message and has not settled since */
-        int64_t fault_free_since_us; /* or TIME_PAST */
+        int64_t fault_free_since_us; /* or TIME_DISTANT_PAST */
         int64_t delay_us;            /* injected round-trip delay to the leader */
         uint32_t term;               /* as last reported */
-        int64_t term_us;             /* when it entered that term */
+        int64_t term_since_us;       /* when it entered that term */
         bool is_passive_follower;    /* follows the leader and has sent nothing on a timer since */
-        uint8_t sender;              /* of the last message that it received */
-        int64_t received_us;      /* arrival of that message; TIME_PAST once its timer has fired */
+        uint8_t last_sender;         /* of the last message that it received */
+        int64_t
+            received_us; /* arrival of that message; TIME_DISTANT_PAST once its timer has fired */
         bool gets_heartbeats;     /* the leader has sent it a heartbeat */
-        int heartbeats;           /* heartbeats received since it became fault-free */
+        int heartbeat_count;      /* heartbeats received since it became fault-free */
         uint64_t heartbeat_id;    /* the next heartbeat to count, in flight; or 0 */
         int64_t heartbeat_us;     /* send time of the last counted heartbeat */
-        uint32_t in_flight;       /* its messages in flight */
-        uint32_t tainted;         /* how many of those are tainted */
+        uint32_t in_flight_count; /* its messages in flight */
+        uint32_t tainted_count;   /* how many of those are tainted */
         uint64_t last_tainted_id; /* its messages up to this ID are tainted */
         uint64_t last_id;         /* of its last message */
     } node[NODES_MAX];
@@ -56,6 +57,6 @@ struct monitor;
 /* Initializes monitor->stability. */
 void stability_checker_init(struct monitor *monitor);
 /* Checks an event already applied to the state, and adds any violation to monitor->found. */
-void stability_checker_event(struct monitor *monitor, const struct event *event);
+void stability_checker_handle_event(struct monitor *monitor, const struct event *event);
 /* Returns why stability has not been checked so far, or UNCHECKED_NONE. */
 enum unchecked_reason stability_checker_unchecked(const struct monitor *monitor);

@@ -24,15 +24,16 @@ struct subject_checker {
     /* ---- during the run ---- */
 
     /* Called after the monitor is initialized. */
-    void (*begin)(struct monitor *monitor);
+    void (*init)(struct monitor *monitor);
     /* Check an event before and after it is applied to monitor->state. */
-    void (*before)(struct monitor *monitor, const struct event *event);
-    void (*after)(struct monitor *monitor, const struct event *event);
+    void (*before_event)(struct monitor *monitor, const struct event *event);
+    void (*after_event)(struct monitor *monitor, const struct event *event);
     /* Checks the deadlines up to now_us. */
-    void (*time)(struct monitor *monitor, int64_t now_us);
+    void (*handle_time)(struct monitor *monitor, int64_t now_us);
     /* Returns the interval in which machine load could have caused this violation, or
      * TIMED_FAILURE_CERTAIN. */
-    struct timed_failure (*span)(const struct monitor *monitor, const struct event *violation);
+    struct timed_failure (*timed_failure)(const struct monitor *monitor,
+                                          const struct event *violation);
     /* Returns true if machine load cannot explain the current outage. */
     bool (*is_outage_certain)(const struct state *state);
 

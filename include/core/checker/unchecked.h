@@ -57,12 +57,12 @@ struct unchecked {
 };
 
 /* Returns the message for one of UNCHECKED_REASONS. */
-const char *unchecked_reason(enum unchecked_reason reason);
-/* Like unchecked_reason(), but also accepts UNCHECKED_CUSTOM. */
+const char *unchecked_reason_text(enum unchecked_reason reason);
+/* Like unchecked_reason_text(), but also accepts UNCHECKED_CUSTOM. */
 const char *unchecked_text(const struct unchecked *self, enum unchecked_reason reason);
 /* Returns true if a required property is unchecked.  `required` has one bit per property; bit
  * PROPERTY_COUNT means all. */
-bool unchecked_any(const struct unchecked *self, uint64_t required);
+bool unchecked_any_required(const struct unchecked *self, uint64_t required);
 /* Lists the properties with this reason, if any: "single leader: no node reports a lease". */
 void unchecked_describe_reason(const struct unchecked *self, enum unchecked_reason reason,
                                struct text *out);

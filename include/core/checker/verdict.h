@@ -42,7 +42,7 @@ enum run_cause {
 struct verdict {
     int exit;             /* the monitor's exit code, or EXIT_INCONCLUSIVE */
     enum run_cause cause; /* as far as the monitor can determine */
-    struct main_failure failure;
+    struct ranked_failure failure;
     struct trace_verdict counts;
     struct summary summary;
     bool has_store;
@@ -60,7 +60,7 @@ struct verdict {
 
 /* Returns the verdict of a run that ends at now_us.  A run that has not reached all its
  * expectations does not pass.  `required` has one bit per property that must have been checked, as
- * for unchecked_any(); the subject may require more. */
+ * for unchecked_any_required(); the subject may require more. */
 struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_t required);
 
 struct verdict_text {

@@ -27,7 +27,7 @@ struct short_text compact_timestamp(int64_t us);
 struct short_text compact_ago(int64_t us);
 
 /* Returns "A, B and C" or "nobody"; more than five nodes are only counted: "7 nodes". */
-struct short_text compact_names(struct node_set set);
+struct short_text compact_node_names(struct node_set set);
 
 /* Returns how many of the voters are in `set`: "2 of 5". */
 struct short_text compact_votes(const struct state *state, struct node_set set);

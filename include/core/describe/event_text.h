@@ -17,11 +17,12 @@ void event_describe(const struct event *event, const struct elect_config *elect,
 
 /* Appends the node's announcement of the event, such as "I am the leader!", or nothing if nothing
  * has changed.  Returns false for events that nodes do not announce. */
-bool event_quote(const struct event *event, const struct state *before, struct text *out);
+bool event_describe_announcement(const struct event *event, const struct state *before,
+                                 struct text *out);
 
 /* Appends the first few short fields of a program's message that event_describe() omits, such as ",
  * granted false".  Appends nothing if the body was truncated. */
-void event_add_body(const struct event *send, struct text *out);
+void event_append_body(const struct event *send, struct text *out);
 /* Appends that a node of the built-in election grants a pre-vote, or denies its vote to a
  * heartbeat. */
 void event_describe_reply(const struct event *send, struct text *out);

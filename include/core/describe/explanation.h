@@ -22,7 +22,7 @@
     X(EFFECT, 5, "so")       /* a consequence */                                                   \
     X(WHAT_IF, 6, "what if") /* what would have changed the outcome */                             \
     X(NOTE, 3, "note")       /* what is special about this run */                                  \
-    X(SOURCE, 7, "see")      /* where to read more */
+    X(REFERENCE, 7, "see")   /* where to read more */
 
 enum explanation_kind {
 #define X(symbol, place, label) EXPLANATION_##symbol,
@@ -59,4 +59,4 @@ struct explanation {
 void explanation_simplify(struct explanation *self);
 
 /* Appends the facts of the deciding guards, and the deliberately broken rules. */
-void explanation_add_short(const struct explanation *explanation, struct text *out);
+void explanation_append_short(const struct explanation *explanation, struct text *out);

@@ -9,15 +9,15 @@
 #include "core/describe/explanation.h"
 #include "core/trace/state.h"
 
-/* Adds a line, formatted as by text_addf(), unless the explanation is full.  A NULL `label` selects
- * the label of `kind`. */
+/* Adds a line, formatted as by text_appendf(), unless the explanation is full.  A NULL `label`
+ * selects the label of `kind`. */
 void explanation_add_labeled(struct explanation *out, enum explanation_kind kind, const char *label,
                              const char *format, ...) __attribute__((format(printf, 4, 5)));
 #define explanation_add(out, kind, ...) explanation_add_labeled(out, kind, NULL, __VA_ARGS__)
 #define explanation_add_summary(out, ...) explanation_add(out, EXPLANATION_SUMMARY, __VA_ARGS__)
 #define explanation_add_effect(out, ...) explanation_add(out, EXPLANATION_EFFECT, __VA_ARGS__)
 #define explanation_add_what_if(out, ...) explanation_add(out, EXPLANATION_WHAT_IF, __VA_ARGS__)
-#define explanation_add_source(out, ...) explanation_add(out, EXPLANATION_SOURCE, __VA_ARGS__)
+#define explanation_add_reference(out, ...) explanation_add(out, EXPLANATION_REFERENCE, __VA_ARGS__)
 #define explanation_add_fact(out, label, ...)                                                      \
     explanation_add_labeled(out, EXPLANATION_NOTE, label, __VA_ARGS__)
 /* Adds a guard.  Its text is the condition, phrased as if it held, then a colon and the facts.  The
@@ -42,7 +42,7 @@ struct phrase {
 };
 #define NO_PHRASE ((struct phrase){ "" })
 
-/* Formats like text_addf(), truncating if necessary. */
+/* Formats like text_appendf(), truncating if necessary. */
 struct phrase phrase_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 static inline bool phrase_is_empty(const struct phrase *phrase) {

@@ -45,7 +45,7 @@ enum incident_style {
     X(START, "start", "▸", FOLLOWER, IS_CAUSE)                                                     \
     X(KILL, "killed", "✖", WARN, INCIDENT_FAULT_FLAGS)                                             \
     X(CRASH, "crashed", "✖", WARN, INCIDENT_FAULT_FLAGS)                                           \
-    X(SHUTDOWN, "shutting-down", "○", WARN, INCIDENT_FAULT_FLAGS)                                  \
+    X(ASKED_TO_SHUT_DOWN, "shutting-down", "○", WARN, INCIDENT_FAULT_FLAGS)                        \
     X(SHUT_DOWN, "shut-down", "✖", WARN, INCIDENT_FAULT_FLAGS)                                     \
     X(EXITED, "ended", "✖", BAD, INCIDENT_FAULT_FLAGS)                                             \
     X(ERROR, "protocol-error", "✗", BAD, INCIDENT_FAULT_FLAGS | IS_HIGHLIGHTED)                    \
@@ -168,7 +168,7 @@ struct incident_step {
     union {
         struct node_set
             link[NODES_MAX]; /* CUT to DISCARD, HEAL to LINK_FAULT: the receivers, per sender */
-        /* PARTITION: from cuts_sides(); unused entries are empty. */
+        /* PARTITION: from cuts_split_into_groups(); unused entries are empty. */
         struct node_set side[NODES_MAX];
         struct node_set voter_set; /* VOTERS, LOCAL_VOTERS */
         struct {
@@ -190,7 +190,7 @@ struct incident_step {
         uint8_t custom_flags; /* for steps with custom_info */
     };
     uint8_t node_count, voter_count, quorum_size; /* The last two are 0 for programs. */
-    bool needs_others;                            /* `node` cannot lead by its own vote alone */
+    bool needs_other_votes;                       /* `node` cannot lead by its own vote alone */
     bool affects_leader; /* for a cause: it affected or isolated a leader */
     bool is_text_truncated;
     /* Untrusted.  TELL: the body; CUSTOM_ROLE: the role; CANDIDATE_AGAIN: the request type; see
@@ -250,12 +250,12 @@ struct incident {
     /* The remaining members are internal, except `sink`, which is optional and borrowed. */
     struct incident_sink *sink;
     /* A heartbeat lost outside an incident; unset if repeat_count is 0. */
-    struct incident_step early_loss;
+    struct incident_step pending_loss;
     /* The last dropped step about multiple leaders, remembered so that it is not added again.
      * Unset if repeat_count is 0. */
-    struct incident_step dropped_leaders;
-    uint64_t change_event; /* the last event that may have changed who has a quorum */
-    int64_t change_us;
+    struct incident_step dropped_conflict;
+    uint64_t quorum_change_event; /* the last event that may have changed who has a quorum */
+    int64_t quorum_change_us;
     uint64_t arrival_event;    /* the last delivery or drop of a message */
     struct node_set voters;    /* as last reported in a step; empty means all */
     struct node_set bad_disks; /* slow, failing or hung */
@@ -266,15 +266,15 @@ struct incident {
 /* Initializes an empty incident. */
 void incident_init(struct incident *self);
 /* Updates the incident with `event`; `before` is the state that precedes the event. */
-void incident_on_event(struct incident *self, const struct state *before,
-                       const struct event *event);
+void incident_handle_event(struct incident *self, const struct state *before,
+                           const struct event *event);
 /* Adds the timeouts up to `now_us`.  Call this on a copy, because the next event adds them
  * again. */
-void incident_on_time(struct incident *self, const struct state *state, int64_t now_us);
-/* Returns a copy with at most `rows` steps.  Retains, in order of priority: the step `selected` (-1
- * for none), failures with their faults, the new leader, the outcome, other causes, and the newest
- * steps.  index[i] is set to the position in `self` of the result's step i. */
-struct incident incident_condense(const struct incident *self, int rows, int selected,
+void incident_handle_time(struct incident *self, const struct state *state, int64_t now_us);
+/* Returns a copy with at most `max_steps` steps.  Retains, in order of priority: the step
+ * `selected` (-1 for none), failures with their faults, the new leader, the outcome, other causes,
+ * and the newest steps.  index[i] is set to the position in `self` of the result's step i. */
+struct incident incident_condense(const struct incident *self, int max_steps, int selected,
                                   int index[static INCIDENT_STEPS_MAX]);
 /* Returns true if the steps are equal in all fields. */
 bool incident_step_equal(const struct incident_step *one, const struct incident_step *other);
@@ -283,12 +283,13 @@ static inline const struct incident_step_info *
 incident_step_info_of(const struct incident_step *step) {
     return step->custom_info != NULL ? step->custom_info : &incident_step_info[step->kind];
 }
-static inline bool incident_step_has(const struct incident_step *step, enum incident_flag flag) {
+static inline bool incident_step_has_flag(const struct incident_step *step,
+                                          enum incident_flag flag) {
     return (incident_step_info_of(step)->flags & flag) != 0;
 }
 /* Returns true if the step is a cause, such as a kill, rather than an effect. */
 static inline bool incident_step_is_cause(const struct incident_step *step) {
-    return incident_step_has(step, IS_CAUSE);
+    return incident_step_has_flag(step, IS_CAUSE);
 }
 /* Returns true for the kinds that hold, release or discard messages. */
 static inline bool incident_kind_is_hold(int kind) {

@@ -9,8 +9,8 @@
 #include "core/trace/state.h"
 
 /* Adds a step if `event` is a cause.  `before` is the state that precedes the event. */
-void incident_causes_on_event(struct incident *self, const struct state *before,
-                              const struct event *event);
+void incident_causes_handle_event(struct incident *self, const struct state *before,
+                                  const struct event *event);
 
 /* Merges `nodes` into `step`, or adds a new step if `step` is NULL.  If one of the nodes was the
  * leader, the step records its term. */

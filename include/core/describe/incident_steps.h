@@ -15,7 +15,7 @@
 /* ---- queries ---- */
 
 /* Returns the index of the first step of this kind at or after `from`, or -1. */
-int incident_first_step(const struct incident *self, int kind, int from);
+int incident_first_step_index(const struct incident *self, int kind, int from);
 /* Returns the last step of this kind whose main node is `node`, or NULL. */
 struct incident_step *incident_find_step(struct incident *self, int kind, uint8_t node,
                                          bool since_last_cause);
@@ -29,7 +29,7 @@ struct incident_step *incident_newest_step(struct incident *self, int kind);
  * be merged into it. */
 struct incident_step *incident_mergeable_step(struct incident *self, const struct state *state,
                                               int kind, int64_t t_us);
-/* Returns the time of the last cause, or TIME_PAST. */
+/* Returns the time of the last cause, or TIME_DISTANT_PAST. */
 int64_t incident_last_cause_us(const struct incident *self, bool skips_repairs);
 
 /* Returns the index in steps[0..count) of the last cause that is not a repair; negative if none. */

@@ -12,7 +12,7 @@
  * shorter forms if the text would exceed `cols` columns. */
 struct phrase node_faults_describe(const struct state *state, uint8_t node, int cols);
 /* Appends `fault` to a comma-separated list. */
-void node_faults_add(struct text *out, const char *fault);
+void node_faults_append(struct text *out, const char *fault);
 
 static inline bool node_faults_any(const struct state *state, uint8_t node) {
     return node_faults_describe(state, node, 0).data[0] != '\0';

@@ -34,15 +34,16 @@ void situation_summarize(const struct state *state, int64_t now_us, struct situa
 
 /* Returns the default sentence, derived from the nodes' roles.  Sets out->severity and out->advice
  * only if something is wrong. */
-struct phrase situation_by_roles(const struct state *state, int64_t now_us, struct situation *out);
+struct phrase situation_describe_by_roles(const struct state *state, int64_t now_us,
+                                          struct situation *out);
 /* Returns a sentence such as "A and B both ACTION, and cannot reach each other". */
-struct phrase situation_of_competing_leaders(const struct state *state, struct node_set leaders,
-                                             const char *action);
+struct phrase situation_describe_competing_leaders(const struct state *state,
+                                                   struct node_set leaders, const char *action);
 
 /* Returns true if any node has started. */
-bool situation_has_started(const struct state *state);
+bool situation_any_node_started(const struct state *state);
 /* Returns the running nodes whose votes do not count because they are not members yet. */
-struct node_set situation_joining(const struct state *state);
+struct node_set situation_joining_nodes(const struct state *state);
 
 /* Returns the nodes to display as leaders.  A paused program without a lease never stops leading,
  * so it is included only if no awake node leads. */

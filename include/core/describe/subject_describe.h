@@ -30,7 +30,7 @@ struct subject_describe {
     /* Updates the view's private data with each event. */
     void (*on_view_event)(struct view *view, const struct event *event);
     /* Subject-defined step kinds, numbered from INCIDENT_CUSTOM. */
-    const struct incident_step_info *steps;
+    const struct incident_step_info *step_kinds;
     /* Adds the subject's steps for an event; see describe/incident_steps.h.  Common causes, such as
      * a kill, have been added already.  Returns true to suppress the common steps for effects. */
     bool (*on_incident_event)(struct incident *incident, const struct state *before,
@@ -41,13 +41,15 @@ struct subject_describe {
 
     /* ---- explanations ---- */
 
-    /* Replaces situation_by_roles(), which it may call. */
-    struct phrase (*situation)(const struct state *state, int64_t now_us, struct situation *out);
+    /* Replaces situation_describe_by_roles(), which it may call. */
+    struct phrase (*describe_situation)(const struct state *state, int64_t now_us,
+                                        struct situation *out);
     /* Fills the empty *out with the explanation that the dashboard shows for a node. */
     void (*explain_node)(const struct view *view, uint8_t node, int64_t now_us,
                          struct explanation *out);
-    /* Appends the node's subject-specific faults, with node_faults_add(). */
-    void (*node_faults)(const struct state *state, uint8_t node, bool is_brief, struct text *out);
+    /* Appends the node's subject-specific faults, with node_faults_append(). */
+    void (*describe_node_faults)(const struct state *state, uint8_t node, bool is_brief,
+                                 struct text *out);
 
     /* ---- headless runs ---- */
 

@@ -30,16 +30,16 @@ struct view_line {
 
 /* A message that was lost, or ignored by its receiver. */
 struct view_drop {
-    struct state_message flight;
+    struct state_message message;
     enum drop_reason reason;
 };
 
-/* A program's latest reports, verbatim; "" and TIME_PAST if there are none. */
+/* A program's latest reports, verbatim; "" and TIME_DISTANT_PAST if there are none. */
 struct view_report {
     char role[EVENT_WORD_BYTES];
     int64_t role_since_us;         /* valid only if `role` is set */
     char reason[EVENT_TEXT_BYTES]; /* for its role or its leader */
-    int64_t follows_us;            /* when its leader last changed */
+    int64_t leader_changed_us;     /* when its leader last changed */
     int64_t last_alarm_us;
     char stored[EVENT_TEXT_BYTES]; /* only this survives a restart */
     int64_t stored_us;
@@ -61,7 +61,7 @@ struct side_clients {
 
 struct view {
     struct trace_header header;
-    uint8_t nodes;
+    uint8_t node_count;
     uint8_t ring_position[NODES_MAX]; /* indexed by node */
     const struct state *state;        /* borrowed and in sync; a copied view needs a copied state */
     struct incident incident;
@@ -69,10 +69,10 @@ struct view {
     struct side_clients clients;
     struct view_property {
         uint64_t unexpected;           /* violations that the scenario did not expect */
-        int64_t first_us;              /* of the first violation, or TIME_PAST */
+        int64_t first_us;              /* of the first violation, or TIME_DISTANT_PAST */
         char detail[EVENT_TEXT_BYTES]; /* of the first violation */
     } property[PROPERTY_COUNT];
-    uint64_t violations; /* unexpected ones */
+    uint64_t unexpected_violations; /* unexpected ones */
     int drop_count;
     struct view_drop drops[VIEW_DROPS_MAX]; /* the most recent, oldest first */
     struct state_message last_delivered;    /* an EVENT_DROP may follow */
@@ -82,22 +82,23 @@ struct view {
     struct view_message_type {
         char name[EVENT_WORD_BYTES]; /* "" if the slot is free */
         uint32_t weight;             /* moving average of the send frequency */
-    } type[VIEW_TYPES_MAX];          /* of programs' messages */
+    } message_types[VIEW_TYPES_MAX]; /* of programs' messages */
     char error[EVENT_TEXT_BYTES];    /* the last error of any program */
     int64_t error_us;
-    PRIVATE_STORAGE(38 * 1024); /* see subject_describe.view_on_event */
+    PRIVATE_STORAGE(38 * 1024); /* see subject_describe.view_handle_event */
 };
 
 /* Initializes an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up
  * to date. */
 void view_init(struct view *self, const struct trace_header *header, const struct state *state);
 /* Updates the view.  Call before `event` is applied to the state. */
-void view_on_event(struct view *self, const struct event *event);
+void view_handle_event(struct view *self, const struct event *event);
 /* Returns true if a message other than a hop acknowledgement is in flight. */
 bool view_has_message_in_flight(const struct view *self, int64_t now_us);
 /* Returns true if a program's message has a frequent type, and its sender's role has not just
  * changed. */
-bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us);
+bool view_is_routine_message(const struct view *self, uint8_t from, const char *type,
+                             int64_t sent_us);
 /* Returns the number of retained log lines, at most VIEW_LOG_MAX. */
 int view_log_count(const struct view *self);
 /* Returns a log line; `age` 0 is the newest.  Requires age < view_log_count(). */

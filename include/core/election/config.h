@@ -14,5 +14,5 @@ struct elect_config {
     uint8_t next[NODES_MAX]; /* next[i] is the successor of node i on the ring */
     enum quorum_policy policy;
     struct timers timers;
-    struct rule_set broken;
+    struct rule_set broken_rules;
 };

@@ -77,26 +77,26 @@ struct elect {
     struct hard_state hard_state;
     bool is_following;      /* accepts the other node that it voted for as the leader of its term */
     int64_t vote_until_us;  /* until then, votes only for hard_state.voted_for */
-    int64_t lease_until_us; /* LEADER only, else TIME_PAST */
+    int64_t lease_until_us; /* LEADER only, else TIME_DISTANT_PAST */
     uint32_t lease_term;    /* fencing token: the term in which the lease was granted; else 0 */
-    /* Last pre-vote started or yielded to; TIME_PAST if none since the last vote. */
+    /* Last pre-vote started or yielded to; TIME_DISTANT_PAST if none since the last vote. */
     int64_t last_pre_vote_us;
     /* FOLLOWER only: supports lower-priority candidates until its next vote or pre-vote. */
     bool resigned;
-    int64_t candidate_since_us; /* CANDIDATE or LEADER, else TIME_PAST */
-    int64_t next_heartbeat_us;  /* CANDIDATE or LEADER, else TIME_PAST */
+    int64_t candidate_since_us; /* CANDIDATE or LEADER, else TIME_DISTANT_PAST */
+    int64_t next_heartbeat_us;  /* CANDIDATE or LEADER, else TIME_DISTANT_PAST */
     /* Supporters of this node's last message, including itself.  Empty once that message has
      * completed the ring, and for a follower with no pre-vote in progress. */
     struct node_set collected_votes;
-    uint32_t last_hop; /* last hop number used */
-    uint8_t backoff;   /* number of times the hop timeout has been doubled */
+    uint32_t last_hop;        /* last hop number used */
+    uint8_t backoff_exponent; /* number of times the hop timeout has been doubled */
     uint8_t pending_hop_count;
     struct pending_hop pending_hops[PENDING_HOPS_MAX]; /* unordered; unused entries are zero */
 };
 
 enum input_kind {
     INPUT_MESSAGE, /* a message has arrived */
-    INPUT_TIME,    /* time has passed; see elect_deadline() */
+    INPUT_TIME,    /* time has passed; see elect_deadline_us() */
     INPUT_RESIGN,  /* request to resign (rule 9); ignored unless LEADER */
 };
 
@@ -162,12 +162,12 @@ void elect_handle_ack(struct elect *self, const struct timers *timers, const str
 
 /* Returns when to next call elect_step() with INPUT_TIME; the time may be in the past.  An early
  * call is harmless.  Each step handles one timed-out hop, so call this again after each step. */
-int64_t elect_deadline(const struct elect *self, const struct elect_config *config);
+int64_t elect_deadline_us(const struct elect *self, const struct elect_config *config);
 
-/* Returns when rule 1, 5 or 6 is next due: elect_deadline() without the hop timeouts. */
-int64_t elect_role_deadline(const struct elect *self, const struct elect_config *config);
+/* Returns when rule 1, 5 or 6 is next due: elect_deadline_us() without the hop timeouts. */
+int64_t elect_role_deadline_us(const struct elect *self, const struct elect_config *config);
 /* Returns when a follower starts its next pre-vote, unless it votes first (rule 1). */
-int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_config *config);
+int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct elect_config *config);
 /* Returns how long before its vote expires node `id` may support a pre-vote from `origin` (rule 2).
  * For a follower and a higher-priority origin on the ring, this is one round without the old
  * leader, (N-1)*d.  Otherwise, and with QUORUM_NONE, it is 0. */

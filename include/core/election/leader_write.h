@@ -14,7 +14,7 @@
 #include "core/election/elect.h"
 
 struct write_schedule {
-    int64_t next_us; /* local clock; TIME_PAST: as soon as the node leads */
+    int64_t next_us; /* local clock; TIME_DISTANT_PAST: as soon as the node leads */
     uint32_t term;   /* the term that `count` refers to */
     uint32_t count;
 };
@@ -22,7 +22,7 @@ struct write_schedule {
 struct leader_write {
     uint8_t node;
     uint32_t term; /* fencing token */
-    uint32_t count;
+    uint32_t number;
 };
 
 /* Makes the first write due as soon as the node leads. */
@@ -32,8 +32,8 @@ void leader_write_init(struct write_schedule *self);
 bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out);
 /* Returns when to next call leader_write_step(), or TIME_NEVER if the node is not the leader. */
-int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
-                              int64_t now_us);
+int64_t leader_write_deadline_us(const struct write_schedule *self, const struct elect *elect,
+                                 int64_t now_us);
 
 /* The shared resource.  It rejects a write whose token is lower than one already accepted. */
 struct fence {
@@ -41,4 +41,4 @@ struct fence {
 };
 
 /* Returns true, and records the token, if a write with the fencing token `term` is accepted. */
-bool fence_accepts(struct fence *self, uint32_t term);
+bool fence_try_write(struct fence *self, uint32_t term);

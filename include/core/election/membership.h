@@ -38,12 +38,12 @@ struct membership_change {
 };
 
 struct membership_manager {
-    uint8_t nodes;
+    uint8_t node_count;
     uint8_t pending_count;
     struct node_set members;
     uint32_t version;      /* starts at 1; incremented on each change */
     uint32_t granted_term; /* as in struct membership */
-    int64_t changed_us;    /* last change; TIME_PAST before the first */
+    int64_t changed_us;    /* last change; TIME_DISTANT_PAST before the first */
     int64_t change_delay_us;
     int64_t join_delay_us;
     struct membership_change pending[NODES_MAX]; /* oldest first; each node at most once */
@@ -55,9 +55,9 @@ void membership_init(struct membership_manager *self, uint8_t nodes, const struc
                      struct rule_set broken);
 /* Queues the removal of a killed node whose thread has exited.  No-op if it is leaving or
  * absent. */
-void membership_on_kill(struct membership_manager *self, uint8_t node, int64_t now_us);
+void membership_handle_kill(struct membership_manager *self, uint8_t node, int64_t now_us);
 /* Queues the addition of a restarted node.  No-op for a member that is not leaving. */
-void membership_on_revive(struct membership_manager *self, uint8_t node, int64_t now_us);
+void membership_handle_revive(struct membership_manager *self, uint8_t node, int64_t now_us);
 /* Applies at most one due change and returns true if it did.  Call repeatedly until it returns
  * false. */
 bool membership_advance(struct membership_manager *self, int64_t now_us);

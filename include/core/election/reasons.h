@@ -13,7 +13,7 @@
     X(TERM_NEEDED, 4, "a node that is free to vote needs a higher term")                           \
     X(TERM_TAKEN, 4, "another node has led in its term, or in a later one")                        \
     X(VOTED_FOR_ANOTHER, 3, "it voted for another node")                                           \
-    X(BETTER_LEADER, 3, "it met a better leader (quorum none)")                                    \
+    X(HIGHER_PRIORITY_LEADER, 3, "it met a better leader (quorum none)")                           \
     X(LEASE_EXPIRED, 6, "its lease expired before it was renewed")                                 \
     X(CANDIDATE_TIMEOUT, 6, "too few nodes voted for it in time")                                  \
     X(PRE_VOTE_DUE, 1, "it is free to vote, and it is its turn to start a pre-vote")               \

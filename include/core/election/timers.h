@@ -32,7 +32,7 @@ struct timers {
     TIMERS(X)
 #undef X
     int64_t stagger_us;      /* D: node i waits i*D longer before a pre-vote */
-    int64_t ring_us;         /* R, always derived */
+    int64_t round_us;        /* R, always derived */
     int64_t leader_write_us; /* interval of the leader's writes, always derived */
     int64_t drift_ppm;       /* rho: bound on a node's clock rate error */
 };
@@ -77,8 +77,8 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration);
 /* Describes an inequality and its timers: "the hop timeout must be longer than two hops:
  * hop-timeout 2ms, hop 1ms".  If tick_us is not 0, prints times in ticks of that length: "lease 3
  * ticks". */
-void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
-                    struct text *out);
+void timers_describe_inequality(const struct timers *self, enum timer_inequality inequality,
+                                int64_t tick_us, struct text *out);
 
 /* Returns the maximum time without an agreed leader once faults have stopped: L + P + max(E+4R,
  * 2H+2R).

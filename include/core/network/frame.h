@@ -9,7 +9,7 @@
 #include "core/trace/event.h"
 
 /* The payload of a program's message or a network packet.  Borrowed; a transport must copy it. */
-struct body {
+struct frame_body {
     bool unreported; /* emits no events (our error replies, most packets) */
     char type[EVENT_WORD_BYTES];
     size_t length; /* in bytes, of `json` or `ethernet_frame` */
@@ -30,9 +30,9 @@ struct body {
 struct frame {
     struct message message;
     uint8_t to;
-    uint64_t id;             /* unique in a run; increases in send order */
-    int64_t due_us;          /* earliest delivery time */
-    uint32_t generation;     /* link generation at send time; a later cut drops the frame */
-    bool reordered;          /* may overtake and be overtaken */
-    const struct body *body; /* NULL in the built-in election */
+    uint64_t id;                   /* unique in a run; increases in send order */
+    int64_t due_us;                /* earliest delivery time */
+    uint32_t generation;           /* link generation at send time; a later cut drops the frame */
+    bool reordered;                /* may overtake and be overtaken */
+    const struct frame_body *body; /* NULL in the built-in election */
 };

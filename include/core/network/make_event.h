@@ -37,7 +37,7 @@ void make_event_command(struct event *out, int64_t t_us, const struct command *c
 void make_event_membership(struct event *out, int64_t t_us,
                            const struct membership_manager *membership);
 /* Makes an EVENT_SEND.  `origin` is the clock of the message's creator, which a heartbeat's sent_us
- * refers to.  The caller sets `reordered` and `copy_of`. */
+ * refers to.  The caller sets `reordered` and `duplicate_of`. */
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, const struct node_clock *origin);
 

@@ -63,10 +63,10 @@ struct network {
     /* Queues a frame until it is due; then the driver calls network_receive().  Returns false if
      * the queue is full. */
     bool (*transport)(struct network *network, const struct frame *frame);
-    int64_t now_us;   /* set by the driver; never decreases */
-    uint64_t last_id; /* of a message */
-    uint64_t events;  /* emitted so far */
-    enum err err;     /* a fatal node error (no process, no memory) that ends the run */
+    int64_t now_us;           /* set by the driver; never decreases */
+    uint64_t last_message_id; /* of a message */
+    uint64_t event_count;     /* emitted so far */
+    enum err err;             /* a fatal node error (no process, no memory) that ends the run */
     struct err_info info;
     struct cuts cuts;
     struct network_link link[NODES_MAX][NODES_MAX]; /* [from][to] */
@@ -127,7 +127,7 @@ static inline bool network_is_running(const struct network *self, uint8_t node) 
 /* Sends a message, subject to the link's faults, and returns the ID of its first copy.  A message
  * on a cut link is sent anyway, and dropped when it is due. */
 uint64_t network_send(struct network *self, uint8_t to, const struct message *message,
-                      const struct body *body);
+                      const struct frame_body *body);
 /* Sends a duplicate of a frame in flight, due now and unordered.  Returns its ID. */
 uint64_t network_duplicate(struct network *self, const struct frame *frame);
 
@@ -137,9 +137,9 @@ void network_emit(struct network *self, const struct event *event);
 /* Emits an event that has only a kind and a node. */
 void network_emit_node(struct network *self, enum event_kind kind, uint8_t node);
 /* Adds a note to the trace. */
-void network_note(struct network *self, enum note_kind kind, const char *text);
+void network_emit_note(struct network *self, enum note_kind kind, const char *text);
 
 /* Returns the current reading of the node's clock. */
 static inline int64_t network_local_us(const struct network *self, uint8_t node) {
-    return node_clock_local(&self->node[node].clock, self->now_us);
+    return node_clock_to_local(&self->node[node].clock, self->now_us);
 }

@@ -13,9 +13,9 @@
 
 struct network;
 
-/* start, stop, receive, next_local_us, on_timer and command are mandatory, and in real time also
- * kill_or_revive and close.  The others may be NULL.  A driver may copy a kind and override some
- * functions. */
+/* start, stop, receive, next_timer_local_us, on_timer and command are mandatory, and in real time
+ * also kill_or_revive and close.  The others may be NULL.  A driver may copy a kind and override
+ * some functions. */
 struct node_kind {
     /* Called by the network at now_us.  In real time they run under a lock and must not block.  A
      * node acts through network_send(), network_emit() and network_kill(), immediately or later. */
@@ -26,29 +26,30 @@ struct node_kind {
     void (*receive)(struct network *network, uint8_t node,
                     const struct frame *frame); /* after DELIVER */
     /* Returns the local time at which on_timer() is due, or TIME_NEVER. */
-    int64_t (*next_local_us)(const struct network *network, uint8_t node);
+    int64_t (*next_timer_local_us)(const struct network *network, uint8_t node);
     void (*on_timer)(struct network *network, uint8_t node);
     /* Handles each command that names the node, after the network has applied its own part. */
-    void (*command)(struct network *network, uint8_t node, const struct command *command);
-    /* Handles a subject-defined command once, before command() is called for its nodes. */
-    void (*custom_command)(struct network *network, const struct command *command);
+    void (*handle_command)(struct network *network, uint8_t node, const struct command *command);
+    /* Handles a subject-defined command once, before handle_command() is called for its nodes. */
+    void (*handle_custom_command)(struct network *network, const struct command *command);
     /* Called before any command takes effect. */
     void (*before_command)(struct network *network, const struct command *command);
     /* Called after a link command has been applied. */
     void (*links_changed)(struct network *network, const struct command *command);
-    bool has_leader_write; /* see network_leader_write() */
+    bool has_leader_write; /* see network_run_leader_write() */
 
     /* Called by the simulator, for nodes that respond asynchronously. */
     /* Waits for and applies the node's response to start(), receive() or on_timer(). */
     void (*await_response)(struct network *network, uint8_t node);
 
     /* Called by the owner of a real-time cluster; the first three without its lock. */
-    bool (*begin)(struct network *network); /* starts all nodes at time 0; false: not ready yet */
+    bool (*start_all)(
+        struct network *network); /* starts all nodes at time 0; false: not ready yet */
     /* Stops or starts nodes for `kill`, `crash` and `revive`; may block.  Errors go to
      * network->err. */
     void (*kill_or_revive)(struct network *network, const struct command *command);
     /* Handles requests that the nodes made through cluster_request_owner(); may block. */
-    void (*serve_nodes)(struct network *network);
+    void (*handle_node_requests)(struct network *network);
     void (*sync_pause_state)(
         struct network *network); /* after the clock or a node is paused or resumed */
     /* Returns the nodes of `among` whose clocks neither the speed nor `drift` can change. */
@@ -59,7 +60,7 @@ struct node_kind {
 
     /* Called by the owner of any network. */
     /* Signals that no more commands will come.  The nodes may report if nothing else can happen. */
-    void (*idle)(struct network *network);
+    void (*notify_idle)(struct network *network);
     /* Writes the last line of a node's stderr, and the path of the full log. */
     void (*last_stderr)(struct network *network, uint8_t node, struct text *last,
                         struct text *path);

@@ -52,19 +52,20 @@ uint8_t anchor_leader(const struct anchor *self, const struct state *state, int6
 
 /* Updates the anchor; call before resolving `command`.  `current` gives the current leader and
  * followers (its `first` is ignored).  The anchor does not move while there is no leader. */
-void anchor_on_command(struct anchor *self, const struct command *command,
-                       const struct unresolved *selectors, const struct state *state,
-                       const struct selector_context *current);
+void anchor_handle_command(struct anchor *self, const struct command *command,
+                           const struct unresolved_args *selectors, const struct state *state,
+                           const struct selector_context *current);
 
 /* Adjusts *context, which holds the current roles, for resolving the selectors of `command`.  In a
  * repair such as `revive`, the selectors `leader`, `follower` and `store leader` refer to the
  * target of the earlier fault.  The same applies to `wipe` while that target is down. */
 void anchor_adjust_context(const struct anchor *self, const struct command *command,
-                           const struct unresolved *selectors, struct selector_context *context);
+                           const struct unresolved_args *selectors,
+                           struct selector_context *context);
 
 /* Sets the anchor to the current leader if it is unset and a condition's `selectors` need it. */
-void anchor_on_condition(struct anchor *self, const struct unresolved *selectors,
-                         const struct state *state, int64_t now_us);
+void anchor_handle_condition(struct anchor *self, const struct unresolved_args *selectors,
+                             const struct state *state, int64_t now_us);
 
 /* Call after each event has been applied to `state`. */
-void anchor_on_event(struct anchor *self, const struct state *state);
+void anchor_handle_event(struct anchor *self, const struct state *state);

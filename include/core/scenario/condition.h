@@ -100,8 +100,8 @@ struct condition {
     enum condition_kind kind;
     const struct condition_info *custom_info; /* row in the subject's table */
     struct node_set who, among;               /* nodes named in `WHO` and in `in WHO...` */
-    struct unresolved selectors; /* `leader`, `others`, etc.: [0] for `who`, [1] for `among` */
-    int role;                    /* index into roles[] in condition.c */
+    struct unresolved_args selectors; /* `leader`, `others`, etc.: [0] for `who`, [1] for `among` */
+    int role;                         /* index into roles[] in condition.c */
     char custom_role[EVENT_WORD_BYTES]; /* a system-specific role; overrides `role` */
     char text[SEARCH_TEXT_BYTES];       /* for ARGUMENTS_TEXT */
     uint32_t term;
@@ -117,7 +117,7 @@ static inline const struct condition_info *condition_info_of(const struct condit
     return self->kind == CONDITION_CUSTOM ? self->custom_info : &condition_info[self->kind];
 }
 
-static inline bool condition_has(const struct condition *self, enum condition_flag flag) {
+static inline bool condition_has_flag(const struct condition *self, enum condition_flag flag) {
     return (condition_info_of(self)->flags & flag) != 0;
 }
 
@@ -146,7 +146,7 @@ struct node_set condition_expected_exits(const struct condition *self);
 
 /* Returns true for `never` without `for`, which must hold until the run ends. */
 static inline bool condition_is_endless(const struct condition *self) {
-    return condition_has(self, IS_INVARIANT) && self->duration.amount == 0;
+    return condition_has_flag(self, IS_INVARIANT) && self->duration.amount == 0;
 }
 
 /* The state of a wait for a condition. */
@@ -161,7 +161,7 @@ struct condition_watch {
     uint64_t rejected_writes,
         /* Baseline counts: earlier rejected writes and violations are ignored. */
         violations[PROPERTY_COUNT];
-    uint64_t total_violations;      /* baseline for a `violation` without a property */
+    uint64_t total_violation_count; /* baseline for a `violation` without a property */
     int64_t outages_from_us;        /* outages before this time are ignored */
     struct outage outage;           /* the longest completed outage */
     bool has_requested_measurement; /* from the subject's meter */
@@ -176,8 +176,8 @@ void condition_watch_init(struct condition_watch *self, const struct state *stat
 
 /* Returns the nodes that are in a custom role, such as `exited`, that an `expect role` asked
  * for. */
-struct node_set condition_in_expected_role(const struct condition_watch *self,
-                                           const struct state *state);
+struct node_set condition_nodes_in_expected_role(const struct condition_watch *self,
+                                                 const struct state *state);
 
 /* Makes the watch ignore all outage time before `from_us`. */
 void condition_reset_outages(struct condition_watch *self, int64_t from_us);
@@ -202,8 +202,8 @@ const char *condition_unsupported_reason(const struct condition *self,
 
 /* Returns true if `subject` knows the condition and its role, if any.  Custom roles require nodes
  * that report their roles.  Otherwise fills in *error; the condition must then not be watched. */
-bool condition_is_known(const struct condition *self, const struct subject *subject,
-                        struct statement_error *error);
+bool condition_check_known(const struct condition *self, const struct subject *subject,
+                           struct statement_error *error);
 
 /* Returns true if the command in *out must be submitted before the condition can be evaluated.
  * Call after condition_watch_reset(). */
@@ -211,14 +211,14 @@ bool condition_prepare(struct condition_watch *self, const struct condition *con
                        const struct state *state, int64_t now_us, struct command *out);
 
 /* Updates the anchor and the longest outage.  Call after each event. */
-void condition_on_event(struct condition_watch *self, const struct state *state);
+void condition_handle_event(struct condition_watch *self, const struct state *state);
 
 /* Prepares the watch for the next condition, keeping the baseline counts. */
 void condition_watch_reset(struct condition_watch *self);
 /* Call when an `expect` has passed or failed, so that the violation or rejected write that
  * satisfied it cannot also satisfy a later `expect`. */
-void condition_on_decided(struct condition_watch *self, const struct condition *condition,
-                          const struct state *state, int64_t now_us);
+void condition_handle_result(struct condition_watch *self, const struct condition *condition,
+                             const struct state *state, int64_t now_us);
 
 /* Returns true if the condition can no longer become true. */
 bool condition_is_unsatisfiable(const struct condition_watch *self,

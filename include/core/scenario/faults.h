@@ -42,8 +42,8 @@ enum fault_trait {
     TRAIT_REPLICATED_STORE = 1 << 3, /* only runs with a store of several nodes */
 
     /* Effects. */
-    TRAIT_DEPOSES = 1 << 4,       /* if it persists on the leader, a failover must follow */
-    TRAIT_DAMAGES = 1 << 5,       /* may need an operator, so never combined with other faults */
+    TRAIT_FORCES_FAILOVER = 1 << 4, /* if it persists on the leader, a failover must follow */
+    TRAIT_DESTRUCTIVE = 1 << 5,     /* may need an operator, so never combined with other faults */
     TRAIT_ONE_WAY = 1 << 6,       /* cuts one direction of one link; reported as a separate cause */
     TRAIT_MAY_SELF_HEAL = 1 << 7, /* the node may recover early by restarting a process */
     TRAIT_REPAIR_OPTIONAL = 1 << 8, /* a majority can continue without the repair */
@@ -52,12 +52,13 @@ enum fault_trait {
     /* Random selection. */
     TRAIT_NOT_RANDOM = 1 << 10,
     TRAIT_FIXED_TARGET = 1 << 11, /* the statements determine the target */
-    TRAIT_NOT_ALL = 1 << 12, /* separates the target from `all`, so the target cannot be `all` */
-    TRAIT_BRIEF = 1 << 13,   /* in a turn, repaired immediately or after a few messages */
+    TRAIT_TARGET_NOT_ALL =
+        1 << 12,           /* separates the target from `all`, so the target cannot be `all` */
+    TRAIT_BRIEF = 1 << 13, /* in a turn, repaired immediately or after a few messages */
 };
 
 /* Whether a random fault is triggered during an election or while there is a leader. */
-enum turn_phase { PHASE_ELECTING, PHASE_LEADING, PHASE_COUNT };
+enum stage_phase { PHASE_ELECTING, PHASE_LEADING, PHASE_COUNT };
 
 /* A fault and its repair, as scenario statements, one per line.  The statements may contain
  * placeholders such as `{target}`; see struct fault_params. */
@@ -72,7 +73,7 @@ struct fault_template {
     unsigned traits;
     uint8_t min_peers; /* minimum number of nodes that elect among themselves, without a store */
     /* Weights as the main fault of a turn, and as an accompanying fault. */
-    uint8_t turn_weight[PHASE_COUNT], companion_weight[PHASE_COUNT];
+    uint8_t stage_weight[PHASE_COUNT], companion_weight[PHASE_COUNT];
 
     /* Fault menu. */
 
@@ -89,7 +90,8 @@ struct fault_template {
     const char *based_on;
 };
 
-static inline bool fault_template_has(const struct fault_template *self, enum fault_trait trait) {
+static inline bool fault_template_has_trait(const struct fault_template *self,
+                                            enum fault_trait trait) {
     return (self->traits & trait) != 0;
 }
 
@@ -98,20 +100,20 @@ const struct fault_template *fault_template_at(const struct subject *subject, in
 /* Returns the first template with this name, which must exist. */
 const struct fault_template *fault_template_by_name(const struct subject *subject,
                                                     const char *name);
-/* Returns true if the template applies to `subject`.  statement_validate() may still reject it in a
- * particular run. */
+/* Returns true if the template applies to `subject`.  statement_check_supported() may still reject
+ * it in a particular run. */
 bool fault_template_applies_to(const struct fault_template *self, const struct subject *subject);
 
 /* Values for the placeholders in a template. */
 struct fault_params {
     const char *target;
     const char *leader;
-    const char *from, *to; /* the ends of a link */
-    const char *step;      /* how far a clock jumps */
-    const char *drift;     /* the maximum that the timers tolerate, in ppm */
-    const char *slack;     /* the longest delay with which no hop times out */
-    const char *latency;   /* one-way delay of a slow network */
-    const char *message;   /* a message from --send */
+    const char *from, *to;  /* the ends of a link */
+    const char *clock_step; /* how far a clock jumps */
+    const char *drift;      /* the maximum that the timers tolerate, in ppm */
+    const char *slack;      /* the longest delay with which no hop times out */
+    const char *latency;    /* one-way delay of a slow network */
+    const char *message;    /* a message from --send */
 };
 
 /* Appends `statements` with placeholders expanded and newlines replaced by `separator`.  Returns

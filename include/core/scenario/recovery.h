@@ -16,5 +16,5 @@ const char *recovery_unready_reason(const struct state *state, uint8_t node, int
 bool recovery_is_ready(const struct state *state, struct node_set nodes, int64_t now_us,
                        int64_t *recheck_us);
 /* Appends "; A is ..." for each of `nodes` that is not ready. */
-void recovery_add_unready(const struct state *state, struct node_set nodes, int64_t now_us,
-                          struct text *out);
+void recovery_append_unready(const struct state *state, struct node_set nodes, int64_t now_us,
+                             struct text *out);

@@ -33,8 +33,8 @@ struct role_tracker {
 
 /* Handles an event; `after` is the state with the event applied.  For a command event, returns the
  * roles of the command's nodes. */
-struct roles role_tracker_on_event(struct role_tracker *self, const struct event *event,
-                                   const struct state *after);
+struct roles role_tracker_handle_event(struct role_tracker *self, const struct event *event,
+                                       const struct state *after);
 
 /* Appends a statement that repeats `command` in a run with this header. */
 void roles_print(const struct roles *self, const struct command *command,
@@ -44,4 +44,5 @@ struct roles_warning {
     char line[80];
 };
 /* Returns a comment line, with newline, warning that the statement is approximate, or "". */
-struct roles_warning roles_warning(const struct roles *self, const struct trace_header *header);
+struct roles_warning roles_format_warning(const struct roles *self,
+                                          const struct trace_header *header);

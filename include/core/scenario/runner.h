@@ -1,7 +1,8 @@
 /* Executes a scenario and checks its expectations.
  *
- * Call runner_on_time() before an event is applied to the state, and runner_on_event() afterwards.
- * Call runner_next() after each event, and when the time that it asked to wait for has come.
+ * Call runner_handle_time() before an event is applied to the state, and runner_handle_event()
+ * afterwards. Call runner_next() after each event, and when the time that it asked to wait for has
+ * come.
  *
  * In interactive mode, pages, `ask` and `wait key` wait for the user.  Otherwise the runner skips
  * the text and executes each `ask` itself.
@@ -32,14 +33,14 @@ enum runner_action_kind {
 struct runner_action {
     enum runner_action_kind kind;
     bool is_met;
-    bool is_unexecuted; /* RUNNER_EXPECT: the line could not be executed */
+    bool is_unexecutable; /* RUNNER_EXPECT: the line could not be executed */
     uint32_t line;
     const struct scenario_line *background; /* borrowed */
     char text[EVENT_TEXT_BYTES];            /* the statement and, on failure, the cluster's state */
     struct condition_interval interval;     /* the interval on which a failure depends */
     int64_t until_us;                       /* may be TIME_NEVER */
     int command_count;
-    struct command command[STATEMENT_COMMANDS_MAX];
+    struct command commands[STATEMENT_COMMANDS_MAX];
 };
 
 /* What the current line waits for. */
@@ -55,13 +56,13 @@ enum runner_stage {
 
 struct runner {
     const struct scenario_line *lines; /* borrowed, as is `state` */
-    int count;
+    int line_count;
     const struct state *state;
     bool is_interactive;
     bool in_background; /* this runner was started for a RUNNER_BACKGROUND action */
     int64_t origin_us;  /* origin of absolute times */
 
-    int index; /* of the current line */
+    int line_index; /* of the current line */
     enum runner_stage stage;
     int64_t done_us;      /* when the previous line finished */
     int64_t start_us;     /* when this line was reached; in STAGE_EFFECT, when it was submitted */
@@ -80,7 +81,7 @@ struct runner {
     bool keeps_page_open; /* wait for Enter instead of advancing when the page's lines end */
     int lines_printed;    /* lines consumed by runner_next_text() */
     /* Index of the question's first choice, and the user's choice (1-based; 0 if none). */
-    int first_choice, guess;
+    int first_choice, user_choice;
     bool is_interrupted; /* see runner_interrupt() */
     struct {             /* reset for each page */
         bool pauses_clock;
@@ -95,10 +96,10 @@ void runner_start(struct runner *self, const struct scenario_line *lines, int co
                   const struct state *state, int64_t now_us);
 
 /* Advances the runner's time.  Call before an event is applied to the state. */
-void runner_on_time(struct runner *self, int64_t now_us);
+void runner_handle_time(struct runner *self, int64_t now_us);
 
 /* Handles an event.  Call after the event has been applied to the state. */
-void runner_on_event(struct runner *self, const struct event *event);
+void runner_handle_event(struct runner *self, const struct event *event);
 
 /* Sets *out to the caller's next action.  All events up to `now_us` must have been passed in, and
  * `now_us` must never decrease.  No line is executed during startup. */
@@ -136,7 +137,7 @@ enum page_input {
     PAGE_KEY,     /* the key's name: `Enter`, `Space`, `t` */
     PAGE_COMMAND, /* the command to issue */
     PAGE_EVENT,   /* the condition and the cluster's state: "leader B (nobody leads)" */
-    PAGE_GUESS,
+    PAGE_CHOICE,
     PAGE_RIDDLE,
 };
 
@@ -151,14 +152,14 @@ struct runner_page {
 };
 
 /* Fills *out with the page to display.  Returns false if no scenario is running. */
-bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *out);
+bool runner_get_page(const struct runner *self, int64_t now_us, struct runner_page *out);
 /* Returns true if the runner continues only after the user turns the page. */
 bool runner_awaits_page_turn(const struct runner *self);
 /* Returns true if a line of the current page waits for the key `name`. */
 bool runner_page_has_key(const struct runner *self, const char *name);
 /* Handles a key, and returns true if the scenario was waiting for it.  Enter turns the page,
  * executes an `ask`, or ends a `wait`.  A digit answers a question. */
-bool runner_on_key(struct runner *self, const char *name);
+bool runner_handle_key(struct runner *self, const char *name);
 
 /* Fills `out` with the commands that the current `ask` requests, and returns their number. */
 int runner_requested_commands(const struct runner *self,

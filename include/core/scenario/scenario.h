@@ -49,7 +49,7 @@ struct scenario_line {
 
 /* Returns true if the line applies to a cluster of `nodes` nodes.  `for each X` is unrolled for all
  * of A to J, because the number of nodes can be overridden. */
-static inline bool scenario_line_exists(const struct scenario_line *line, uint8_t nodes) {
+static inline bool scenario_line_applies(const struct scenario_line *line, uint8_t nodes) {
     return line->iteration <= nodes;
 }
 
@@ -69,7 +69,7 @@ struct extra_requirement {
 /* A parsed scenario; too large for the stack.  `program` and `comparison` are stored as written,
  * and the caller must check that they name only example programs. */
 struct scenario {
-    struct settings header;
+    struct settings settings;
     bool is_built_in;    /* set by the loader: the user did not choose the limits */
     uint64_t text_hash;  /* of the source text; set by the loader */
     uint32_t needs_line; /* 0 if there is no `needs` line */
@@ -98,7 +98,7 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
 
 /* Appends the statement of `line` with the loop variable X restored.  `line` is in the first
  * iteration of a `for each X` whose body has `count` lines. */
-void scenario_add_loop_statement(const struct scenario_line *line, int count, struct text *out);
+void scenario_append_loop_statement(const struct scenario_line *line, int count, struct text *out);
 
 /* Returns a bit mask of the properties that the scenario expects `subject` to violate. */
 uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject);
@@ -116,14 +116,14 @@ struct node_set scenario_expected_exits(const struct scenario *self);
 
 /* Returns the number of lines in the page that starts at lines[from], or 1 if that is not a `say`.
  * A page consists of adjacent `say` lines without a delay. */
-int scenario_page_lines(const struct scenario_line *lines, int count, int from);
+int scenario_count_page_lines(const struct scenario_line *lines, int count, int from);
 
 /* Returns the number of consecutive `choice` lines starting at lines[from]. */
-int scenario_choices(const struct scenario_line *lines, int count, int from);
+int scenario_count_choices(const struct scenario_line *lines, int count, int from);
 
 /* Returns the index of the `expect` that ends the solution of the `riddle` at lines[riddle]: the
  * next one with the same condition.  Returns -1 if there is none. */
-int scenario_solution(const struct scenario_line *lines, int count, int riddle);
+int scenario_find_solution(const struct scenario_line *lines, int count, int riddle);
 
 /* Converts all timer multiples, such as 20P, to absolute durations. */
-void scenario_use_real_times(struct scenario *self, const struct timers *timers);
+void scenario_resolve_durations(struct scenario *self, const struct timers *timers);

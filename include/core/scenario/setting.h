@@ -55,7 +55,7 @@
       "fail unless there is a single leader this soon after a fault")                              \
     X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
       "which nodes of a program or real system vote: A,B,C (default: as they report, or all)")     \
-    X(STABLE, AT(programs.stable), FLAG, "stable", 0, "",                                          \
+    X(STABLE, AT(programs.checks_stability), FLAG, "stable", 0, "",                                \
       "fail if a leader that reaches a majority loses leadership")                                 \
     X(MAX_DOWNTIME, AT(max_downtime_us), TIMER, "max-downtime", 0, "DUR",                          \
       "fail if any single period of downtime is longer than this")
@@ -99,7 +99,7 @@ struct ring_order {
 };
 
 struct settings {
-    uint64_t specified;          /* a bit per enum setting; the others have their defaults */
+    uint64_t specified_mask;     /* a bit per enum setting; the others have their defaults */
     uint32_t line[SETTINGS_MAX]; /* line number in the scenario, or 0 */
     uint8_t nodes;
     enum quorum_policy quorum;
@@ -111,7 +111,7 @@ struct settings {
     struct ring_order ring;
     char name[NAME_BYTES];
     bool unsafe;
-    struct programs programs;
+    struct program_config programs;
     uint16_t voter_column[NODES_MAX]; /* where a scenario names each of programs.voters */
     int64_t max_downtime_us;          /* 0 means no limit */
 };
@@ -138,7 +138,7 @@ struct setting_info {
 
     /* The remaining members are optional, unless the type needs them. */
     bool is_option;             /* specified as --NAME rather than through --set */
-    char letter;                /* of the short option */
+    char option_letter;         /* of the short option */
     const char *heading;        /* section in `list settings` */
     const char *const *choices; /* NULL-terminated */
     bool (*read)(struct reader *in, struct settings *out);
@@ -153,7 +153,7 @@ struct setting_info {
 
 #define SETTING_MEMBER(member)                                                                     \
     .offset = offsetof(struct settings, member), .bytes = sizeof((struct settings *)0)->member
-/* Locates a member of `type`, the subject's private data in struct programs. */
+/* Locates a member of `type`, the subject's private data in struct program_config. */
 #define SETTING_PRIVATE_MEMBER(type, member)                                                       \
     .offset = offsetof(struct settings, programs.private_data) + offsetof(type, member),           \
     .bytes = sizeof((type *)0)->member
@@ -161,7 +161,7 @@ struct setting_info {
 /* Returns the number of settings, including those of all subjects. */
 unsigned settings_count(void);
 /* Returns the description of `setting`, which must be below settings_count(). */
-const struct setting_info *setting_row(enum setting setting);
+const struct setting_info *setting_info_of(enum setting setting);
 /* Returns the SETTING_BIT()s of all settings that apply to this subject. */
 uint64_t settings_supported_by(const struct subject *subject);
 /* Returns the SETTING_BIT()s of the subject-defined settings that files must not contain. */
@@ -172,7 +172,7 @@ bool setting_is_repeatable(enum setting setting);
 
 /* Returns true if the setting was specified explicitly. */
 static inline bool settings_have(const struct settings *self, enum setting setting) {
-    return (self->specified >> setting & 1u) != 0;
+    return (self->specified_mask >> setting & 1u) != 0;
 }
 
 /* Returns true if a program or a subject's name was specified after `--`. */
@@ -211,7 +211,7 @@ void settings_unset(struct settings *self, enum setting setting);
 
 /* Checks that `ring` names exactly the cluster's nodes.  Otherwise returns false and fills in
  * *error. */
-bool settings_check(const struct settings *self, struct statement_error *error);
+bool settings_check_ring(const struct settings *self, struct statement_error *error);
 
 /* Checks that `voters` names only existing nodes.  Otherwise returns false and fills in *error. */
 bool settings_check_voters(const struct settings *self, struct statement_error *error);

@@ -37,13 +37,13 @@ enum statement_kind {
 /* A parsed statement.  Members that its kind does not use are 0. */
 struct statement {
     enum statement_kind kind;
-    struct command command;          /* COMMAND, ASK */
-    struct unresolved selectors;     /* the parts of the command that are resolved at run time */
-    struct condition condition;      /* EXPECT, WAIT, RIDDLE */
-    char text[NOTE_BYTES];           /* SAY, CHOICE: the text to show; KEY: the key's name */
-    int correct_choice;              /* ANSWER: 1-based */
-    int slow_factor;                 /* SLOW */
-    uint16_t name_column[NODES_MAX]; /* 1-based column of each node's first mention, or 0 */
+    struct command command;           /* COMMAND, ASK */
+    struct unresolved_args selectors; /* the parts of the command that are resolved at run time */
+    struct condition condition;       /* EXPECT, WAIT, RIDDLE */
+    char text[NOTE_BYTES];            /* SAY, CHOICE: the text to show; KEY: the key's name */
+    int correct_choice;               /* ANSWER: 1-based */
+    int slow_factor;                  /* SLOW */
+    uint16_t name_column[NODES_MAX];  /* 1-based column of each node's first mention, or 0 */
 };
 
 /* Parses one statement, without its time, for a cluster of `nodes` nodes.  `text` need not be
@@ -51,18 +51,19 @@ struct statement {
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
                      struct statement_error *error);
 
-/* Reads one statement from the rest of a line, without statement_check().  On failure it returns
- * false, and the error is in the reader. */
+/* Reads one statement from the rest of a line, without statement_check_nodes().  On failure it
+ * returns false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
 
 /* Checks that all named nodes exist in a cluster of `nodes` nodes, and that no selector is empty.
  * The error points at the leftmost unknown name. */
-bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
+bool statement_check_nodes(const struct statement *self, uint8_t nodes,
+                           struct statement_error *error);
 
 /* Checks that the run's subject and setup support the statement.  In *error, column 1 refers to the
  * whole statement. */
-bool statement_validate(const struct statement *self, const struct trace_header *header,
-                        struct statement_error *error);
+bool statement_check_supported(const struct statement *self, const struct trace_header *header,
+                               struct statement_error *error);
 
 /* Appends the canonical text, which parses to the same statement. */
 void statement_print(const struct statement *self, struct text *out);
@@ -80,14 +81,14 @@ struct selector_context {
     struct participation participation; /* as of when the anchor was chosen */
     struct node_set stores;             /* for `store` */
     struct node_set store_leader;       /* for `store leader`: one node, or none */
-    struct kinds kinds;                 /* for `witness` and the like */
+    struct declared_kinds kinds;        /* for `witness` and the like */
 };
 
 /* Returns the context for the current state, with `leader` as the anchor. */
 struct selector_context selector_context_current(const struct state *state, uint8_t leader);
 
 /* Returns why a store selector in `selectors` currently matches no node, or NULL. */
-const char *selectors_missing_store_reason(const struct unresolved *selectors,
+const char *selectors_missing_store_reason(const struct unresolved_args *selectors,
                                            const struct state *state);
 
 /* Returns the candidates for `follower`: the awake ordinary members with a working link to
@@ -101,15 +102,15 @@ struct node_set selector_follower_candidates(const struct state *state, uint8_t 
 struct node_set selectors_resolve(const struct selector_context *self, uint16_t selectors);
 /* Returns true if `selectors` includes `minority`, but there are too few voters for one. */
 bool selectors_have_empty_minority(const struct selector_context *self,
-                                   const struct unresolved *selectors);
+                                   const struct unresolved_args *selectors);
 
 enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
 
 /* Resolves a STATEMENT_COMMAND or STATEMENT_ASK into one command, or one per link, and returns
  * their number.  Returns 0 if a required leader is missing, no link matches, or a group would be
  * empty. */
-int statement_commands(const struct statement *self, const struct selector_context *context,
-                       struct command out[STATEMENT_COMMANDS_MAX]);
+int statement_resolve_commands(const struct statement *self, const struct selector_context *context,
+                               struct command out[STATEMENT_COMMANDS_MAX]);
 
 /* Error format; its arguments are the unknown name and the name of the last node. */
 #define NO_SUCH_NODE "there is no node `%s`: the nodes are A to %s"

@@ -1,8 +1,8 @@
 /* The scenario part of a subject: the features, conditions and faults that it supports.
  *
  * A scenario is parsed before its subject is known, so the parser accepts the commands and
- * conditions of all subjects.  statement_validate() then rejects those that the run's subject does
- * not support.
+ * conditions of all subjects.  statement_check_supported() then rejects those that the run's
+ * subject does not support.
  */
 #pragma once
 
@@ -72,7 +72,7 @@ struct condition_evaluator {
      * HAS_CUSTOM_EXPLANATION. */
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
                     struct text *out);
-    /* See condition_on_decided(). */
+    /* See condition_handle_result(). */
     void (*on_decided)(const struct condition_query *query, struct condition_watch *watch);
 };
 
@@ -153,12 +153,12 @@ static inline const struct subject_scenario *subject_scenario_of(const struct su
 }
 
 /* Returns the nth condition, including those of all subjects, or NULL after the last. */
-const struct condition_info *subjects_condition(int nth);
+const struct condition_info *subjects_condition_at(int nth);
 
 /* Returns a static message if `subject` does not support `feature`, and otherwise NULL. */
 const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature);
 /* These fill in *error when they return false. */
-bool subject_has_command(const struct subject *subject, const struct command *command,
-                         struct statement_error *error);
-bool subject_has_condition(const struct subject *subject, const struct condition *condition,
+bool subject_check_command(const struct subject *subject, const struct command *command,
                            struct statement_error *error);
+bool subject_check_condition(const struct subject *subject, const struct condition *condition,
+                             struct statement_error *error);

@@ -12,7 +12,7 @@
 struct subject_settings {
     /* Terminated by a zeroed row.  Adjacent subjects may share a table.  Rows are numbered from
      * SETTING_CUSTOM, in subject order. */
-    const struct setting_info *rows;
+    const struct setting_info *entries;
     /* SETTING_BIT()s of the common settings and shared rows that the subject does not support. */
     uint64_t excluded;
     /* The bits of SETTINGS_BUILT_IN_ONLY that the subject also supports. */
@@ -24,7 +24,7 @@ struct subject_settings {
     void (*adjust_from_header)(struct settings *settings);
     /* Appends to the text after "default" in a setting's help.  `is_replaced` is true if the
      * subcommand has its own default. */
-    void (*add_default)(enum setting setting, bool is_replaced, struct text *out);
+    void (*append_default)(enum setting setting, bool is_replaced, struct text *out);
 };
 
 /* Returns the subject's settings part, or an empty one. */

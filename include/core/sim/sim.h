@@ -32,10 +32,10 @@ struct sim_entry {
 struct sim {
     struct network network;
     struct rng rng;                                          /* for message faults */
-    int64_t timer_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_schedule() */
+    int64_t timer_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_reschedule() */
     struct node_set writers;   /* the nodes with a leader write scheduled */
     struct node_set receivers; /* the nodes with inbound frames */
-    uint64_t sent;
+    uint64_t sent_count;
     uint32_t frame_count;              /* in flight */
     struct sim_entry *head[NODES_MAX]; /* [to]: receiver's list, sorted by due time */
     struct sim_entry *tail[NODES_MAX];
@@ -68,7 +68,7 @@ void sim_notify_idle(struct sim *self, struct event_sink *sink);
 
 /* Recomputes when the node's timer and next leader write are due.  Call it if they may have changed
  * outside sim_step() and sim_command(). */
-void sim_schedule(struct sim *self, uint8_t node);
+void sim_reschedule(struct sim *self, uint8_t node);
 
 /* Drops the frames that are due for the node, then calls network_kill().  Later frames stay in
  * flight. */

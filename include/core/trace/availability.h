@@ -72,7 +72,7 @@ int64_t state_first_leader_due_us(const struct state *self, int64_t limit_us);
 void availability_update(const struct state *self, int64_t t_us, enum outage_cause cause,
                          uint8_t node, struct availability *out);
 /* Processes, in order, the leases that expire by now_us.  Expiry has no event. */
-void availability_expire(const struct state *self, int64_t now_us, struct availability *out);
+void availability_expire_leases(const struct state *self, int64_t now_us, struct availability *out);
 
 /* Sets the acting leaders from t_us on. */
 void availability_set_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
@@ -80,4 +80,4 @@ void availability_set_leaders(const struct state *self, int64_t t_us, struct nod
 
 /* Accounts for the time from the last change of the acting leaders to until_us, as overlap or as
  * leaderless time. */
-void availability_count_leaders(struct availability *self, int64_t separated_us, int64_t until_us);
+void availability_accumulate(struct availability *self, int64_t separated_us, int64_t until_us);

@@ -24,7 +24,7 @@ struct missed_limit {
 };
 
 /* Records an EVENT_BUSY. */
-void busy_event(struct busy *self, const struct event *event);
+void busy_handle_event(struct busy *self, const struct event *event);
 /* Returns the CPU wait time within an interval.  Waiting before time 0, while programs start,
  * counts only if from_us is negative. */
 int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us);
@@ -32,6 +32,6 @@ int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_u
 bool busy_is_significant(int64_t waited_us, int64_t length_us);
 /* Returns true if the CPU wait time, from the start of the limit to the end of the failure, is at
  * least the overrun.  An overrun whose end was not observed counts as at least half the limit. */
-bool busy_explains(const struct busy *self, const struct missed_limit *miss);
+bool busy_explains_overrun(const struct busy *self, const struct missed_limit *miss);
 /* Returns us * part / whole, capped at `us`.  No argument may be negative. */
 int64_t busy_share_us(int64_t us, int64_t part, int64_t whole);

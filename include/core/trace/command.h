@@ -109,16 +109,16 @@ enum command_kind {
 };
 
 struct command;
-struct unresolved;
+struct unresolved_args;
 
 extern const struct command_info {
-    const char *word, *syntax, *help;
+    const char *keyword, *syntax, *help;
     enum command_shape shape;
     unsigned traits;
 
     /* SHAPE_CUSTOM only: read and print the arguments. */
-    bool (*read)(struct reader *in, struct command *out, struct unresolved *unresolved);
-    void (*print)(const struct command *command, const struct unresolved *unresolved,
+    bool (*read)(struct reader *in, struct command *out, struct unresolved_args *unresolved);
+    void (*print)(const struct command *command, const struct unresolved_args *unresolved,
                   struct text *out);
 
     /* Subject-defined commands only; both may be NULL. */
@@ -188,12 +188,12 @@ static inline bool command_is_deferred(const struct command *command) {
 static inline const struct command_info *command_info_of(const struct command *command) {
     return command->kind == COMMAND_CUSTOM ? command->custom_info : &command_info[command->kind];
 }
-static inline bool command_has(const struct command *command, enum command_trait trait) {
+static inline bool command_has_trait(const struct command *command, enum command_trait trait) {
     return (command_info_of(command)->traits & trait) != 0;
 }
 /* Returns the command's keyword, such as "kill"; static storage. */
-static inline const char *command_word(const struct command *command) {
-    return command_info_of(command)->word;
+static inline const char *command_keyword(const struct command *command) {
+    return command_info_of(command)->keyword;
 }
 /* Returns true if the command stops its nodes abruptly. */
 static inline bool command_kills(enum command_kind kind) {
@@ -201,7 +201,7 @@ static inline bool command_kills(enum command_kind kind) {
 }
 /* Returns true if the command changes which links are cut; see trace/cuts.h. */
 static inline bool command_changes_cuts(const struct command *command) {
-    return command_has(command, CUTS_LINKS) || command->kind == COMMAND_HEAL ||
+    return command_has_trait(command, CUTS_LINKS) || command->kind == COMMAND_HEAL ||
            command->kind == COMMAND_PLUG;
 }
 /* Returns true for a `disk ... full` that is limited to some paths. */
@@ -215,7 +215,7 @@ static inline bool command_heals_all(const struct command *command) {
 }
 /* Returns true if the command affects nodes or links. */
 static inline bool command_disturbs(const struct command *command) {
-    return !command_has(command, IS_PASSIVE);
+    return !command_has_trait(command, IS_PASSIVE);
 }
 /* Returns true if the command ends a fault, as `heal` and `delay 0` do. */
 bool command_is_repair(const struct command *command);
@@ -227,14 +227,14 @@ bool command_affects_links(const struct command *command);
 /* Returns true if a link command affects both directions. */
 bool command_is_two_way(const struct command *command);
 /* Returns the command with this keyword, or NULL. */
-const struct command_info *command_by_word(const char *word);
+const struct command_info *command_by_keyword(const char *word);
 /* Returns the magnitude of a link fault, drift or clock step, in microseconds or ppm. */
 int64_t command_amount(const struct command *command);
 /* Returns a wall clock's offset after a `clock` command.  Steps accumulate, up to
  * CLOCK_OFFSET_MAX_US in either direction. */
 int64_t command_clock_offset_us(const struct command *command, int64_t offset_us);
 /* Writes a warning and returns true if the command is a `drift` beyond bound_ppm. */
-bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out);
+bool command_warn_on_drift(const struct command *command, uint32_t bound_ppm, struct text *out);
 
 /* Selectors: keywords that stand for nodes.  Columns: symbol, keyword, help. */
 #define SELECTORS(X)                                                                               \
@@ -281,7 +281,7 @@ enum {
 #define NO_MINORITY_HINT ": a `minority` needs three voters; try `old-leader`"
 
 /* The parts of a statement that are resolved at execution time; all zero if there are none. */
-struct unresolved {
+struct unresolved_args {
     uint16_t selectors[NODES_MAX]; /* a selector set for each node list of the statement */
     struct duration delay;         /* DELAY, DISK: a multiple of a timer */
 };
@@ -290,17 +290,17 @@ struct unresolved {
 enum { NODE_LIST_TARGET = 1 };
 /* Returns the selector bit of a command's target, or 0. */
 static inline uint16_t command_target_selector(const struct command *command,
-                                               const struct unresolved *unresolved) {
-    return command_has(command, HAS_TARGET) ? unresolved->selectors[NODE_LIST_TARGET] : 0;
+                                               const struct unresolved_args *unresolved) {
+    return command_has_trait(command, HAS_TARGET) ? unresolved->selectors[NODE_LIST_TARGET] : 0;
 }
 /* Returns true if the command has a target, by name or by selector. */
 static inline bool command_has_target(const struct command *command,
-                                      const struct unresolved *unresolved) {
+                                      const struct unresolved_args *unresolved) {
     return !set_is_empty(command->target) || command_target_selector(command, unresolved) != 0;
 }
 
 /* Returns true if any node list uses one of `selectors`. */
-bool selectors_in_use(const struct unresolved *unresolved, unsigned selectors);
+bool selectors_in_use(const struct unresolved_args *unresolved, unsigned selectors);
 /* Reads a selector that is not in `used`, and returns its bit, or 0.  If `needs_more` is set,
  * another argument must follow, so a final `store leader` is read as `store` alone, as in `cut
  * store leader`. */
@@ -308,27 +308,27 @@ uint16_t selector_read(struct reader *in, unsigned used, bool needs_more);
 /* Reads the i-th node list of a statement: its names into *names and its selectors into
  * `unresolved`.  Returns false if the list is empty.  If `unresolved` is NULL, only names are
  * allowed. */
-bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
+bool node_list_read(struct reader *in, int i, struct unresolved_args *unresolved,
                     struct node_set *names);
 /* Appends a node list: " A C leader". */
 void node_list_print(struct node_set names, uint16_t selectors, struct text *out);
 /* Reads a command.  Returns false without consuming anything if no command starts here, or with the
  * reader failed on a syntax error.  If `unresolved` is NULL, selectors and timer units are not
  * allowed. */
-bool command_read(struct reader *in, struct command *out, struct unresolved *unresolved);
+bool command_read(struct reader *in, struct command *out, struct unresolved_args *unresolved);
 /* Reads "WHO... [to WHO]", or "WHO on WHO..." if out->is_target_first is set.  A node may appear on
  * both sides, as in the trace of `resign leader to B` while B leads. */
-bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *unresolved);
+bool command_read_nodes(struct reader *in, struct command *out, struct unresolved_args *unresolved);
 /* Appends a command's nodes and target. */
-void command_print_nodes(const struct command *command, const struct unresolved *unresolved,
+void command_print_nodes(const struct command *command, const struct unresolved_args *unresolved,
                          struct text *out);
 /* Parses the output of command_print(), for a cluster of `nodes` nodes. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out);
 /* Appends the canonical form: sorted names, single spaces. */
 void command_print(const struct command *command, struct text *out);
 /* Like command_print(), but includes the unresolved parts as the user wrote them. */
-void command_print_unresolved(const struct command *command, const struct unresolved *unresolved,
-                              struct text *out);
+void command_print_unresolved(const struct command *command,
+                              const struct unresolved_args *unresolved, struct text *out);
 /* Like command_print(), but for display: a note starts with the label of its kind. */
 void command_describe(const struct command *command, struct text *out);
 

@@ -15,7 +15,7 @@
 #include "core/trace/command.h"
 
 struct cuts {
-    uint8_t nodes;
+    uint8_t node_count;
     struct node_set blocked[NODES_MAX]; /* [from]: unreachable nodes */
     struct node_set severed[NODES_MAX]; /* [from]: the same, ignoring `unplugged` */
     struct node_set held[NODES_MAX];    /* [from]: the subset of `severed` that is held */
@@ -25,7 +25,7 @@ struct cuts {
 
 /* Starts with all links working. */
 static inline void cuts_init(struct cuts *self, uint8_t nodes) {
-    *self = (struct cuts){ .nodes = nodes };
+    *self = (struct cuts){ .node_count = nodes };
 }
 /* Applies a command and returns true if command_changes_cuts() holds for it.  Holding a link does
  * not change its generation. */
@@ -35,19 +35,19 @@ bool cuts_equal(const struct cuts *self, const struct cuts *other);
 /* Returns the cuts that would remain after `plug all`. */
 struct cuts cuts_if_plugged(const struct cuts *self);
 /* Returns true if the link works.  A node always reaches itself. */
-static inline bool cuts_reach(const struct cuts *self, uint8_t from, uint8_t to) {
+static inline bool cuts_can_reach(const struct cuts *self, uint8_t from, uint8_t to) {
     return !set_has(self->blocked[from], to);
 }
 static inline bool cuts_is_held(const struct cuts *self, uint8_t from, uint8_t to) {
     return set_has(self->held[from], to);
 }
 /* Returns `node` and the nodes that have a working two-way link with it. */
-struct node_set cuts_mutual(const struct cuts *self, uint8_t node);
+struct node_set cuts_two_way_peers(const struct cuts *self, uint8_t node);
 /* Returns `node` and the nodes of `among` that are connected to it by a path of two-way links. */
 struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t node);
 /* Splits all nodes into connected groups, starting with that of node A.  Returns the number of
  * groups. */
-uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
+uint8_t cuts_split_into_groups(const struct cuts *self, struct node_set groups[NODES_MAX]);
 /* Returns true if any link is cut, in either direction. */
 bool cuts_any(const struct cuts *self);
 bool cuts_any_held(const struct cuts *self);

@@ -135,7 +135,7 @@ struct event {
     bool reordered;         /* SEND: exempt from the link's FIFO order */
     bool revived;           /* START: a restart */
     bool direct;            /* SEND DELIVER DROP: bypasses the ring */
-    bool has_exited;        /* ERROR CUSTOM: the program exited */
+    bool has_ended;         /* ERROR CUSTOM: the program exited */
     bool reports_no_leader; /* ROLE: the program has never reported a leader */
     bool routine;           /* SEND DELIVER DROP of packets: a sample of background traffic */
 
@@ -159,8 +159,8 @@ struct event {
     /* IDs and times */
     union {
         struct {
-            uint64_t id;      /* SEND DELIVER DROP: of the message */
-            uint64_t copy_of; /* SEND: ID of the duplicated message, or 0 */
+            uint64_t id;           /* SEND DELIVER DROP: of the message */
+            uint64_t duplicate_of; /* SEND: ID of the duplicated message, or 0 */
             union {
                 int64_t vote_until_us;  /* START VOTE: vote expiry */
                 int64_t lease_until_us; /* LEASE: lease expiry */
@@ -226,10 +226,10 @@ static inline const char *event_name(const struct event *event) {
     return event_info_of(event)->name;
 }
 /* Returns when an EVENT_VIOLATION began, which may be before it was detected. */
-static inline int64_t event_violated_us(const struct event *violation) {
+static inline int64_t event_violation_start_us(const struct event *violation) {
     return violation->began_us > 0 ? violation->began_us : violation->t_us;
 }
 /* Maps a program's role name to a role.  Anything but `leader` and `candidate` is a follower. */
 enum role role_by_name(const char *name);
 /* Appends a statement with timer multiples converted to times: "within 20P" as "within 10.71 s". */
-void event_add_statement(const char *statement, const struct timers *timers, struct text *out);
+void event_append_statement(const char *statement, const struct timers *timers, struct text *out);

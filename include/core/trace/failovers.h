@@ -31,12 +31,12 @@ enum fault_effect {
 
 struct failover {
     int64_t from_us, length_us;
-    bool is_by_fault; /* from_us is the time of a fault */
+    bool is_caused_by_fault; /* from_us is the time of a fault */
 };
 
-/* Part of struct availability.  Unset times are TIME_PAST. */
+/* Part of struct availability.  Unset times are TIME_DISTANT_PAST. */
 struct failovers {
-    bool has_many_leaders;
+    bool is_multi_primary;
     uint64_t count;
     /* Valid if count > 0.  `longest` prefers failovers caused by a fault, so that an election after
      * a repair is not reported as the fault's failover time. */
@@ -48,22 +48,22 @@ struct failovers {
     int64_t fault_end_us;       /* TIME_NEVER while that fault lasts */
     int64_t cut_us[NODES_MAX];  /* when each of its currently cut links was cut */
     int64_t last_command_us;    /* the last command that affected any node or link */
-    struct node_set cut;        /* the nodes to which `leader` has no two-way link */
+    struct node_set cut_peers;  /* the nodes to which `leader` has no two-way link */
     struct node_set obstructed; /* the leader, after FAULT_EFFECT_OBSTRUCT */
     bool is_shutting_down;
 };
 
-void failovers_init(struct failovers *self, bool has_many_leaders);
+void failovers_init(struct failovers *self, bool is_multi_primary);
 /* Handles a command already applied to the state.  Call failovers_update() afterwards. */
-void failovers_on_command(struct failovers *self, const struct state *state,
-                          const struct command *command);
+void failovers_handle_command(struct failovers *self, const struct state *state,
+                              const struct command *command);
 /* Handles the start of a node with an empty disk. */
-void failovers_on_wipe(struct failovers *self, const struct state *state, uint8_t node,
-                       int64_t t_us);
+void failovers_handle_wipe(struct failovers *self, const struct state *state, uint8_t node,
+                           int64_t t_us);
 /* Records that from t_us on, `leaders` can act and `serving` can also commit.  `elected` is the
  * winner of an election at this instant, or NODE_NONE. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
                       struct node_set leaders, struct node_set serving, uint8_t elected);
-/* Returns when the pending failover began, or TIME_PAST.  One is pending if the leader is lost or
- * has an ongoing fault. */
-int64_t failovers_due_us(const struct failovers *self);
+/* Returns when the pending failover began, or TIME_DISTANT_PAST.  One is pending if the leader is
+ * lost or has an ongoing fault. */
+int64_t failovers_pending_since_us(const struct failovers *self);

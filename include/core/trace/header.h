@@ -15,7 +15,7 @@
 
 enum { NAME_BYTES = 64, PROGRAM_BYTES = 1024, TYPES_MAX = 24, TRACE_LINE_BYTES = 16384 };
 #define LIMIT_ZERO_US 1 /* stores a limit of 0, because 0 means no limit */
-#define OVERLAP_ANY_US LIMIT_ZERO_US
+#define OVERLAP_FORBIDDEN_US LIMIT_ZERO_US
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
 
 enum engine_kind { ENGINE_THREADS, ENGINE_SIM, ENGINE_CHECK, ENGINE_COUNT };
@@ -25,37 +25,37 @@ extern const char *const engine_names[ENGINE_COUNT];
 const char *engine_name(enum engine_kind kind);
 
 /* Configuration of external programs as nodes (assets/manual/nodes.md); otherwise all zero. */
-struct programs {
+struct program_config {
     char command[PROGRAM_BYTES];         /* a shell command */
     char names[NODE_NAMES_BYTES];        /* the value of --names; see node_names.h */
     char leader_sends[EVENT_WORD_BYTES]; /* a message type that implies leadership, or "" */
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: unchecked) */
     bool is_recover_assumed;             /* recover_us was chosen by a search, not by the user */
-    bool has_volatile_terms;             /* terms may decrease or repeat, like a timeline ID */
+    bool has_nonmonotonic_terms;         /* terms may decrease or repeat, like a timeline ID */
     struct node_set voters;              /* initial voters; empty if not specified */
-    bool stable;                         /* --stable: check stability */
-    struct kinds kinds;                  /* witnesses, proxies and other non-members */
-    char leaders[8];                     /* "many", "one" or ""; see programs_have_many_leaders() */
+    bool checks_stability;               /* --stable: check stability */
+    struct declared_kinds kinds;         /* witnesses, proxies and other non-members */
+    char leader_mode[8];                 /* "many", "one" or ""; see programs_are_multi_primary() */
     int64_t wait_timeout_us;             /* see header_wait_timeout_us(); not in the trace */
     PRIVATE_STORAGE(28 * 1024);          /* subject-specific configuration */
 };
 
 struct trace_header {
-    char program[NAME_BYTES];  /* "ringleader 0.1.0" */
-    char scenario[NAME_BYTES]; /* its name, or "" */
+    char tool_version[NAME_BYTES]; /* "ringleader 0.1.0" */
+    char scenario[NAME_BYTES];     /* its name, or "" */
     enum engine_kind engine;
     uint64_t seed;
     uint8_t ring[NODES_MAX]; /* the nodes in ring order */
     const struct subject *subject;
     struct elect_config elect;
-    struct programs programs;
+    struct program_config programs;
     int64_t max_downtime_us; /* 0: unchecked */
     bool has_unknown_fields; /* read from a trace with fields that no subject knows */
 };
 
 /* Returns true for a multi-primary system. */
-static inline bool programs_have_many_leaders(const struct programs *self) {
-    return text_equal(self->leaders, "many");
+static inline bool programs_are_multi_primary(const struct program_config *self) {
+    return text_equal(self->leader_mode, "many");
 }
 
 /* Returns the name by which programs know a node: "A" or "n0". */

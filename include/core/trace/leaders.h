@@ -19,13 +19,14 @@ static inline bool leaders_are_several(struct node_set leaders) {
 
 /* A division of nodes into the sides of a partition.  first[i] is the lowest node on the side of
  * node i, or NODE_NONE if node i is not included. */
-struct sides {
+struct partition_sides {
     uint8_t first[NODES_MAX];
 };
 
 /* Divides the running primaries into sides.  Two share a side if a path of running nodes and
  * two-way links connects them.  Monitors and proxies do not count as part of a path. */
-struct sides leaders_sides(const struct cuts *cuts, const struct kinds *kinds,
-                           struct node_set running, struct node_set primaries);
+struct partition_sides leaders_split_into_sides(const struct cuts *cuts,
+                                                const struct declared_kinds *kinds,
+                                                struct node_set running, struct node_set primaries);
 /* Returns the first node of each side that contains one of `nodes`. */
-struct node_set leaders_of_sides(const struct sides *sides, struct node_set nodes);
+struct node_set leaders_one_per_side(const struct partition_sides *sides, struct node_set nodes);

@@ -20,5 +20,5 @@ int node_names_list_length(const char *names);
 /* Returns the name of a node.  `names` need not be valid. */
 struct short_text node_names_at(const char *names, uint8_t node);
 /* Appends the names of `nodes`, joined by `separator`. */
-void node_names_add(const char *names, struct node_set nodes, const char *separator,
-                    struct text *out);
+void node_names_append(const char *names, struct node_set nodes, const char *separator,
+                       struct text *out);

@@ -18,7 +18,7 @@ struct overlap_sum {
 };
 
 /* Starts a new overlap. */
-static inline void overlap_sum_next(struct overlap_sum *self) {
+static inline void overlap_sum_start_next(struct overlap_sum *self) {
     self->earlier_us += self->latest_us;
     self->latest_us = 0;
 }

@@ -64,7 +64,7 @@ enum property {
 #undef X
     /* Subject-defined properties are numbered from here, in subject order. */
     PROPERTY_FIRST_CUSTOM,
-    PROPERTY_COUNT = PROPERTY_FIRST_CUSTOM + 9 /* capacity; see properties_in_use() */
+    PROPERTY_COUNT = PROPERTY_FIRST_CUSTOM + 9 /* capacity; see property_count_in_use() */
 };
 
 #define PROPERTY_BIT(symbol) (UINT32_C(1) << PROPERTY_##symbol)
@@ -86,7 +86,7 @@ struct property_info {
 };
 
 /* Returns the number of properties, including subject-defined ones. */
-enum property properties_in_use(void);
+enum property property_count_in_use(void);
 /* Returns the row of a property.  An unused number has a row of empty strings. */
 const struct property_info *property_info(enum property property);
 

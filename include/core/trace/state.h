@@ -43,26 +43,26 @@ const char *status_name(enum node_status status);       /* for sentences: "pre-c
 /* Why a node stopped.  A crash differs from a kill only for nodes that send packets. */
 enum stop_cause { STOP_EXIT, STOP_KILL, STOP_CRASH, STOP_SHUTDOWN, STOP_BY_PEER };
 
-/* Unset times are TIME_PAST, and unset nodes NODE_NONE. */
+/* Unset times are TIME_DISTANT_PAST, and unset nodes NODE_NONE. */
 struct state_node {
     bool live;    /* started and not killed since */
     bool started; /* at least once */
     bool paused;  /* paused_by_command, hung or both */
     bool paused_by_command;
-    bool hung;                  /* its `store` is blocked on a hung disk */
-    bool has_led;               /* has had a lease since it last lost its role */
-    bool reports_no_leader;     /* a program that never reports a leader */
-    bool is_wiped;              /* its next incarnation will start with an empty disk */
-    bool started_empty;         /* this incarnation started after a `wipe` */
-    bool is_restarting;         /* shutting down; will restart without a `revive` */
-    enum stop_cause stop_cause; /* why it is down, or would be if it stopped now */
+    bool hung;                    /* its `store` is blocked on a hung disk */
+    bool has_led;                 /* has had a lease since it last lost its role */
+    bool reports_no_leader;       /* a program that never reports a leader */
+    bool is_wiped;                /* its next incarnation will start with an empty disk */
+    bool started_with_empty_disk; /* this incarnation started after a `wipe` */
+    bool is_restarting;           /* shutting down; will restart without a `revive` */
+    enum stop_cause stop_cause;   /* why it is down, or would be if it stopped now */
     enum role role;
     char role_name[EVENT_WORD_BYTES]; /* as reported in this incarnation, or "" */
     uint32_t term;                    /* TERM_NONE if a program has reported none */
     uint8_t voted_for;                /* in `term` */
     uint8_t follows; /* the leader it last acknowledged; see state_accepted_leader() */
     uint32_t follows_term;
-    bool follows_winner;   /* `follows` has led since this node acknowledged it */
+    bool follows_elected;  /* `follows` has led since this node acknowledged it */
     int64_t vote_until_us; /* until then, votes only for `voted_for` */
     int64_t released_us;   /* when a resignation ended that vote early */
     int64_t heartbeat_us;  /* last heartbeat received, or sent as leader */
@@ -89,7 +89,7 @@ struct state_node {
 /* A message in flight. */
 struct state_message {
     uint64_t id;
-    uint64_t number; /* 0-based index of its EVENT_SEND */
+    uint64_t send_index; /* 0-based index of its EVENT_SEND */
     uint8_t from, to, origin;
     enum message_kind message;
     bool routine, direct;
@@ -99,24 +99,24 @@ struct state_message {
     char type[EVENT_WORD_BYTES]; /* a program's message type, or "" */
 };
 /* Returns the message of the EVENT_SEND with this index, without due_us. */
-struct state_message state_message_from_event(const struct event *event, uint64_t number);
+struct state_message state_message_from_event(const struct event *event, uint64_t send_index);
 
 enum {
     STATE_IN_FLIGHT_MAX = 256, /* beyond this, the oldest are discarded */
 #define X(symbol, word, shape, ...) +((shape) == SHAPE_DURATION || (shape) == SHAPE_PERCENT)
-    STATE_LINK_FAULTS = COMMANDS(X)
+    STATE_LINK_FAULT_KINDS = COMMANDS(X)
 #undef X
 };
 
 struct state {
     const struct subject *subject; /* this and the next four come from the header */
-    bool has_many_leaders;         /* see trace/leaders.h */
+    bool is_multi_primary;         /* see trace/leaders.h */
     bool responds_synchronously;   /* a program responds to each input before it gets the next */
     bool forwards_resign;          /* `resign` is sent to the program, which may ignore it */
     struct elect_config elect;
     bool has_new_timers;     /* elect.timers differ from the header's */
     int64_t wait_timeout_us; /* see header_wait_timeout_us() */
-    uint64_t events;         /* applied so far */
+    uint64_t event_count;    /* applied so far */
     int64_t now_us;          /* of the last event */
     int64_t ready_us;        /* when startup ended; TIME_NEVER while starting */
     int64_t separated_us;    /* time of NOTE_SEPARATED, which ends measurement; or TIME_NEVER */
@@ -125,7 +125,7 @@ struct state {
     struct cuts cuts;
     int64_t delay_us[NODES_MAX][NODES_MAX]; /* [from][to], set by `delay` */
     /* `loss`, `duplicate`, `reorder`. */
-    int64_t other_faults[STATE_LINK_FAULTS - 1][NODES_MAX][NODES_MAX];
+    int64_t link_fault_ppm[STATE_LINK_FAULT_KINDS - 1][NODES_MAX][NODES_MAX];
     uint32_t link_faults; /* bit i: some link has a fault of enum command_kind i */
     int32_t drift_ppm[NODES_MAX];
     int64_t clock_offset_us[NODES_MAX];     /* wall clock offsets, set by `clock` */
@@ -134,7 +134,7 @@ struct state {
     struct node_set obstructed;                 /* some of their traffic is blocked, until `heal` */
     struct node_set partly_down, partly_paused; /* running, but need `revive` or `resume` */
     struct node_set members, joining, leaving;  /* the membership, and queued changes */
-    uint32_t version;
+    uint32_t membership_version;
     struct voters voters; /* as reported by the nodes; see state_voters() */
     bool minority_elects; /* a program won an election without a reachable majority */
     uint64_t elections;
@@ -157,7 +157,7 @@ static inline bool state_is_ready(const struct state *self) {
 }
 
 /* Returns the message in flight with this ID, or NULL. */
-const struct state_message *state_message(const struct state *self, uint64_t id);
+const struct state_message *state_find_message(const struct state *self, uint64_t id);
 
 /* ---- one node ---- */
 
@@ -172,7 +172,7 @@ static inline bool state_is_leader(const struct state *self, uint8_t node, int64
 }
 /* Returns true if a program reported a lease that had already expired, meaning that it holds
  * none. */
-static inline bool state_denies_lease(const struct state_node *node) {
+static inline bool state_reported_expired_lease(const struct state_node *node) {
     return node->has_led && node->lease_until_us <= node->lease_granted_us;
 }
 /* Returns true if the node has the leader role and its lease is in the next event. */
@@ -196,7 +196,7 @@ bool state_can_commit(const struct state *self, uint8_t leader);
 bool state_drift_is_allowed(const struct state *self, uint8_t node);
 /* Returns true if the node's next pre-vote will be broadcast, because one has failed on the
  * ring. */
-bool state_pre_votes_directly(const struct state *self, uint8_t node);
+bool state_will_broadcast_pre_vote(const struct state *self, uint8_t node);
 /* Returns when a follower will start a pre-vote if nothing happens; TIME_NEVER for programs. */
 int64_t state_next_pre_vote_us(const struct state *self, uint8_t node);
 /* Returns the nodes that have voted for `node` in its term, including itself. */
@@ -204,7 +204,8 @@ struct node_set state_votes_for(const struct state *self, uint8_t node);
 /* For a direct reply in flight, returns the votes that its receiver has collected so far.  Returns
  * the empty set for other messages, and for a reply to a finished pre-vote or an older
  * heartbeat. */
-struct node_set state_collected_votes(const struct state *self, const struct state_message *flight);
+struct node_set state_collected_votes(const struct state *self,
+                                      const struct state_message *message);
 
 /* ---- all nodes ---- */
 
@@ -231,15 +232,15 @@ struct node_set state_non_reporting(const struct state *self, int64_t now_us);
  * only if running ones are partitioned from each other. */
 bool state_leaders_conflict(const struct state *self, struct node_set leaders);
 /* Returns true if `one` is `leader`, or a primary on the same side.  Either may be NODE_NONE. */
-bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader);
+bool state_is_same_leader_group(const struct state *self, uint8_t one, uint8_t leader);
 /* Returns the node that the selector `leader` stands for, or NODE_NONE: the leader with the highest
  * term, then the lowest ID.  Among multiple primaries it is the first running one, preferably on
  * the side with the most votes. */
 uint8_t state_leader(const struct state *self, int64_t now_us);
 /* Returns the nodes of `among` that must know the leader: those that can lead or claim to, and
  * voters that name a leader.  If there are none, returns `among`. */
-struct node_set state_must_know_leader(const struct state *self, struct node_set among);
-/* Returns the leader that all running nodes of state_must_know_leader() accept, or NODE_NONE.
+struct node_set state_nodes_needing_leader(const struct state *self, struct node_set among);
+/* Returns the leader that all running nodes of state_nodes_needing_leader() accept, or NODE_NONE.
  * Programs that never report a leader are assumed to agree from state_announced_us() on. */
 uint8_t state_agreed_leader(const struct state *self, struct node_set among, int64_t now_us);
 /* Returns the assumed time for information to reach every reachable node. */
@@ -247,7 +248,7 @@ int64_t state_propagation_us(const struct state *self);
 /* Returns when every reachable node is assumed to know this leader. */
 int64_t state_announced_us(const struct state *self, uint8_t leader);
 /* Returns the next time at which a query result changes without an event, or TIME_NEVER. */
-int64_t state_next_change(const struct state *self, int64_t now_us);
+int64_t state_next_change_us(const struct state *self, int64_t now_us);
 
 /* ---- quorums and links ---- */
 
@@ -263,7 +264,7 @@ struct node_set state_participants(const struct state *self);
  * to elect a leader. */
 bool state_can_elect(const struct state *self);
 /* Returns how many of these nodes are voters. */
-uint8_t state_votes(const struct state *self, struct node_set votes);
+uint8_t state_count_votes(const struct state *self, struct node_set votes);
 /* Returns true if `nodes` includes more than half of the voters.  This is the assumed quorum of a
  * subject without a known one. */
 bool state_is_majority(const struct state *self, struct node_set nodes);
@@ -273,7 +274,7 @@ uint8_t state_quorum_size(const struct state *self);
 bool state_is_quorum(const struct state *self, struct node_set votes);
 /* Returns true if the link from `from` to `to` works.  A node always reaches itself. */
 static inline bool state_reaches(const struct state *self, uint8_t from, uint8_t to) {
-    return cuts_reach(&self->cuts, from, to);
+    return cuts_can_reach(&self->cuts, from, to);
 }
 /* Returns the nodes whose disk hangs or is full. */
 static inline struct node_set state_stuck_disks(const struct state *self) {
@@ -286,7 +287,7 @@ static inline bool state_needs_heal(const struct state *self) {
 /* Returns the connected component of `node`, over running nodes and two-way links. */
 struct node_set state_component(const struct state *self, uint8_t node);
 /* Returns the component of running nodes with the most votes; on a tie, the largest. */
-struct node_set state_connected(const struct state *self);
+struct node_set state_main_component(const struct state *self);
 /* Returns true if no two of `nodes` are connected by a path through `relays`. */
 bool state_are_partitioned(const struct state *self, struct node_set nodes, struct node_set relays);
 /* Returns true if the connected nodes are not a quorum yet, but will be once the queued membership

@@ -11,6 +11,6 @@
  * only through the events that they cause. */
 void state_apply_command(struct state *self, const struct command *command);
 /* Returns true if the command's effect is already in place; false if the state cannot show it. */
-bool state_reflects(const struct state *self, const struct command *command);
+bool state_reflects_command(const struct state *self, const struct command *command);
 /* Returns true if the link works and neither loses nor reorders messages. */
-bool state_is_reliable(const struct state *self, uint8_t from, uint8_t to);
+bool state_link_is_reliable(const struct state *self, uint8_t from, uint8_t to);

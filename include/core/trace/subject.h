@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { PROPERTY_TABLES = 2 };
+enum { CUSTOM_PROPERTY_TABLES = 2 };
 
 struct subject {
     /* Used in results and in dashboard help headings, as in "[keys: ring]". */
@@ -30,7 +30,7 @@ struct subject {
     uint32_t exempt_properties;
     /* Additional properties.  Each table is NULL or ends with a zeroed row.  The last table of a
      * subject may also be the first of the next. */
-    const struct property_info *custom_properties[PROPERTY_TABLES];
+    const struct property_info *custom_properties[CUSTOM_PROPERTY_TABLES];
 
     /* ---- election traits ---- */
 
@@ -54,7 +54,7 @@ struct subject {
      * cannot be traced to the message that caused it. */
     bool is_polled;
     /* Messages have a subject-defined event.message_type instead of a message_kind. */
-    bool names_messages;
+    bool has_message_types;
     /* Messages are network packets.  Only a sample of the routine ones become events. */
     bool sends_packets;
 

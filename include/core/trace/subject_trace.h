@@ -26,19 +26,20 @@ struct subject_trace {
     const char *(*check_header)(const struct trace_header *header);
 
     /* Initializes state->private_data, after the rest of the state. */
-    void (*begin)(struct state *state, const struct trace_header *header);
+    void (*init_state)(struct state *state, const struct trace_header *header);
     /* Applies each event, before the rest of the state is updated. */
-    void (*fold)(struct state *state, const struct event *event);
+    void (*apply_event)(struct state *state, const struct event *event);
     /* Called after each event that may have changed the leaders or the connectivity. */
     void (*leaders_changed)(struct state *state, const struct event *event);
     /* Corrects the role-based availability with the subject's own measurements. */
-    void (*measure)(const struct state *state, int64_t now_us, struct availability *out);
+    void (*adjust_availability)(const struct state *state, int64_t now_us,
+                                struct availability *out);
     /* Returns the source of the run's metrics, or NULL to use the roles. */
     const struct summary_source *(*summary_source)(const struct state *state);
     /* Returns the measurements of the user's application. */
     struct app_summary (*measure_app)(const struct state *state);
-    /* Implements state_reflects() for a subject-defined command. */
-    bool (*reflects)(const struct state *state, const struct command *command);
+    /* Implements state_reflects_command() for a subject-defined command. */
+    bool (*reflects_command)(const struct state *state, const struct command *command);
     /* Returns the effect on `leader` of a subject-defined command that has been applied. */
     enum fault_effect (*effect_on_leader)(const struct state *state, const struct command *command,
                                           uint8_t leader);
@@ -51,5 +52,5 @@ static inline const struct subject_trace *subject_trace_of(const struct subject 
 }
 
 /* Return the nth command or event, including subject-defined ones; NULL after the last. */
-const struct command_info *subjects_command(int n);
-const struct event_info *subjects_event(int n);
+const struct command_info *subjects_command_at(int n);
+const struct event_info *subjects_event_at(int n);

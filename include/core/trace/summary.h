@@ -62,12 +62,12 @@ extern const struct summary_info {
 
 /* The outcome of the leadership, which explains an unmeasured failover time. */
 enum leadership_outcome {
-    LEADERSHIP_UNKNOWN, /* "failover not measured" */
-    LEADERSHIP_NEVER,   /* no leader was elected, or the cluster never became ready */
-    LEADERSHIP_STAYED,  /* "no failover": the first leader still leads */
-    LEADERSHIP_VACANT,  /* "no new leader": the last leader is lost and has no successor */
-    LEADERSHIP_MOVED,   /* there was a failover, and its new leader still leads */
-    LEADERSHIP_SHARED,  /* "no failover": multi-primary, with primaries left */
+    LEADERSHIP_UNKNOWN,     /* "failover not measured" */
+    LEADERSHIP_NEVER,       /* no leader was elected, or the cluster never became ready */
+    LEADERSHIP_UNCHANGED,   /* "no failover": the first leader still leads */
+    LEADERSHIP_VACANT,      /* "no new leader": the last leader is lost and has no successor */
+    LEADERSHIP_FAILED_OVER, /* there was a failover, and its new leader still leads */
+    LEADERSHIP_SHARED,      /* "no failover": multi-primary, with primaries left */
 };
 
 /* How an application falls short of its baseline. */
@@ -98,7 +98,7 @@ struct app_summary {
     int64_t duplicate_jobs;
 
     /* Its worst outage. */
-    int64_t worst_us;
+    int64_t worst_outage_us;
     int64_t missed_limit_us; /* the recovery limit that it missed while the cluster served, or 0 */
     enum app_symptom symptom;
     uint8_t silent_source; /* see systems/subject/trace/app_baseline.h */
@@ -119,18 +119,18 @@ struct summary {
     int64_t lost_writes;
 
     enum leadership_outcome leadership;
-    bool has_many_leaders; /* then claim_overlap_us is how long primaries were partitioned */
+    bool is_multi_primary; /* then claim_overlap_us is how long primaries were partitioned */
     bool counts_writes;    /* measured by client writes, which can be lost */
     bool stores_nothing;   /* writes are not stored, so lost_writes is unmeasured */
     uint64_t acknowledged_writes;
     int64_t repeated_writes; /* applied more than once; may be SUMMARY_UNMEASURED */
-    uint64_t failovers;
-    int64_t failover_due_us;      /* how long a failover has been pending, or 0 */
-    struct outage longest_outage; /* length 0: none */
-    const char *downtime_place;   /* where downtime was measured, or NULL; static */
-    int64_t claim_overlap_us;     /* how long two nodes claimed to lead, acting or not */
-    struct node_set split_nodes;  /* the nodes of a split brain */
-    bool is_split_instantaneous;  /* 0 s, yet single leader is violated or two led for an instant */
+    uint64_t failover_count;
+    int64_t failover_pending_us;       /* how long a failover has been pending, or 0 */
+    struct outage longest_outage;      /* length 0: none */
+    const char *downtime_place;        /* where downtime was measured, or NULL; static */
+    int64_t claim_overlap_us;          /* how long two nodes claimed to lead, acting or not */
+    struct node_set split_brain_nodes; /* the nodes of a split brain */
+    bool is_split_instantaneous; /* 0 s, yet single leader is violated or two led for an instant */
     bool is_ongoing[SUMMARY_TIME_METRIC_COUNT]; /* the time may still be 0 */
     bool is_lower_bound; /* for downtime: only the repair by `survey` ended the outage */
 

@@ -20,7 +20,7 @@
     X(SLOW_DISK, "slow-disk", "a slow disk")
 
 /* A name with this prefix waives the fault. */
-#define SURVIVES_NO "no-"
+#define SURVIVES_WAIVER_PREFIX "no-"
 
 enum survivable_fault {
 #define X(symbol, ...) SURVIVES_##symbol,
@@ -35,7 +35,7 @@ extern const struct survivable_info {
 
 /* The bit of a fault in a fault set. */
 #define SURVIVES(symbol) (1u << SURVIVES_##symbol)
-#define SURVIVES_IF_CLAIMED (SURVIVES(WIPE) | SURVIVES(CLOCK_STEP) | SURVIVES(DISK_FAILURE))
+#define SURVIVES_OPT_IN (SURVIVES(WIPE) | SURVIVES(CLOCK_STEP) | SURVIVES(DISK_FAILURE))
 
 /* The fault sets that a program has declared; all zero if it has declared nothing. */
 struct fault_tolerance {
@@ -44,5 +44,5 @@ struct fault_tolerance {
 
 /* Returns the faults that must not be injected. */
 static inline unsigned fault_tolerance_exemptions(struct fault_tolerance self) {
-    return self.waived | (SURVIVES_IF_CLAIMED & ~(unsigned)self.claimed);
+    return self.waived | (SURVIVES_OPT_IN & ~(unsigned)self.claimed);
 }

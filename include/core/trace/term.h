@@ -30,7 +30,7 @@ static inline uint32_t term_number(uint32_t term) {
     return term_is_named(term) ? (term - TERM_NAMED) / TERM_NAMES : term;
 }
 /* Returns the node that the term names, or NODE_NONE. */
-static inline uint8_t term_name(uint32_t term) {
+static inline uint8_t term_node(uint32_t term) {
     const bool nobody = !term_is_named(term) || term % TERM_NAMES == 0;
     return nobody ? NODE_NONE : (uint8_t)(term % TERM_NAMES - 1);
 }

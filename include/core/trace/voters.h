@@ -42,12 +42,12 @@ static inline bool voter_view_equal(struct voter_view a, struct voter_view b) {
 
 /* Can be copied by assignment.  A node's reports remain valid while it is down. */
 struct voters {
-    uint8_t nodes;
-    struct node_set initial;  /* the setting, or empty */
-    struct node_set list;     /* the effective list; if empty, the roles decide */
-    struct node_set outdated; /* the nodes whose view has been superseded */
+    uint8_t node_count;
+    struct node_set initial;   /* the setting, or empty */
+    struct node_set effective; /* the effective list; if empty, the roles decide */
+    struct node_set outdated;  /* the nodes whose view has been superseded */
     struct voter_view view[NODES_MAX];
-    struct kinds kinds;
+    struct declared_kinds kinds;
     struct node_set by_status[VOTER_STATUS_COUNT]; /* each node is in exactly one */
 };
 
@@ -55,7 +55,7 @@ struct voters {
 void voters_init(struct voters *self, uint8_t nodes, struct node_set initial);
 /* Sets the nodes' kinds; call it before any role is set.  A kind counts as the role of the same
  * name, and a proxy has no vote.  No later role makes a non-member electable. */
-void voters_set_kinds(struct voters *self, const struct kinds *kinds);
+void voters_set_kinds(struct voters *self, const struct declared_kinds *kinds);
 /* Records a reported role.  This and the next two functions require node < nodes. */
 void voters_set_role(struct voters *self, uint8_t node, const char *role);
 /* Records a node's view.  While the cluster is forming, before its first leader, the effective list
@@ -75,12 +75,12 @@ struct node_set voters_current(const struct voters *self);
  * among which they choose. */
 struct node_set voters_electable(const struct voters *self);
 /* Returns the nodes whose view has not been adopted yet. */
-struct node_set voters_proposers(const struct voters *self);
+struct node_set voters_with_pending_view(const struct voters *self);
 /* Returns the list against which `node` counts `votes`: its view, or else the current voters.  In a
  * joint consensus, returns the new list if `votes` is a majority of the old one. */
 struct node_set voters_counted_by(const struct voters *self, uint8_t node, struct node_set votes);
 /* Returns true if `votes` is a majority according to voters_counted_by(). */
-bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set votes);
+bool voters_is_majority(const struct voters *self, uint8_t node, struct node_set votes);
 /* Returns true if some subset of `running` must be able to elect a leader: it is fully connected,
  * includes an electable node, and is a majority of the voters and of each pending view in it.
  * blocked[i] holds the nodes that node i cannot reach. */

@@ -31,11 +31,11 @@ enum bound {
 };
 extern const char *const bound_names[BOUND_COUNT];
 
-#define ELECTION_TRIES 2     /* elections per program that the default term bound allows */
+#define ELECTIONS_PER_NODE 2 /* elections per program that the default term bound allows */
 #define EXPLORE_TERMS_MAX 14 /* also the default for the built-in election */
 enum {
     BOUND_MAX = 15, /* four bits in a state, as for terms */
-    CHANNEL_MAX = 15,
+    QUEUE_CAPACITY_MAX = 15,
     DELAY_TICKS_MAX = 3,
     EXPLORE_NODES_MAX = 5,
     EXPLORE_UNTIL_MAX_MS = 65000, /* times in a program state have 16 bits */
@@ -67,29 +67,29 @@ enum reduction {
 struct explore_config {
     struct elect_config elect;  /* for programs, only `nodes` is used */
     uint8_t bound[BOUND_COUNT]; /* 0..BOUND_MAX */
-    uint8_t channel;            /* queue capacity of a paused node or of a program's link */
+    uint8_t queue_capacity;     /* queue capacity of a paused node or of a program's link */
     union {
-        uint8_t term_spread;  /* built-in election: maximum difference between terms */
-        uint8_t highest_term; /* programs: higher terms are not explored; 0: derive it */
+        uint8_t max_term_spread; /* built-in election: maximum difference between terms */
+        uint8_t highest_term;    /* programs: higher terms are not explored; 0: derive it */
     };
     uint32_t properties; /* a bit per enum property to check */
 
     /* The built-in election only. */
     struct explore_ticks {
         uint8_t hop, hop_timeout, heartbeat, lease, vote_timeout, pre_vote_interval;
-    } ticks;                   /* requested timers; 0: derive (for a hop: within the same tick) */
-    int64_t unit_us;           /* time resolution */
-    int64_t tick_us;           /* one unit, or five with drifting clocks */
-    bool has_drift;            /* each clock runs 20% fast or slow, in every combination */
-    bool has_arbitrary_start;  /* start from arbitrary local states */
-    bool faults_between_ticks; /* nodes and links fail and recover only when nothing is due */
+    } ticks;                  /* requested timers; 0: derive (for a hop: within the same tick) */
+    int64_t unit_us;          /* time resolution */
+    int64_t tick_us;          /* one unit, or five with drifting clocks */
+    bool has_drift;           /* each clock runs 20% fast or slow, in every combination */
+    bool has_arbitrary_start; /* start from arbitrary local states */
+    bool faults_only_between_ticks; /* nodes and links fail and recover only when nothing is due */
     /* Derived: quorums are required, no rule is broken, and votes cover leases. */
     bool is_safe_config;
     bool checks_liveness; /* check recovery */
     uint16_t reductions;  /* a bit per enum reduction */
 
     /* Programs only. */
-    uint32_t first_pass;         /* states to search before trying message sets; 0: never */
+    uint32_t first_pass_states;  /* states to search before trying message sets; 0: never */
     bool has_atomic_responses;   /* no crash partway through a response */
     bool uses_symmetry;          /* symmetry reduction over node names */
     const char *const *messages; /* borrowed: JSON bodies from --send */

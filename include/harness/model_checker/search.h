@@ -17,26 +17,26 @@ enum search_limit { LIMIT_NONE, LIMIT_STATES, LIMIT_MEMORY, LIMIT_INTERRUPT };
 
 struct search_stats {
     uint64_t states, transitions;
-    uint64_t liveness_checked;  /* states checked for liveness */
-    uint64_t beyond_term_bound; /* transitions skipped because of the term bound */
-    uint64_t overflows;         /* messages that did not fit into a state */
-    uint32_t depth;             /* all paths of this length have been checked */
-    size_t bytes;               /* peak memory */
-    enum search_limit limit;    /* the limit that stopped the search */
-    uint32_t violation_rank;    /* the lowest rank that the model reported, or 0 */
-    uint32_t violating_state;   /* number of the state with the violating transition */
+    uint64_t liveness_checked_states; /* states checked for liveness */
+    uint64_t beyond_term_bound;       /* transitions skipped because of the term bound */
+    uint64_t overflows;               /* messages that did not fit into a state */
+    uint32_t depth;                   /* all paths of this length have been checked */
+    size_t peak_memory_bytes;         /* peak memory */
+    enum search_limit limit_reached;  /* the limit that stopped the search */
+    uint32_t violation_rank;          /* the lowest rank that the model reported, or 0 */
+    uint32_t violating_state;         /* number of the state with the violating transition */
 };
 
 struct search_limits {
     int jobs; /* threads, 1..SEARCH_JOBS_MAX */
     uint64_t states_max;
     size_t memory_max_bytes;                            /* bytes */
-    bool (*interrupted)(void);                          /* polled by every thread; may be NULL */
+    bool (*is_interrupted)(void);                       /* polled by every thread; may be NULL */
     void (*progress)(const struct search_stats *stats); /* on the calling thread; may be NULL */
 };
 
 static inline bool search_is_interrupted(const struct search_limits *limits) {
-    return limits->interrupted != NULL && limits->interrupted();
+    return limits->is_interrupted != NULL && limits->is_interrupted();
 }
 
 /* One transition. */
@@ -51,20 +51,20 @@ struct successor {
 /* Output buffer of a model, which writes a state at states + used and then calls
  * successors_add(). */
 struct successors {
-    struct successor *next;
+    struct successor *items;
     uint8_t *states; /* back to back */
-    size_t count, used;
+    size_t count, used_bytes;
     uint64_t beyond_term_bound, overflows; /* as in search_stats */
     uint32_t violation_rank; /* 0: no violation; else a rank, of which the lowest is reported */
 };
 
 /* Appends a successor whose state the model has already written at states + used. */
 static inline void successors_add(struct successors *self, struct successor next) {
-    self->next[self->count++] = next;
-    self->used += next.bytes;
+    self->items[self->count++] = next;
+    self->used_bytes += next.bytes;
 }
 
-enum expansion {
+enum expand_result {
     EXPANDED,
     EXPAND_RETRY_EXCLUSIVE, /* discard the successors and retry on a single thread */
     EXPAND_ABORT,           /* end the search; the model records the reason */
@@ -73,17 +73,17 @@ enum expansion {
 struct model {
     void *context;
     uint32_t initial_state_count;
-    size_t successors_max, bytes_max; /* per state */
-    uint64_t parallel_min;            /* smaller levels are expanded by one thread */
-    bool finish_level;                /* after a violation, to find the lowest rank */
-    bool records_edges;               /* for harness/model_checker/search_liveness.c */
-    const size_t *bytes;              /* memory used by the model; may be NULL */
+    size_t successors_max, state_bytes_max; /* per state */
+    uint64_t parallel_min_states;           /* smaller levels are expanded by one thread */
+    bool finishes_level;                    /* after a violation, to find the lowest rank */
+    bool records_edges;                     /* for harness/model_checker/search_liveness.c */
+    const size_t *memory_bytes;             /* memory used by the model; may be NULL */
 
     void (*initial_state)(void *context, uint32_t index, struct successors *out);
     /* Adds all successors of a state and checks the invariants.  is_exclusive: no other thread
      * runs. */
-    enum expansion (*expand)(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
-                             struct successors *out);
+    enum expand_result (*expand)(void *context, const uint8_t *state, size_t bytes,
+                                 bool is_exclusive, struct successors *out);
     /* Optional: called before threads start on a level.  False ends the search. */
     bool (*prepare)(void *context);
     /* Optional: called once for each state, by any thread.  False: out of memory. */
@@ -91,12 +91,12 @@ struct model {
     /* Optional: looks for violations by other means, such as random walks.  Called on the calling
      * thread at the start of each level, while the workers run.  Returns true if it found one; the
      * search then continues only briefly. */
-    bool (*simulate)(void *scout_context, const struct search_stats *stats);
+    bool (*simulate)(void *simulate_context, const struct search_stats *stats);
     void *simulate_context;
 };
 
 /* Searches until all states are visited, a violation is found, or a limit is reached; running out
- * of memory counts as a limit.  Returns the visited states for search_path(), or NULL if the
+ * of memory counts as a limit.  Returns the visited states for search_build_path(), or NULL if the
  * initial allocation fails.  Joins its threads before it returns. */
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats);
@@ -105,13 +105,13 @@ struct search *search_run(const struct model *model, const struct search_limits 
 void search_close(struct search *self);
 
 struct search_path {
-    uint32_t start, length;
-    uint64_t *fingerprint; /* of the state after each step; the caller frees it */
+    uint32_t initial_index, length;
+    uint64_t *fingerprints; /* of the state after each step; the caller frees it */
 };
 
 /* Finds the shortest path from an initial state to state number `state`.  Returns false if out of
  * memory. */
-bool search_path(const struct search *self, uint32_t state, struct search_path *out);
+bool search_build_path(const struct search *self, uint32_t state, struct search_path *out);
 
 /* Returns the 64-bit hash that identifies a state.  It is never 0. */
 uint64_t search_fingerprint(const void *state, size_t bytes);
@@ -134,8 +134,8 @@ enum search_array {
 
 /* Extends an array with zeros to at least `count` elements.  Returns false at a limit.  Requires
  * the lock, or that no other thread runs. */
-bool search_grow(struct search *self, enum search_array array, uint32_t count);
+bool search_grow_array(struct search *self, enum search_array array, uint32_t count);
 
 /* Checks for an interrupt and for the limit on memory.  Returns false once any limit is reached.
  * Requires the lock, or that no other thread runs. */
-bool search_poll(struct search *self);
+bool search_check_limits(struct search *self);

@@ -13,13 +13,13 @@
 
 struct survey_request {
     struct run_spec spec;
-    const struct fault_template *fault[SURVEY_FAULTS_MAX]; /* of all shards */
+    const struct fault_template *faults[SURVEY_FAULTS_MAX]; /* of all shards */
     int fault_count;
     bool requires_all_faults; /* an unsupported fault is an error instead of being skipped */
-    int links_max;            /* maximum rows of `link-cut` */
+    int link_rows_max;        /* maximum rows of `link-cut` */
 
     int64_t fault_us;        /* --set fault-time, or 0 */
-    bool has_movable_clocks; /* in all rows, not only in those that move a clock */
+    bool virtualizes_clocks; /* in all rows, not only in those that move a clock */
 
     struct campaign_limits limits;
     struct reporter_request output;

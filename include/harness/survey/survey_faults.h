@@ -12,11 +12,11 @@
 enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 192 };
 
 /* Returns the nth survey fault, for real systems and services together, or NULL after the last. */
-const struct fault_template *survey_fault_at(int nth);
+const struct fault_template *survey_fault_at(int index);
 /* Returns the index of a fault for survey_fault_at().  It is below SURVEY_FAULTS_MAX. */
 int survey_fault_index(const struct fault_template *self);
 /* Returns the nth distinct fault name, or NULL after the last. */
-const char *survey_fault_name(int nth);
+const char *survey_fault_name_at(int index);
 
 /* Appends the statements that inject the fault.  If params.target is NULL, the table's target is
  * used. */
@@ -36,6 +36,6 @@ const char *survey_fault_unsupported_reason(const char *name, const struct trace
 
 /* Appends statements as scenario lines.  The first comes after_us after the previous line, and the
  * others follow immediately unless they have their own time. */
-void survey_statements_add(const char *statements, int64_t after_us, struct text *out);
+void survey_statements_append(const char *statements, int64_t after_us, struct text *out);
 /* Parses scenario lines, which must be valid. */
 void survey_statements_parse(const char *lines, struct scenario *out);

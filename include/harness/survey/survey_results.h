@@ -20,13 +20,13 @@ enum survey_total {
     SURVEY_FAULT_US, /* --set fault-time, or 0 */
     SURVEY_REPEATS,  /* the runs of each row */
     SURVEY_COLUMNS,  /* this and the next are as in struct table_style */
-    SURVEY_NAME_COLS,
+    SURVEY_NAME_WIDTH,
 };
 
 /* Value of SURVEY_FAILED_BY: the application's downtime. */
-#define SURVEY_BY_APP SUMMARY_DOWNTIME
+#define SURVEY_FAILED_BY_APP SUMMARY_DOWNTIME
 /* Value of SURVEY_FAILED_BY: the row ended before its fault began. */
-#define SURVEY_BEFORE_FAULT SUMMARY_METRIC_COUNT
+#define SURVEY_FAILED_BEFORE_FAULT SUMMARY_METRIC_COUNT
 
 extern const struct results_kind survey_results;
 

@@ -12,19 +12,19 @@
 
 /* The progress of the model checker between rounds.  Initialize to zero. */
 struct model_progress {
-    bool is_over;        /* another round would be useless */
+    bool is_done;        /* another round would be useless */
     uint64_t sizes_done; /* cluster sizes finished; the rest describes the current size */
     uint64_t states, states_max;
     struct entry *entry;
 };
 
 /* Returns the cluster sizes to explore; first > last if there are none. */
-struct number_range search_model_nodes(const struct test_request *request);
+struct number_range search_model_cluster_sizes(const struct test_request *request);
 
 /* Runs one round of the model checker, with more work than the last.  As the only search, it is
  * called until it is done, fails, or times out; it then has a deadline only with --time. */
-void search_model(const struct test_request *request, struct model_progress *progress,
-                  struct reporter *reporter);
+void search_model_run_round(const struct test_request *request, struct model_progress *progress,
+                            struct reporter *reporter);
 
 /* Writes the coverage in one line, or nothing if the model checker has not run. */
 void search_model_describe(const struct results *results, struct text *out);

@@ -23,7 +23,7 @@
 #include "core/scenario/setting.h"
 
 /* In the order of the words of --only. Real clusters have only SEARCH_RANDOM. */
-enum test_search { SEARCH_SCENARIOS, SEARCH_RANDOM, SEARCH_MODEL, TEST_SEARCHES };
+enum test_search { SEARCH_SCENARIOS, SEARCH_RANDOM, SEARCH_MODEL, TEST_SEARCH_COUNT };
 
 /* The names of the searches, which are also the groups of their entries. */
 #define SCENARIOS_GROUP "scenarios"
@@ -44,7 +44,7 @@ struct test_request {
     const struct settings *settings; /* as specified, but without the nodes and the seed */
     struct run_spec spec;            /* with `required`, and the header for nodes.first */
     struct campaign_limits limits;   /* includes the deadline, if any */
-    int64_t time_us;                 /* from the start to the deadline, or TIME_NEVER */
+    int64_t time_limit_us;           /* from the start to the deadline, or TIME_NEVER */
     int64_t first_run_deadline_us;   /* replaces the deadline for the first simulated seed */
     unsigned searches;               /* a bit for each enum test_search */
 
@@ -54,7 +54,7 @@ struct test_request {
     int message_count;
 
     bool should_shrink;
-    int64_t faults_us; /* --set fault-time, or 0 */
+    int64_t fault_phase_us; /* --set fault-time, or 0 */
     enum { PERMANENT_NO, PERMANENT_YES, PERMANENT_ONLY } permanent_faults;
 
     const struct model_request *model;
@@ -83,11 +83,11 @@ struct test_request {
     X(CLUSTERS_OVERLOADED, "clusters_in_doubt", SUM)                                               \
     X(CLUSTERS_INCONCLUSIVE, "clusters_open", SUM)                                                 \
     X(CLUSTERS_NOT_REJOINED, "clusters_not_rejoined", SUM) /* among the passed runs */             \
-    X(CLUSTERS_REPEATING, "clusters_with_repeated_writes", SUM)                                    \
-    X(CLUSTERS_RESTARTING, "clusters_with_client_restarts", SUM)                                   \
-    X(STORES_LOSING, "stores_with_lost_writes", SUM)                                               \
-    X(STORES_SPLIT, "stores_with_split_brain", SUM)                                                \
-    X(APPS_EXITING, "apps_with_exits", SUM)                                                        \
+    X(CLUSTERS_WITH_REPEATED_WRITES, "clusters_with_repeated_writes", SUM)                         \
+    X(CLUSTERS_WITH_CLIENT_RESTARTS, "clusters_with_client_restarts", SUM)                         \
+    X(STORES_WITH_LOST_WRITES, "stores_with_lost_writes", SUM)                                     \
+    X(STORES_WITH_SPLIT_BRAIN, "stores_with_split_brain", SUM)                                     \
+    X(APPS_WITH_EXITS, "apps_with_exits", SUM)                                                     \
     X(APP_OUTAGE_US, "longest_app_outage_us", MAXIMUM)                                             \
     X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* minimum passed runs */                       \
     X(MODEL_STATES, "model_states", SUM)
@@ -122,5 +122,5 @@ unsigned test_unmet_needs(unsigned searches, const struct subject *subject);
 
 /* Sets the entry's repeat command, which runs only the scenarios or only the random faults, with
  * one seed.  `permanent_faults` is a value for --set lasting, or NULL. */
-void test_add_repeat(struct results *results, struct entry *entry, enum test_search search,
-                     uint64_t seed, const char *permanent_faults);
+void test_set_repeat_command(struct results *results, struct entry *entry, enum test_search search,
+                             uint64_t seed, const char *permanent_faults);

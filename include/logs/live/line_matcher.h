@@ -28,13 +28,13 @@ struct line_match {
     char text[MATCHED_TEXT_BYTES];
     /* Deduplication key: equal for lines with the same pattern and peer whose matched text differs
      * only in words that contain digits.  0 for MATCH_NONE. */
-    uint32_t key;
+    uint32_t dedup_key;
     uint32_t min_count; /* occurrences needed to count as a problem */
 
     /* The following are "" if not applicable, and valid until the next line is matched. */
-    const char *rules;   /* name of the rule file: "redis" */
-    const char *problem; /* name of the rule block: "no-fit-replica" */
-    const char *peer;    /* as written in the line */
+    const char *rule_file; /* name of the rule file: "redis" */
+    const char *problem;   /* name of the rule block: "no-fit-replica" */
+    const char *peer;      /* as written in the line */
 };
 
 struct line_matcher;
@@ -50,7 +50,7 @@ void line_matcher_close(struct line_matcher *self);
 bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out);
 
-/* Returns the advice for `problem` in the rule file `rules`, or "" if there is no such problem.
+/* Returns the advice for `problem` in the rule file `rule_file`, or "" if there is no such problem.
  * The string lives as long as the matcher. */
-const char *line_matcher_advice(const struct line_matcher *self, const char *rules,
+const char *line_matcher_advice(const struct line_matcher *self, const char *rule_file,
                                 const char *problem);

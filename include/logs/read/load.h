@@ -10,7 +10,7 @@ extern const int log_rule_count;
 
 struct log_reader;
 
-/* Creates a reader with the built-in rules and the comma-separated rule files in `rules` (from
+/* Creates a reader with the built-in rules and the comma-separated rule files in `rule_paths` (from
  * --rules; may be NULL).  The caller closes *out, which is NULL on failure.  ERR_USAGE: a rule file
  * is invalid or cannot be opened. */
-enum err logs_load(struct log_reader **out, const char *rules, struct err_info *info);
+enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_info *info);

@@ -25,7 +25,7 @@ enum err log_reader_add_rules(struct log_reader *self, const char *path, const c
 bool log_reader_has_system(const struct log_reader *self, const char *system);
 
 /* Returns ERR_TRACE if none of the inputs was a log.  Call after reading. */
-enum err log_reader_check(const struct log_reader *self, struct err_info *info);
+enum err log_reader_check_has_logs(const struct log_reader *self, struct err_info *info);
 
 /* Returns the facts of all inputs (possibly no logs), or NULL if memory runs out.  The result lives
  * as long as the reader.  Call once, after all inputs have ended. */

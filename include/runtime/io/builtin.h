@@ -5,15 +5,15 @@
 #include <stddef.h>
 
 struct builtin {
-    const char *name;    /* the file's name without .ring, .py, .md or .txt */
-    const char *title;   /* the comment on its first line, or a page's heading */
-    const char *bytes;   /* the contents, NUL-terminated */
-    size_t length;       /* without the NUL */
-    const char *section; /* a scenario's section in menu.txt, otherwise "" */
+    const char *name;     /* the file's name without .ring, .py, .md or .txt */
+    const char *title;    /* the comment on its first line, or a page's heading */
+    const char *contents; /* the contents, NUL-terminated */
+    size_t length;        /* without the NUL */
+    const char *section;  /* a scenario's section in menu.txt, otherwise "" */
 };
 
 /* Returns the row of `table` named name[0, length), or NULL. */
-const struct builtin *builtin_row(const struct builtin *table, const char *name, size_t length);
+const struct builtin *builtin_lookup(const struct builtin *table, const char *name, size_t length);
 
 extern const struct builtin builtins[];         /* scenarios, in menu.txt order */
 extern const struct builtin example_programs[]; /* node programs, in menu.txt order */

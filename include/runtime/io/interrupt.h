@@ -10,4 +10,4 @@ void signals_install(void);
 int signals_pending(void);
 /* Restarts the grace period after which a signal forces the process to exit: two seconds, or with
  * is_slow long enough to stop real nodes.  Does nothing if no signal is pending. */
-void signals_renew_grace(bool is_slow);
+void signals_restart_grace_period(bool is_slow);

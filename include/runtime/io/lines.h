@@ -14,7 +14,7 @@ struct lines {
     int fd;           /* owned; a duplicate in the case of stdin */
     const char *path; /* borrowed; "stdin" for - */
     struct buffer unread;
-    size_t bytes_max;                   /* maximum line length */
+    size_t line_bytes_max;              /* maximum line length */
     int64_t file_bytes, consumed_bytes; /* file size (0 for a pipe), and bytes returned so far */
     uint64_t line_no;                   /* of the last line returned, from 1 */
 };

@@ -8,23 +8,23 @@
 
 struct manual {
     FILE *out;
-    bool markdown;
-    int columns;    /* text only: maximum line width; 0 disables wrapping */
-    int name_width; /* text only: width of the name column */
-    bool indented;  /* rows are below a heading */
+    bool is_markdown;
+    int line_width;   /* text only: maximum line width; 0 disables wrapping */
+    int name_width;   /* text only: width of the name column */
+    bool is_indented; /* rows are below a heading */
     bool has_output;
 };
 
 /* Prints a heading, which must not be empty. */
-void manual_heading(struct manual *self, const char *title);
+void manual_print_heading(struct manual *self, const char *title);
 
 /* Prints a name and its description. */
-void manual_row(struct manual *self, const char *name, const char *description);
+void manual_print_row(struct manual *self, const char *name, const char *description);
 
 /* Prints paragraphs of newline-terminated lines.  Prose is rewrapped; indented lines are shell
  * commands. */
-void manual_lines(struct manual *self, const char *text);
+void manual_print_paragraphs(struct manual *self, const char *text);
 
 /* Prints `prefix` and `text`, which must not contain newlines.  Wrapped lines are indented by the
  * width of `prefix`. */
-void manual_wrap(struct manual *self, const char *prefix, const char *text);
+void manual_print_wrapped(struct manual *self, const char *prefix, const char *text);

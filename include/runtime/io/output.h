@@ -29,14 +29,14 @@ struct overwrite_policy {
     char *const *inputs; /* scenarios, traces or logs; "-" is stdin */
     int input_count;
     const char *key_script;
-    const char *trace; /* the output trace; only OUTPUT_TRACE may overwrite it */
+    const char *trace_path; /* the output trace; only OUTPUT_TRACE may overwrite it */
 };
 
 /* Checks that `policy` allows writing to `path`, without modifying the file.  Returns ERR_USAGE if
  * the command uses the file for something else, or if it is of another kind and `force` is not
  * set. */
-enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
-                      struct err_info *info);
+enum err output_check_overwrite(struct overwrite_policy policy, const char *path,
+                                enum output_kind kind, struct err_info *info);
 /* Checks that `path` could be opened for writing, and leaves it unchanged.  Error: ERR_WRITE. */
 enum err output_check_writable(const char *path, struct err_info *info);
 /* Checks that files could be created in a directory, which need not exist yet.  Error: ERR_WRITE.
@@ -45,8 +45,8 @@ enum err output_check_dir_writable(const char *path, struct err_info *info);
 /* Creates the missing parent directories of `path`.  Errors surface when `path` itself is created.
  */
 void output_make_parents(const char *path, mode_t mode);
-/* Calls output_check(), then creates or truncates the file; "-" is stdout.  On error, returns NULL
- * and sets *info. */
+/* Calls output_check_overwrite(), then creates or truncates the file; "-" is stdout.  On error,
+ * returns NULL and sets *info. */
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info);
 /* Creates a file that must not exist yet.  On error, returns NULL and sets *info.  With
@@ -73,4 +73,4 @@ int output_end(int exit_code);
 
 /* Appends `pattern` with its first % replaced by `name`.  Slashes in `name` become dashes, so that
  * it cannot select a directory. */
-void output_trace_name(const char *pattern, const char *name, struct text *out);
+void output_expand_trace_path(const char *pattern, const char *name, struct text *out);

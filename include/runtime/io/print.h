@@ -1,5 +1,5 @@
 /* Terminal-safe printing.  The format string is trusted, but %s arguments are not, so their control
- * characters are escaped.  Formats are those of text_addf(). */
+ * characters are escaped.  Formats are those of text_appendf(). */
 #pragma once
 
 #include <stdarg.h>
@@ -13,7 +13,7 @@
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Like print(), with a va_list. */
-void print_arguments(FILE *out, const char *format, va_list arguments)
+void print_va_list(FILE *out, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
 
 /* Prints `string` with a backslash before each character in `special`. */

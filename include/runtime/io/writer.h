@@ -19,7 +19,7 @@ struct writer {
     FILE *out;
     bool needs_comma;
     int depth;
-    char closing[8]; /* brackets of the open objects and lists */
+    char closing_brackets[8]; /* brackets of the open objects and lists */
 };
 
 /* Opens an object ('{') or a list ('['). */

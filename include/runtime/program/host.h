@@ -45,41 +45,42 @@ enum protocol_error {
 /* For --set leader-sends: the leader messages that a node received recently.  Relaying one does not
  * make the node a leader. */
 enum { RELAYED_MAX = 32 };
-struct relay {
-    int64_t last_us;
-    unsigned next; /* index of the oldest message */
-    struct relayed {
+struct relay_history {
+    int64_t last_received_us;
+    unsigned next_index; /* index of the oldest message */
+    struct relayed_message {
         uint64_t hash; /* hash of the body; 0: unused */
         uint8_t leader;
-        struct node_set to; /* nodes known to have the message */
-    } message[RELAYED_MAX];
+        struct node_set known_to; /* nodes known to have the message */
+    } messages[RELAYED_MAX];
 };
 
 struct host_node {
     struct process process;
     struct rng rng;                      /* generates the seeds sent to the program */
     bool is_init_sent;                   /* `init` of the next incarnation has been sent */
-    bool dies_mid_response;              /* to be killed during its next response */
+    bool crashes_mid_response;           /* to be killed during its next response */
     unsigned protocol_errors;            /* bit set of enum protocol_error */
-    uint32_t lines;                      /* lines written in this incarnation */
+    uint32_t output_line_count;          /* lines written in this incarnation */
     uint32_t pending_responses;          /* input lines not yet answered with a `state` */
     bool is_response_due;                /* has received a line since its last `state` */
     char request_type[EVENT_WORD_BYTES]; /* type of the line being responded to */
     int64_t request_local_us;            /* when that line was sent */
     /* Reported state. */
-    bool has_reported;          /* has ever sent a `state` */
+    bool has_reported_state;    /* has ever sent a `state` */
     bool has_memory, uses_wake; /* has ever sent `memory`; has ever requested a wake */
-    bool names_leader,
+    bool has_reported_leader,
         is_leader_unreported; /* has ever sent `leader`; the opposite, as of the last ROLE event */
     struct reported_state reported;
     char reason[64];
     char *memory;                          /* JSON, owned, or NULL */
     int64_t wake_local_us, lease_local_us; /* or TIME_NEVER */
-    struct relay relay;
+    struct relay_history relay;
     /* Simulated disk. */
-    char *stored, *writing;   /* owned JSON or NULL: the durable value, and the pending one */
-    int64_t written_local_us; /* completion time of the last `store`; TIME_NEVER if it hangs */
-    int64_t disk_us;          /* latency of a `store` */
+    char *stored_value,
+        *pending_value;          /* owned JSON or NULL: the durable value, and the pending one */
+    int64_t store_done_local_us; /* completion time of the last `store`; TIME_NEVER if it hangs */
+    int64_t store_latency_us;    /* latency of a `store` */
     bool disk_fails, disk_hangs, disk_is_full; /* as in struct command */
 };
 
@@ -90,16 +91,16 @@ struct host {
     char command[PROGRAM_COMMAND_BYTES];
     struct host_node node[NODES_MAX];
     size_t queued_bytes[NODES_MAX][NODES_MAX]; /* per link */
-    bool no_memory;                            /* ends the run */
+    bool is_out_of_memory;                     /* ends the run */
     bool is_deadlock_reported;
-    unsigned protocol_errors;        /* union over all nodes */
-    struct fault_tolerance survives; /* from the last `init_ok` */
-    int64_t missed_timeout_us;       /* see host_set_missed_timeout() */
+    unsigned protocol_errors;               /* union over all nodes */
+    struct fault_tolerance fault_tolerance; /* from the last `init_ok` */
+    int64_t missed_timeout_us;              /* see host_set_missed_timeout() */
     /* Called after each line sent to a program.  Set only in virtual time, where responses take no
      * time. */
     void (*on_lockstep_line)(struct host *self, uint8_t node);
-    struct line_envelope head; /* envelope of `line` */
-    size_t body_at, line_bytes;
+    struct line_envelope envelope; /* envelope of `line` */
+    size_t body_offset, line_bytes;
     char line[HOST_LINE_BYTES]; /* the last line sent to any program */
 };
 extern const struct node_kind program_nodes;
@@ -126,7 +127,7 @@ void host_handle_exit(struct host *self, uint8_t node, const char *exit_status);
 void host_handle_state(struct host *self, uint8_t node, const struct parsed_line *state);
 
 /* Emits an ERROR event for a node, or for the cluster if `node` is NODE_NONE. */
-void host_error(struct host *self, uint8_t node, const char *text);
+void host_report_error(struct host *self, uint8_t node, const char *text);
 
 /* Marks the next ERROR event as a real-time timeout of limit_us, which a busy machine may explain.
  * 0 clears the mark. */
@@ -151,5 +152,5 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
 
 /* Reports an incomplete response from a program that is still running.  timeout_ns is the time
  * waited. */
-void host_report_response(struct host *self, uint8_t node, enum response_status status,
-                          int64_t timeout_ns);
+void host_report_response_error(struct host *self, uint8_t node, enum response_status status,
+                                int64_t timeout_ns);

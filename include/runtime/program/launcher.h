@@ -19,15 +19,15 @@ enum { PROGRAM_COMMAND_BYTES = 2048 }; /* maximum size of a shell command */
 struct launcher {
     char dir[200];        /* "": not open */
     char parent_dir[200]; /* the directory before launcher_disown(), or "" */
-    int guard_in;         /* write end of the guard's pipe */
-    pid_t guard;
+    int guard_pipe;       /* write end of the guard's pipe */
+    pid_t guard_pid;
     /* In ticks since boot; 0 unless this process is a subreaper. */
     unsigned long guard_start_ticks;
     /* Use short timeouts in virtual time, so that the screen stays responsive. */
     bool is_interactive;
-    bool assumes_idle_machine;  /* never return RESPONSE_CPU_STARVED */
-    int64_t wait_max_ns;        /* real-time limit for a response; 0: see response_read() */
-    bool (*is_cancelled)(void); /* optional; returns true to stop waiting for responses */
+    bool assumes_quiet_machine;   /* never return RESPONSE_CPU_STARVED */
+    int64_t response_wait_max_ns; /* real-time limit for a response; 0: see response_read() */
+    bool (*is_cancelled)(void);   /* optional; returns true to stop waiting for responses */
     void (*_Atomic on_slow_init)(
         void); /* optional; called once if `init` has no response after 2 s */
     atomic_uint dir_count;

@@ -24,7 +24,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
 
 /* Returns the faults that the programs declared they survive.  `sim` must come from
  * lockstep_open(). */
-struct fault_tolerance lockstep_survives(const struct sim *sim);
+struct fault_tolerance lockstep_fault_tolerance(const struct sim *sim);
 
 /* Returns true if all programs have reported their `memory`. */
 bool lockstep_has_memory(const struct sim *sim);

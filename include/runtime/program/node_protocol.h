@@ -15,11 +15,11 @@
 
 enum parsed_kind {
     PARSED_MESSAGE, /* to a node */
-    PARSED_READY,   /* init_ok */
+    PARSED_INIT_OK, /* init_ok */
     PARSED_STATE,
     PARSED_STORE,
-    PARSED_UNKNOWN, /* a message to a receiver that does not exist */
-    PARSED_IGNORED, /* an empty or invalid line, or an `error` sent to ringleader */
+    PARSED_UNKNOWN_DEST, /* a message to a receiver that does not exist */
+    PARSED_IGNORED,      /* an empty or invalid line, or an `error` sent to ringleader */
 };
 
 /* The fields present in a `state`.  Absent fields keep their values. */
@@ -49,7 +49,7 @@ struct parsed_line {
     bool has_src;  /* names its sender in `src`, where NODE_NONE is ringleader */
     uint8_t src;
     /* READY */
-    struct fault_tolerance survives;
+    struct fault_tolerance fault_tolerance;
     /* STATE */
     unsigned fields; /* STATE_HAS_* bits */
     char role[EVENT_WORD_BYTES];
@@ -68,7 +68,7 @@ struct reported_state {
     uint32_t term;  /* latest term, possibly from an earlier incarnation, or TERM_NONE */
     uint8_t leader; /* the node it follows, itself if it leads, or NODE_NONE */
     char role[EVENT_WORD_BYTES];
-    uint8_t standing;       /* enum voter_status; survives a crash, as does `view` */
+    uint8_t voter_status;   /* enum voter_status; survives a crash, as does `view` */
     struct voter_view view; /* the nodes it counts as voters */
 };
 
@@ -98,14 +98,14 @@ void program_begin_line(const struct trace_header *header, const struct line_env
 
 /* Appends the body of `init`.  `stored` is the node's stored value, or NULL, and `incarnation`
  * counts from 1.  Maelstrom programs get neither. */
-void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
-                      uint32_t incarnation, struct text *out);
+void program_append_init(const struct trace_header *header, uint8_t node, const char *stored,
+                         uint32_t incarnation, struct text *out);
 
 /* Parses a line written by a program.  If it is invalid, returns false and appends the reason to
  * `error` (empty, or NULL); *out is then PARSED_IGNORED, or a PARSED_STATE without the invalid
- * fields.  A PARSED_UNKNOWN line may also set `error`. */
-bool program_parse(const struct trace_header *header, const char *line, size_t length,
-                   struct parsed_line *out, struct text *error);
+ * fields.  A PARSED_UNKNOWN_DEST line may also set `error`. */
+bool program_parse_line(const struct trace_header *header, const char *line, size_t length,
+                        struct parsed_line *out, struct text *error);
 
 /* The changes that a `state` can make.  Each produces an event. */
 enum {
@@ -116,7 +116,7 @@ enum {
 };
 
 /* Returns the reported state of a node that has never started. */
-struct reported_state reported_none(void);
+struct reported_state reported_initial(void);
 
 /* Returns the part of the reported state that survives a crash: the last term (to detect decreasing
  * terms), has_role, and the voters. */

@@ -28,7 +28,7 @@ struct process_pool *pool_open(void);
 /* Ends the idle processes and frees the pool.  `self` may be NULL. */
 void pool_close(struct process_pool *self);
 
-enum reuse_blocker pool_blocker(struct process_pool *self);
+enum reuse_blocker pool_reuse_blocker(struct process_pool *self);
 
 /* Returns a flag that is set once reuse has stopped. */
 const atomic_bool *pool_stopped_flag(const struct process_pool *self);

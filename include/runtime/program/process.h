@@ -17,21 +17,21 @@ enum { PROGRAM_LINE_BYTES = 64 * 1024, PROCESS_BACKLOG_BYTES = 8 << 20 };
 struct process {
     struct launcher *launcher; /* borrowed; NULL: never started */
     pid_t pid;                 /* 0: not running */
-    unsigned dir;              /* number of its $NODE_DIR, unchanged by restarts; 0: none yet */
-    int in, out;               /* the parent's ends of its stdin and stdout; -1: closed */
+    unsigned node_dir_id;      /* number of its $NODE_DIR, unchanged by restarts; 0: none yet */
+    int stdin_fd, stdout_fd;   /* the parent's ends of its stdin and stdout; -1: closed */
     struct buffer input;       /* not yet written to its stdin */
     struct buffer output;      /* read from its stdout, not yet consumed */
     size_t searched_bytes;     /* prefix of `output` known to have no newline */
     bool is_skipping_line;     /* discarding the rest of an overlong line */
     int64_t log_offset;        /* offset in its stderr file at the latest start */
     uint64_t written_bytes;    /* to its stdin */
-    char *variables;           /* for process_start(): "NAME=value\0...\0", borrowed, or NULL */
-    bool in_is_socket;         /* for process_start(): use a socket, not a pipe */
+    char *extra_env;           /* for process_start(): "NAME=value\0...\0", borrowed, or NULL */
+    bool stdin_is_socket;      /* for process_start(): use a socket, not a pipe */
     bool no_terminal;          /* for process_start(): new session, so it cannot open /dev/tty */
     bool has_persistent_log;   /* see process_set_persistent_log() */
     bool is_stopped;
-    bool no_memory; /* an I/O buffer could not be grown */
-    int status;     /* from waitpid() */
+    bool is_out_of_memory; /* an I/O buffer could not be grown */
+    int wait_status;       /* from waitpid() */
 };
 
 /* Sends the process's stderr to the absolute `path`, which is never trimmed and outlasts the
@@ -85,17 +85,17 @@ enum process_read_result {
 enum process_read_result process_read_line(struct process *self, const char **line, size_t *length);
 
 /* Appends the path of the process's stderr file. */
-void process_log_path(const struct process *self, struct text *path);
+void process_append_log_path(const struct process *self, struct text *path);
 
 /* Truncates the stderr file if it is very large and not persistent, and returns whether it did.
  * Call periodically, or stderr may fill the disk. */
 bool process_trim_log(struct process *self);
 
 /* Appends the last non-blank line of stderr, which may be from before a restart. */
-void process_last_stderr(const struct process *self, struct text *out);
+void process_append_last_stderr_line(const struct process *self, struct text *out);
 
 /* Appends the stderr line since the latest start that explains a failure; see stderr_tail.h. */
-void process_stderr_tail(const struct process *self, struct text *out);
+void process_append_error_line(const struct process *self, struct text *out);
 
 /* Appends how the process exited, such as "signal 9 (Killed)" or "status 1; its last output:
  * KeyError: 'term' (raft.py, line 12)". */
@@ -111,14 +111,14 @@ int process_shell_status(int status);
 struct process_info {
     pid_t pid, parent, group;
     char name[16];
-    bool is_runnable;          /* running, runnable or waiting for a disk */
+    bool is_active;            /* running, runnable or waiting for a disk */
     unsigned long cpu_ticks;   /* including reaped children */
     unsigned long start_ticks; /* since boot */
 };
 
 /* Reads the next process from `proc`, which is opendir("/proc").  Returns false if there are no
  * more. */
-bool process_next(DIR *proc, struct process_info *out);
+bool process_next_info(DIR *proc, struct process_info *out);
 
 /* Writes queued input until the pipe is full.  Returns true if nothing is left to wait for: all is
  * written, or the program has closed its stdin. */
@@ -128,7 +128,7 @@ bool process_flush(struct process *self);
 bool process_has_files(const struct process *self);
 /* Removes the process's $NODE_DIR recursively, ignoring errors.  The next start creates it
  * again. */
-void process_remove_dir(const struct process *self);
+void process_remove_node_dir(const struct process *self);
 
 /* Returns whether any process in the group is running or waiting for a CPU or a disk, and sets
  * *cpu_ns to the group's total CPU time.  Returns false without /proc. */
@@ -141,4 +141,4 @@ bool process_inspect(long pid, struct process_info *out);
  * negative, are appended to the file `log`.  `group` is POSIX_SPAWN_SETPGROUP or
  * POSIX_SPAWN_SETSID.  The guard is not notified.  Returns 0 or an errno. */
 int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
-                        const char *log, short group);
+                        const char *log, short spawn_flags);

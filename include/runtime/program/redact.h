@@ -20,11 +20,11 @@ enum { REDACT_LIST_BYTES = 32768 };
  * one thread may register; others may redact concurrently.  Returns false if the list is full. */
 bool redact_register(const char *secret);
 /* Returns the registered secrets, one per line, for redact_inherit() in another process. */
-const char *redact_list(void);
+const char *redact_secret_list(void);
 void redact_inherit(const char *inherited);
 
 /* Appends bytes[0, length) to `out`, redacted.  Truncation never exposes part of a secret. */
-void redact_add(struct text *out, const char *bytes, size_t length);
+void redact_append(struct text *out, const char *bytes, size_t length);
 /* Like pread(), but redacts, including secrets that lie only partly in the range read. */
 ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset);
 void redact_in_place(char *bytes, size_t length);

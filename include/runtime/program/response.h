@@ -16,7 +16,7 @@
 enum { PROGRAM_LINES_MAX = 4096, RESPONSE_BYTES_MAX = 4 << 20 };
 struct response {
     struct buffer lines; /* newline-terminated */
-    int count;
+    int line_count;
 };
 
 enum response_status {

@@ -9,7 +9,7 @@
 
 /* An alternative name for an entry. */
 struct catalog_alias {
-    const char *word, *name;
+    const char *alias, *name;
     bool is_server; /* the alias is also a server binary, which cannot form a cluster by itself */
 };
 
@@ -19,7 +19,7 @@ struct catalog {
     const struct builtin *scenarios;
     const struct catalog_alias *aliases;
     /* SETTING_BIT()s of the settings that are not carried over from one entry to another. */
-    uint64_t not_inherited;
+    uint64_t uninherited_settings;
     /* Options of ringleader that are rejected after an entry's name, each surrounded by spaces. */
     const char *reserved_options;
     /* Optional: sets *out to the text for `ringleader help NAME`, if any.  The text is never
@@ -31,10 +31,10 @@ struct catalog {
 const struct catalog *catalog_in_use(void);
 
 /* Returns the entry at `index`, or NULL past the end. */
-const struct builtin *catalog_entry(int index);
+const struct builtin *catalog_entry_at(int index);
 /* Returns the entry that a command's first word names, or NULL. */
 const struct builtin *catalog_find(const char *command);
 /* Returns the scenario of this name, or NULL. */
-const struct builtin *catalog_scenario(const char *name);
+const struct builtin *catalog_find_scenario(const char *name);
 /* Returns the alias that equals `word`, or NULL. */
 const struct catalog_alias *catalog_find_alias(const char *word);

@@ -28,17 +28,17 @@ enum comparison_side { COMPARISON_FIRST, COMPARISON_SECOND };
 
 /* Maps each node of the first run to the node of the second that receives its commands. */
 struct node_map {
-    uint8_t of[NODES_MAX];
+    uint8_t counterpart[NODES_MAX];
 };
 
 struct comparison {
     struct settings overrides; /* settings that differ from the first run */
-    struct trace_header header, first;
+    struct trace_header header, first_header;
     bool caught_up; /* as of the last comparison_follow() */
     struct session session;
     struct history history;
     struct history_cursor cursor, first_cursor;
-    size_t followed;          /* number of the first run's events processed */
+    size_t events_followed;   /* number of the first run's events processed */
     int64_t lag_us;           /* how much later a real cluster started */
     struct node_map node_map; /* as of the last command */
     int64_t mapped_us;        /* time of the last command */
@@ -76,7 +76,8 @@ static inline int64_t comparison_time_us(const struct comparison *self, int64_t 
 const struct view *comparison_view(struct comparison *self, int64_t now_us);
 
 /* Appends a label that distinguishes one run from the other, such as "quorum none" or "raft". */
-void comparison_label(const struct comparison *self, enum comparison_side side, struct text *out);
+void comparison_append_label(const struct comparison *self, enum comparison_side side,
+                             struct text *out);
 /* Returns the node mapping for a command issued at now_us, given the states of both runs. */
 struct node_map comparison_node_map(const struct comparison *self, const struct state *first,
                                     const struct state *second, int64_t now_us);

@@ -14,7 +14,7 @@
 #include "runtime/session/trace_source.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 
 /* The pace of simulated time. */
 enum engine_clock {
@@ -35,17 +35,17 @@ struct engine {
     struct cluster *cluster;
     struct trace_source *trace_source;
 
-    struct network *network; /* of sim or cluster */
-    bool has_own_clocks;     /* some nodes have a clock that ignores engine_set_speed() */
-    uint32_t permille;       /* initial speed of the last engine_set_speed() call, or 0 */
-    uint32_t read_permille;  /* progress through a trace file; 0 for a pipe */
+    struct network *network;    /* of sim or cluster */
+    bool has_own_clocks;        /* some nodes have a clock that ignores engine_set_speed() */
+    uint32_t speed_permille;    /* initial speed of the last engine_set_speed() call, or 0 */
+    uint32_t progress_permille; /* progress through a trace file; 0 for a pipe */
     bool stopped;
     enum err err;
     struct err_info info;
 
     /* Simulator only. */
     bool paced;
-    struct pacer pacer;
+    struct cluster_clock clock;
     struct buffer queue; /* events not yet returned */
 };
 
@@ -88,17 +88,18 @@ void engine_submit(struct engine *self, const struct command *commands, int coun
 /* Pauses or resumes the clock.  No effect on a trace source or an unpaced simulator. */
 void engine_pause(struct engine *self, bool paused);
 
-/* Sets the clock's speed in thousandths of real time: `permille` now, and later_permille from
- * change_us on.  See pacer_set_speed(). */
-void engine_set_speed(struct engine *self, uint32_t permille, int64_t change_us,
-                      uint32_t later_permille);
+/* Sets the clock's speed in thousandths of real time: `speed_permille` now, and
+ * later_speed_permille from change_us on.  See cluster_clock_set_speed(). */
+void engine_set_speed(struct engine *self, uint32_t speed_permille, int64_t change_us,
+                      uint32_t later_speed_permille);
 
-/* Runs the clock for `us` more, and then pauses it.  See pacer_run_for(). */
+/* Runs the clock for `us` more, and then pauses it.  See cluster_clock_run_for(). */
 void engine_run_for(struct engine *self, int64_t us);
 
 /* Appends the last line of a node's stderr to `last`, and the path of its log to `path`.  Both may
  * stay empty. */
-void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path);
+void engine_append_stderr(const struct engine *self, uint8_t node, struct text *last,
+                          struct text *path);
 
 /* Appends the cause of a delay, if known, to a "waiting for" message.  Returns true if something is
  * broken, so that waiting is unlikely to help. */

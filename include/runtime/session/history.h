@@ -20,7 +20,7 @@ enum { HISTORY_BLOCK_EVENTS = 2048, HISTORY_BYTES_MAX = HISTORY_DEFAULT_MIB << 2
 struct history {
     uint64_t id;                 /* > 0, and unique among all histories */
     size_t count;                /* events added; they are numbered [0, count) */
-    size_t first;                /* oldest retained event; a multiple of HISTORY_BLOCK_EVENTS */
+    size_t first_retained;       /* oldest retained event; a multiple of HISTORY_BLOCK_EVENTS */
     size_t bytes, bytes_max;     /* size of the full blocks, and its limit */
     struct history_store *store; /* owned */
 };
@@ -56,11 +56,11 @@ void history_add(struct history *self, const struct event *event);
 
 /* Returns true if the event with this number has been added and not yet dropped. */
 static inline bool history_has(const struct history *self, size_t number) {
-    return number >= self->first && number < self->count;
+    return number >= self->first_retained && number < self->count;
 }
 /* Copies the event; returns `out`.  Requires history_has(). */
 const struct event *history_get(const struct history *self, size_t number, struct event *out);
-/* Returns the number of events up to and including t_us, but at least `first`. */
+/* Returns the number of events up to and including t_us, but at least `first_retained`. */
 size_t history_count_until(const struct history *self, int64_t t_us);
 /* Returns the earliest available time, which is 0 unless events were dropped. */
 int64_t history_earliest_us(const struct history *self);
@@ -69,7 +69,7 @@ const struct view *history_view(const struct history *self, struct history_curso
                                 size_t number);
 
 /* Returns the view after all events.  It belongs to the history, and changes with history_add(). */
-const struct view *history_newest(const struct history *self);
+const struct view *history_newest_view(const struct history *self);
 
 enum history_direction { HISTORY_BACKWARD, HISTORY_FORWARD };
 

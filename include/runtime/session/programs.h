@@ -21,19 +21,19 @@ void programs_close(void);
 /* Opens the launcher, and writes the shell command that starts a node to `command`, of size
  * PROGRAM_COMMAND_BYTES.  An example program is unpacked first, and a command from a trace is
  * replaced by the user's.  Errors: ERR_USAGE if the program cannot or may not be run, and those of
- * programs_open() and programs_unpack(). */
+ * programs_open() and programs_extract_file(). */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
 /* Writes an embedded file, named with `suffix`, to the open launcher's directory unless it exists,
  * and appends its path to `path`.  Error: ERR_WRITE. */
-enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
-                         struct err_info *info);
+enum err programs_extract_file(const struct builtin *file, const char *suffix, struct text *path,
+                               struct err_info *info);
 
 /* Returns true if PATH has an executable of this name, or is not set. */
-bool programs_on_path(const char *word);
+bool programs_is_on_path(const char *word);
 
 /* Returns ERR_USAGE if the first word of this shell command names no program that can be run.
  * Shell syntax is accepted unchecked. */
-enum err programs_find(const char *command, struct err_info *info);
+enum err programs_check_command(const char *command, struct err_info *info);
 
 /* Marks a command from a trace as untrusted, so that it is never started.  Call before any run
  * starts. */
@@ -57,4 +57,4 @@ void programs_end_determinism_check(uint64_t seed);
 
 /* Returns true if RINGLEADER_ASSUME_QUIET is set, so that no failure is attributed to machine
  * load. */
-bool programs_assume_idle_machine(void);
+bool programs_assume_quiet_machine(void);

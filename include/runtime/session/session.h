@@ -46,10 +46,10 @@ struct session {
     const struct scenario *scenario; /* as passed to session_open() */
     int expect_count;
     struct trace_file trace;
-    FILE *file; /* the trace file; owned unless it is stdout */
+    FILE *trace_stream; /* the trace file; owned unless it is stdout */
     bool interactive;
     bool defers_signals; /* set by the caller to keep signals from ending the run */
-    bool recorded;       /* events are already numbered and checked */
+    bool reads_trace;    /* events are already numbered and checked */
     bool waits_for_leader;
     bool observes_last_fault;
     bool skips_member_check;
@@ -80,7 +80,7 @@ struct session {
     struct session_expect {   /* checked in the background while the scenario continues */
         struct runner runner; /* count 0: the slot is free */
         struct scenario_line line;
-    } expect[SESSION_EXPECTS_MAX];
+    } expects[SESSION_EXPECTS_MAX];
     /* Events to return: missed deadlines, an event, and the violations that it caused. */
     struct event pending[1 + 2 * VIOLATIONS_MAX];
 };
@@ -122,7 +122,7 @@ int64_t session_observation_end_us(const struct session *self);
 /* Returns the current deadline for a single leader or for a command to finish, or TIME_NEVER. */
 int64_t session_deadline_us(const struct session *self);
 /* Returns the latest end time of a run whose scenario has ended, if nothing changes. */
-int64_t session_end_us(const struct session *self);
+int64_t session_latest_end_us(const struct session *self);
 
 /* Switches to `scenario` (borrowed, or NULL for none), ignoring its header.  For a recording it
  * must be NULL.  Returns false and sets *info if the scenario is not valid for this run. */
@@ -130,7 +130,8 @@ bool session_set_scenario(struct session *self, const struct scenario *scenario,
                           struct err_info *info);
 /* Starts checking an expectation, whose result will be an `expect` event with line 0.  Not allowed
  * for a recording.  On failure, returns false and sets *info. */
-bool session_expect(struct session *self, const struct statement *statement, struct err_info *info);
+bool session_start_expectation(struct session *self, const struct statement *statement,
+                               struct err_info *info);
 /* Records the result of the caller's own check as an `expect` event with line 0.  A failure is
  * never attributed to machine load.  All pending events must have been returned. */
 void session_add_expectation(struct session *self, const char *text, bool is_met);

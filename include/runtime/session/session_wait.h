@@ -21,7 +21,7 @@ struct session_wait {
 
 /* Fills *out with the session's current wait.  Returns false if there is none, if it only waits for
  * the user, or if the nodes do not run in real time. */
-bool session_wait(const struct session *self, struct session_wait *out);
+bool session_current_wait(const struct session *self, struct session_wait *out);
 
 /* Returns the subject's pending work, which the run must wait for. */
 struct pending_work session_pending_work(const struct session *self);

@@ -15,12 +15,13 @@
 
 #define INLINE_SCENARIO_SOURCE "--scenario"
 
-/* Errors and warnings.  The setup_load...() functions and setup_header() start by clearing them. */
+/* Errors and warnings.  The setup_load...() functions and setup_build_header() start by clearing
+ * them. */
 struct diagnostics {
-    const char *source;    /* the scenario's file; borrowed */
-    int exit;              /* exit code of the first error; EXIT_PASS: only warnings */
-    struct err_info first; /* the first error */
-    char lines[16384];     /* all messages, as printed by diagnostics_print() */
+    const char *source;          /* the scenario's file; borrowed */
+    int exit_code;               /* exit code of the first error; EXIT_PASS: only warnings */
+    struct err_info first_error; /* the first error */
+    char lines[16384];           /* all messages, as printed by diagnostics_print() */
 };
 
 /* Loads a scenario from a file (`-` is stdin), or else the built-in one of that name.  The
@@ -35,16 +36,17 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics);
 
 /* Returns true if `path` is readable and not a directory. */
-bool setup_is_file(const char *path);
+bool setup_is_readable_file(const char *path);
 /* Reads at most `bytes` from a file or stdin (-), and sets errno.  Returns EXIT_PASS, EXIT_USAGE
  * for a wrong path, or EXIT_ENVIRONMENT for any other failure. */
-int setup_read(const char *path, char *out, size_t bytes, size_t *length);
+int setup_read_file(const char *path, char *out, size_t bytes, size_t *length);
 
 /* Applies `overrides` to the scenario's header (or to the defaults if `scenario` is NULL), derives
  * the timers and validates the result.  An unspecified seed is chosen at random.  `source` names
  * the scenario's file in messages, and may be NULL.  Returns false on error. */
-bool setup_header(const struct settings *overrides, const struct scenario *scenario,
-                  const char *source, struct trace_header *out, struct diagnostics *diagnostics);
+bool setup_build_header(const struct settings *overrides, const struct scenario *scenario,
+                        const char *source, struct trace_header *out,
+                        struct diagnostics *diagnostics);
 /* Returns true if a recorded run can be checked against `limits`.  Otherwise sets *info. */
 bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
                         struct err_info *info);

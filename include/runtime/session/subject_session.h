@@ -31,14 +31,15 @@ struct run_draft {
 /* Work that must finish before a run can end.  The texts complete "waiting for ...". */
 struct pending_work {
     /* Nodes that are still executing a command, which extends the scenario. */
-    struct node_set busy;
+    struct node_set busy_nodes;
     const char *busy_description; /* "the end of the backup" */
 
     /* A subject command to submit when the scenario ends, or NULL. */
     const struct command_info *last_command;
-    const char *result;   /* describes that command's result while it is pending, or NULL */
-    bool needs_leader;    /* the result requires a leader */
-    int64_t submitted_us; /* when last_command was last submitted, or TIME_NEVER */
+    const char
+        *result_description; /* describes that command's result while it is pending, or NULL */
+    bool needs_leader;       /* the result requires a leader */
+    int64_t submitted_us;    /* when last_command was last submitted, or TIME_NEVER */
 
     /* A subject command that starts the final check of the nodes it names, or NULL. */
     const struct command_info *member_check;

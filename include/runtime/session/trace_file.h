@@ -16,6 +16,6 @@ struct trace_file {
 /* Writes the header.  `file` may be NULL; the caller closes it. */
 void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file);
 /* Writes one event.  Does nothing once self->write_errno is set. */
-void trace_file_event(struct trace_file *self, const struct event *event);
+void trace_file_write_event(struct trace_file *self, const struct event *event);
 /* Writes the verdict, which is the last line. */
 void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict);

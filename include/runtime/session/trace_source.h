@@ -16,8 +16,8 @@ struct trace_source {
     struct trace_header header;
     bool has_verdict;
     struct trace_verdict verdict;
-    int64_t t_us; /* time of the last event read */
-    uint64_t seq;
+    int64_t last_t_us; /* time of the last event read */
+    uint64_t last_seq;
     bool is_nonblocking; /* set it to get ENGINE_IDLE instead of blocking on a pipe */
 };
 

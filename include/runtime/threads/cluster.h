@@ -18,7 +18,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "runtime/threads/buffer.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 
 /* A thread of a cluster.  It repeatedly calls work() in a step, then waits in poll(). */
 struct task {
@@ -26,10 +26,10 @@ struct task {
     int64_t (*work)(struct task *self);
     struct cluster *cluster;
     char name[16];
-    bool running; /* the thread exists */
-    bool quit;    /* asks the thread to exit */
+    bool running;   /* the thread exists */
+    bool must_quit; /* asks the thread to exit */
     pthread_t thread;
-    int wake[2]; /* a pipe: see task_wake() */
+    int wake_pipe[2]; /* a pipe: see task_wake() */
     unsigned fd_count;
     struct pollfd fds[6 + 2 * NODES_MAX]; /* [0] is the wake pipe; work() sees the last revents */
 };
@@ -42,20 +42,21 @@ struct cluster {
     struct event_sink sink; /* queues the network's events */
     pthread_mutex_t lock;
     struct network *network; /* its `err` and `info` belong to the owner */
-    struct pacer pacer;
+    struct cluster_clock clock;
     bool has_fixed_speed; /* nodes read the machine's clock, so cluster_set_speed() does nothing */
     bool has_started;     /* all nodes are ready, and the clock has started */
     bool is_owner_needed; /* see cluster_request_owner() */
     bool stopping;        /* no more steps */
-    bool broken;          /* failed or out of memory: no more steps */
+    bool has_failed;      /* failed or out of memory: no more steps */
     enum err failure;     /* why it is broken; ERR_NONE: out of memory */
     struct err_info failure_info;
-    int step_events;     /* queued by the current step */
-    struct buffer queue; /* events not yet returned */
-    int owner_wake[2];   /* a pipe, readable when cluster_next_event() may have a result */
-    bool idle;           /* cluster_next_event() found nothing, so the next event wakes the owner */
+    int step_events;        /* queued by the current step */
+    struct buffer queue;    /* events not yet returned */
+    int owner_wake_pipe[2]; /* a pipe, readable when cluster_next_event() may have a result */
+    bool is_owner_waiting;  /* cluster_next_event() found nothing, so the next event wakes the owner
+                             */
     struct task housekeeper;           /* does the work that belongs to no node's thread */
-    struct task node[NODES_MAX];       /* if each node has a thread */
+    struct task node_tasks[NODES_MAX]; /* if each node has a thread */
     struct load_monitor *load_monitor; /* owned, or NULL */
     bool paused;                       /* as requested by the owner, even before the start */
     struct buffer early_commands;      /* submitted before the start */
@@ -92,10 +93,10 @@ void cluster_submit(struct cluster *self, const struct command *commands, int co
 /* Pauses or resumes cluster time.  May be called before the start. */
 void cluster_pause(struct cluster *self, bool paused);
 
-/* Sets the speed to `permille` thousandths of real time until change_us, and to later_permille
- * afterwards. */
-void cluster_set_speed(struct cluster *self, uint32_t permille, int64_t change_us,
-                       uint32_t later_permille);
+/* Sets the speed to `speed_permille` thousandths of real time until change_us, and to
+ * later_speed_permille afterwards. */
+void cluster_set_speed(struct cluster *self, uint32_t speed_permille, int64_t change_us,
+                       uint32_t later_speed_permille);
 
 /* Lets a paused cluster run for `us` of cluster time, and pause again. */
 void cluster_run_for(struct cluster *self, int64_t us);
@@ -112,13 +113,13 @@ void cluster_close(struct cluster *self); /* stops and frees the cluster */
  * Call cluster_close() even after ERR_NO_FD. */
 enum err cluster_init(struct cluster *self, struct network *network, struct err_info *info);
 /* Fills *info, and returns ERR_NO_MEMORY. */
-enum err cluster_no_memory(struct err_info *info);
+enum err cluster_out_of_memory_error(struct err_info *info);
 
 /* Fills *info from errno, and returns ERR_NO_FD.  `name` says what needed the descriptor: "node
  * A". */
-enum err cluster_no_descriptor(struct err_info *info, const char *name);
+enum err cluster_descriptor_error(struct err_info *info, const char *name);
 /* Fills *info from errno, and returns ERR_NO_THREAD.  `name` says what needed the thread. */
-enum err cluster_no_thread(struct err_info *info, const char *name);
+enum err cluster_thread_error(struct err_info *info, const char *name);
 /* Executes the queued commands, and starts the clock unless the owner has paused it.  Call once all
  * nodes have started. */
 void cluster_start_clock(struct cluster *self);

@@ -21,10 +21,10 @@ struct cpu_totals {
 };
 
 struct cpu_meter {
-    long process;             /* root of the measured process tree */
-    bool has_schedstat;       /* otherwise only cpu_meter_add_lateness() contributes */
-    char cgroup_stat[300];    /* the path of `cpu.stat` of the cgroup that has a quota, or "" */
-    struct cpu_totals totals; /* at the last reading */
+    long root_pid;              /* root of the measured process tree */
+    bool has_schedstat;         /* otherwise only cpu_meter_add_lateness() contributes */
+    char cgroup_stat_path[300]; /* the path of `cpu.stat` of the cgroup that has a quota, or "" */
+    struct cpu_totals totals;   /* at the last reading */
     struct buffer threads, previous_threads; /* owned; from this reading and the previous one */
     int64_t late_ns;                         /* accumulated since the last reading */
     int64_t starved_ns;                      /* how long some thread has been mostly waiting */
@@ -35,7 +35,7 @@ struct cpu_meter {
 /* Declares that other clusters share the cores on purpose, causing brief and harmless waits.  From
  * then on only the longest-waiting thread counts, and only if it mostly waits or the cores have
  * been saturated for a second. */
-void cpu_meter_expect_neighbours(void);
+void cpu_meter_expect_shared_cores(void);
 /* Returns the system-wide totals only. */
 struct cpu_totals cpu_meter_read_cores(void);
 
@@ -48,8 +48,8 @@ void cpu_meter_add_lateness(struct cpu_meter *self, int64_t late_ns);
 
 /* Returns an upper bound of the time spent waiting for a CPU since the last reading.  Brief waits
  * that the measured processes cause each other on an otherwise idle machine do not count. */
-int64_t cpu_meter_read(struct cpu_meter *self);
+int64_t cpu_meter_read_contention_ns(struct cpu_meter *self);
 
-/* Like cpu_meter_read(), but counts all waiting, whatever its cause.  Returns 0 without kernel
- * support. */
-int64_t cpu_meter_read_process(struct cpu_meter *self);
+/* Like cpu_meter_read_contention_ns(), but counts all waiting, whatever its cause.  Returns 0
+ * without kernel support. */
+int64_t cpu_meter_read_wait_ns(struct cpu_meter *self);

@@ -45,7 +45,7 @@ void sys_close(int *fd);
  * marked ready, after a signal or a transient error. */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
 /* Starts a thread with signals blocked.  On error, returns false and sets errno. */
-bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument);
+bool sys_start_thread(pthread_t *out, void *(*run)(void *), void *argument);
 
 /* Returns NULL if this platform has threads, otherwise a message for the user. */
 const char *sys_threads_unavailable_reason(void);

@@ -48,7 +48,7 @@ void waiting_erase(void);
 void waiting_warn(const char *description);
 
 /* Returns the delay before a wait is shown, or TIME_NEVER. */
-int64_t waiting_notice_us(void);
+int64_t waiting_display_delay_us(void);
 /* Appends "still waiting after 20 s (at most 60 s) for DESCRIPTION".  limit_us may be
  * TIME_NEVER. */
 void waiting_describe(const char *description, int64_t waited_us, int64_t limit_us,

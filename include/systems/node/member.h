@@ -30,14 +30,14 @@ struct member_exec_notice {
 
 /* Runs `command` in the sandbox of a member of another ringleader process, and waits for it.
  * Notifies that ringleader first, for its trace.  The caller must have no threads, and stays in the
- * sandbox afterwards.  `run` is the pid of that ringleader, or 0 if only one is running.  *status
- * is the exit status as a shell reports it.  ERR_USAGE: there is no such member, or several.
- * ERR_UNSUPPORTED. */
-enum err member_exec(long run, uint8_t node, char *const *command, int *status,
+ * sandbox afterwards.  `ringleader_pid` is the pid of that ringleader, or 0 if only one is running.
+ * *status is the exit status as a shell reports it.  ERR_USAGE: there is no such member, or
+ * several. ERR_UNSUPPORTED. */
+enum err member_exec(long ringleader_pid, uint8_t node, char *const *command, int *status,
                      struct err_info *info);
 
 /* Delay before a service instance that has exited is restarted. */
-#define MEMBER_RESTART_US US_PER_S
+#define MEMBER_RESTART_DELAY_US US_PER_S
 /* Environment variables for the init process: the node count and, for a service instance, its
  * patterns (by enum work_kind) and how to reach the store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"

@@ -44,8 +44,8 @@ struct click {
 
 /* The whole screen.  Too large for the stack. */
 struct cells {
-    int rows, cols;     /* at least 1 */
-    struct click click; /* assigned to every cell that is drawn */
+    int rows, cols;             /* at least 1 */
+    struct click current_click; /* assigned to every cell that is drawn */
     struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
     struct click click_at[CELLS_ROWS_MAX][CELLS_COLS_MAX];
 };
@@ -68,7 +68,7 @@ static inline int cell_style_key(const struct cell *cell) {
  * combining marks and non-Latin scripts. */
 bool cell_has_uncertain_width(const struct cell *cell);
 /* Appends the cell's character and combining marks; nothing for a right half. */
-void cell_add_text(const struct cell *cell, struct text *out);
+void cell_append_text(const struct cell *cell, struct text *out);
 
 /* Resizes the grid and fills it with unclickable blanks. */
 void cells_clear(struct cells *self, int rows, int cols);
@@ -77,27 +77,27 @@ void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t 
                enum style style);
 /* Draws a text and returns its unclipped width.  Control characters are shown as \uXXXX.  A wide
  * character that is half clipped or half overwritten becomes a blank. */
-int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
-               const char *text);
+int cells_put_text(struct cells *self, struct rect clip, int row, int col, enum style style,
+                   const char *text);
 /* Switches reverse video on or off in `cols` cells. */
 void cells_set_reverse(struct cells *self, struct rect clip, int row, int col, int cols,
                        bool reverse);
 /* Returns the character at a position, or 0 if it is clipped. */
-uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col);
+uint32_t cells_get_rune(const struct cells *self, struct rect clip, int row, int col);
 /* Copies a row as text, without trailing blanks.  Returns its length in bytes. */
 int cells_row_text(const struct cells *self, int row, char *out, int bytes);
 
 /* Sets the click target of everything drawn until cells_end_clickable(). */
 static inline void cells_begin_clickable(struct cells *self, enum click_target target,
                                          uint32_t number) {
-    self->click = (struct click){ target, number };
+    self->current_click = (struct click){ target, number };
 }
 /* Makes subsequently drawn cells unclickable. */
 static inline void cells_end_clickable(struct cells *self) {
-    self->click = (struct click){ CLICK_NOTHING, 0 };
+    self->current_click = (struct click){ CLICK_NOTHING, 0 };
 }
 /* Sets the click target of a whole rectangle. */
-void cells_rect_click(struct cells *self, struct rect rect, enum click_target target,
-                      uint32_t number);
+void cells_set_rect_click(struct cells *self, struct rect rect, enum click_target target,
+                          uint32_t number);
 /* Returns the click target at a position; CLICK_NOTHING outside the grid. */
-struct click cells_click(const struct cells *self, int row, int col);
+struct click cells_get_click(const struct cells *self, int row, int col);

@@ -6,14 +6,14 @@
 
 #include "tui/draw/cells.h"
 
-enum { LAYOUT_COLS_MIN = 30, LAYOUT_BOXED_COLS = 100 };
+enum { LAYOUT_COLS_MIN = 30, LAYOUT_BORDER_COLS_MIN = 100 };
 
 /* Depends only on the screen size and the number of nodes, so that nothing moves under the
  * pointer. */
 struct layout {
     bool is_too_small;
     int rows_needed;
-    bool is_boxed;                                        /* pages have space for frames */
+    bool has_borders;                                     /* pages have space for frames */
     struct rect title, status, timeline, message, footer; /* rows == 0: hidden */
     struct rect body;                                     /* where the page draws */
     struct rect lesson;                                   /* a lesson's text, below the body */

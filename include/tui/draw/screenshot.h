@@ -14,13 +14,13 @@ enum screenshot_format { SCREENSHOT_TEXT, SCREENSHOT_ANSI, SCREENSHOT_SVG };
 void screenshot_write(const struct cells *cells, enum screenshot_format format, enum theme theme,
                       FILE *out);
 /* Sets *out from the extension of `path` (.txt, .ans or .svg).  Returns false for any other. */
-bool screenshot_format(const char *path, enum screenshot_format *out);
+bool screenshot_format_from_path(const char *path, enum screenshot_format *out);
 
 /* A box-drawing character as an SVG path.  Font glyphs would leave gaps between rows. */
 struct screenshot_stroke {
     uint32_t rune;
-    int width;
+    int width_px;
     const char *path; /* relative to the top left corner of a 9 x 19 cell */
 };
 /* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
-const struct screenshot_stroke *screenshot_stroke(uint32_t rune);
+const struct screenshot_stroke *screenshot_find_stroke(uint32_t rune);

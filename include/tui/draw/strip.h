@@ -14,7 +14,7 @@ enum { STRIP_ITEMS_MAX = 24, STRIP_TEXT_BYTES = 100 };
 struct strip_item {
     char text[STRIP_TEXT_BYTES];
     enum style style;
-    int weight; /* the lowest weight is dropped first; on a tie, the last item */
+    int priority; /* the lowest weight is dropped first; on a tie, the last item */
     bool is_right_aligned;
     int col, cols; /* set by strip_draw(); cols is 0 if the item was dropped */
 };
@@ -27,9 +27,9 @@ struct strip {
 };
 
 /* Adds an item and returns its text buffer.  Empty items are not drawn. */
-struct text strip_begin(struct strip *self, int weight, enum style style);
-/* Adds an item with this text, formatted as by text_addf(). */
-void strip_add(struct strip *self, int weight, enum style style, const char *format, ...)
+struct text strip_begin_item(struct strip *self, int priority, enum style style);
+/* Adds an item with this text, formatted as by text_appendf(). */
+void strip_add(struct strip *self, int priority, enum style style, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* Draws the items that fit, and stores each item's position. */
 void strip_draw(struct strip *self, struct cells *cells, struct rect rect);

@@ -7,7 +7,7 @@
 #include "tui/draw/style.h"
 #include "tui/themes.h"
 
-enum depth { DEPTH_MONO, DEPTH_8, DEPTH_256, DEPTH_COUNT };
+enum colour_depth { DEPTH_MONO, DEPTH_8, DEPTH_256, DEPTH_COUNT };
 enum { THEME_BOLD = 1, THEME_DIM = 2, THEME_REVERSE = 4, THEME_UNDERLINE = 8 };
 enum { THEME_DEFAULT = -1 }; /* the terminal's default colour */
 
@@ -20,7 +20,7 @@ struct theme_attrs {
 bool theme_may_use_colours(void);
 
 /* Returns the colours and attributes of a style. */
-struct theme_attrs theme_attrs(enum theme theme, enum depth depth, enum style style);
+struct theme_attrs theme_attrs(enum theme theme, enum colour_depth depth, enum style style);
 /* Returns the foreground as 0xRRGGBB, for output without a terminal palette. */
 uint32_t theme_foreground_rgb(enum theme theme, struct theme_attrs attrs);
 /* Returns the background as 0xRRGGBB, for output without a terminal palette. */

@@ -21,12 +21,12 @@ enum { COMMAND_LOG_ROWS_MAX = 2000, COMMAND_LOG_REPAIRS_MAX = NODES_MAX * NODES_
 
 struct command_log {
     int count;
-    bool is_truncated;    /* the log overflowed */
-    uint64_t events;      /* number of events seen */
-    uint32_t violated;    /* a bit for each property that was ever violated */
-    int64_t commanded_us; /* time of the last command */
+    bool is_truncated;            /* the log overflowed */
+    uint64_t event_count;         /* number of events seen */
+    uint32_t violated_properties; /* a bit for each property that was ever violated */
+    int64_t last_command_us;      /* time of the last command */
     struct role_tracker tracker;
-    struct command_log_entry {
+    struct command_log_row {
         int64_t t_us;
         enum command_log_kind {
             LOGGED_COMMAND,
@@ -40,22 +40,23 @@ struct command_log {
         struct command command;
         struct roles roles; /* of the nodes of `command` */
         char text[120];
-    } row[COMMAND_LOG_ROWS_MAX];
+    } rows[COMMAND_LOG_ROWS_MAX];
 };
 
 /* Logs an event.  `after` is the view with the event applied. */
-void command_log_event(struct command_log *self, const struct event *event,
-                       const struct view *after);
+void command_log_handle_event(struct command_log *self, const struct event *event,
+                              const struct view *after);
 /* Sets *out to the command that ends a node fault, such as `revive` for `kill`.  Returns false if
  * there is none. */
-bool command_log_inverse(const struct subject *subject, const struct command *fault,
-                         struct command *out);
+bool command_log_invert_fault(const struct subject *subject, const struct command *fault,
+                              struct command *out);
 /* Stores the commands that undo the last fault still active at now_us, and returns their number.
  * Sets *fault to the fault's row, or -1. */
-int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
-                       int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]);
+int command_log_find_repair(const struct command_log *self, const struct state *state,
+                            int64_t now_us, int *fault,
+                            struct command out[COMMAND_LOG_REPAIRS_MAX]);
 /* Writes a scenario that reproduces the run and expects its outcomes.  Outcomes that are not
  * guaranteed are commented out.  So are violations, which makes the scenario a regression test that
  * fails while the violation persists.  `state` is the final state. */
-void command_log_write(const struct command_log *self, const struct state *state,
-                       const struct trace_header *header, const char *name, FILE *out);
+void command_log_write_scenario(const struct command_log *self, const struct state *state,
+                                const struct trace_header *header, const char *name, FILE *out);

@@ -17,10 +17,10 @@ bool course_describe_last_page(const struct dashboard *d, struct text *out);
 bool course_is_next_ready(const struct dashboard *d);
 /* Handles Enter on the last page of a lesson.  Returns true if the next lesson begins; otherwise
  * the caller handles the key as usual. */
-bool course_enter(struct dashboard *d);
+bool course_handle_enter_key(struct dashboard *d);
 /* Handles an Enter that no page accepted: starts the next lesson if it is ready, or shows an
  * error. */
-void course_continue(struct dashboard *d);
+void course_handle_unclaimed_enter_key(struct dashboard *d);
 /* Records the scenario as finished once its last page is reached.  Call it after anything that may
  * turn a page. */
 void course_update_progress(struct dashboard *d);

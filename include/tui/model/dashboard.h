@@ -83,14 +83,14 @@ struct dashboard {
     const struct page_set *page_set; /* the pages available in this run */
     const char *page_name;           /* name of the full page; static storage */
     /* Stack of open sheets and dialogs; the last is on top. */
-    const struct page *overlay[OVERLAYS_MAX];
+    const struct page *overlays[OVERLAYS_MAX];
     int overlay_count;
-    uint8_t selected; /* node, always < nodes */
+    uint8_t selected_node; /* node, always < nodes */
     struct incident_cursor incident_cursor;
     struct history_cursor *page_cursor; /* owned; history cursor for pages that show another time */
 
     /* ---- the last key and the status message ---- */
-    int key;                                   /* enum code */
+    int last_key;                              /* enum key_code */
     char status_message[STATUS_MESSAGE_BYTES]; /* "" for none */
     bool status_is_error;
     bool status_is_echo; /* only echoes the command: shown briefly, and replaced by any warning */
@@ -103,19 +103,19 @@ struct dashboard {
         int row, col;
     } panel_at[NODES_MAX]; /* where the main page last drew each node */
     int rows, cols;
-    bool ascii;
+    bool is_ascii;
     bool is_too_small;  /* the last frame had no space for the cluster */
     bool shows_welcome; /* no key has been pressed yet, so suggest some */
     bool needs_redraw;
-    int64_t real_us;     /* now */
-    int64_t drawn_us;    /* time of the last frame */
-    int64_t polled_us;   /* when events were last polled */
-    int64_t playback_us; /* when the playback last advanced */
+    int64_t real_now_us;      /* now */
+    int64_t last_draw_us;     /* time of the last frame */
+    int64_t last_poll_us;     /* when events were last polled */
+    int64_t last_playback_us; /* when the playback last advanced */
 
     /* ---- exit and run control ---- */
     bool should_exit; /* ends the main loop */
     int exit_code;
-    struct next_run *next;     /* this run, and the one that replaces it */
+    struct next_run *next_run; /* this run, and the one that replaces it */
     bool is_scenario_finished; /* the run's initial scenario has reached its last page */
     bool can_quit;             /* the display has a shell to return to */
     bool is_scripted;          /* keys come from a file */
@@ -133,12 +133,12 @@ static inline bool dashboard_is_home(const struct dashboard *d) {
 
 /* Returns the view of the present, even while the screen shows the past. */
 static inline const struct view *dashboard_present(const struct dashboard *d) {
-    return history_newest(&d->playhead->history);
+    return history_newest_view(&d->playhead->history);
 }
 
 /* Returns the selected node's state in d->view. */
-static inline const struct state_node *dashboard_selected(const struct dashboard *d) {
-    return &d->view->state->node[d->selected];
+static inline const struct state_node *dashboard_selected_state(const struct dashboard *d) {
+    return &d->view->state->node[d->selected_node];
 }
 
 /* Returns event `number`, which must still be in the history. */
@@ -149,7 +149,7 @@ static inline struct event dashboard_event(const struct dashboard *d, size_t num
 
 /* Stores the scenario's current step in *out.  Returns false if no scenario is running. */
 static inline bool dashboard_scenario_step(const struct dashboard *d, struct runner_page *out) {
-    return runner_page(&d->session->runner, d->present_us, out);
+    return runner_get_page(&d->session->runner, d->present_us, out);
 }
 
 static inline bool dashboard_is_running_scenario(const struct dashboard *d) {
@@ -184,14 +184,14 @@ void dashboard_update_view(struct dashboard *d);
 /* Returns the cluster time of the present, or of a recording's newest event. */
 int64_t dashboard_newest_us(const struct dashboard *d);
 /* Returns the number of events up to the displayed time. */
-size_t dashboard_shown_events(const struct dashboard *d);
+size_t dashboard_shown_event_count(const struct dashboard *d);
 
 /* Exits the dashboard with the exit code for `signal`.  Does nothing if it is 0. */
-void dashboard_end_by_signal(struct dashboard *d, int signal);
+void dashboard_exit_on_signal(struct dashboard *d, int signal);
 
 /* Iterates over the events up to the displayed time, skipping messages and lease renewals.  Start
  * with *at = 0.  Returns false at the end.  See session/history.h for other searches. */
 static inline bool dashboard_next_event(const struct dashboard *d, size_t *at, struct event *out) {
     *at = history_find(&d->playhead->history, HISTORY_CHANGES, *at, HISTORY_FORWARD, out) + 1;
-    return *at <= dashboard_shown_events(d);
+    return *at <= dashboard_shown_event_count(d);
 }

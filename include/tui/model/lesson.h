@@ -22,7 +22,7 @@ struct lesson_view {
     const char *page_name;
     bool is_past, is_paused, has_comparison;
     struct settings comparison;
-    char label[EVENT_TEXT_BYTES]; /* from comparison_label() */
+    char comparison_label[EVENT_TEXT_BYTES]; /* from comparison_append_label() */
 };
 
 struct lesson {
@@ -39,7 +39,7 @@ struct lesson {
  * a page. */
 void lesson_update(struct dashboard *d);
 /* Interrupts the lesson if its page does not allow these user commands. */
-void lesson_before_action(struct dashboard *d, const struct command *commands, int count);
+void lesson_check_commands(struct dashboard *d, const struct command *commands, int count);
 /* Returns true if the view differs from what the lesson expects. */
 bool lesson_is_off_track(const struct dashboard *d);
 
@@ -49,8 +49,8 @@ bool lesson_describe_off_track(const struct dashboard *d, struct text *out);
 void lesson_drop_comparison(struct dashboard *d);
 /* Restarts an interrupted lesson, on the same page if possible.  Otherwise restores the expected
  * view, and starts the clock if the page needs it. */
-void lesson_return(struct dashboard *d);
-/* Ends the replay requested by lesson_return(), and gives control back to the user. */
+void lesson_return_to_page(struct dashboard *d);
+/* Ends the replay requested by lesson_return_to_page(), and gives control back to the user. */
 void lesson_resume(struct dashboard *d);
 /* Makes the current view the one that the lesson expects. */
 void lesson_adopt_view(struct dashboard *d);

@@ -18,13 +18,14 @@ struct next_run {
     struct tui_options options; /* `command_line` with this run's scenario, settings and outputs */
     /* The scenario's name, unless it came from the command line. */
     char scenario_name[PROMPT_LINE_BYTES];
-    char *operand;    /* points to `scenario_name` */
-    char trace[4096]; /* NAME-2 for the second run, and so on */
-    int number;       /* from 1 */
-    bool is_starting; /* set when the dashboard closes to start this run */
+    char *operand;         /* points to `scenario_name` */
+    char trace_path[4096]; /* NAME-2 for the second run, and so on */
+    int number;            /* from 1 */
+    bool is_starting;      /* set when the dashboard closes to start this run */
     bool is_restart;
-    bool is_from_examples;  /* chosen from the examples; its settings override the command line's */
-    struct settings chosen; /* the command line's settings, with the most recently chosen program */
+    bool is_from_examples; /* chosen from the examples; its settings override the command line's */
+    struct settings
+        chosen_settings; /* the command line's settings, with the most recently chosen program */
     bool has_comparison;
     /* Settings of the current or last chosen comparison cluster; may be empty. */
     struct settings comparison;
@@ -37,7 +38,7 @@ struct next_run {
 
 /* Prepares the first run from the command line.  Returns an exit code, and prints errors on stderr.
  */
-int next_run_first(struct next_run *self, const struct tui_options *command_line);
+int next_run_prepare_first(struct next_run *self, const struct tui_options *command_line);
 /* Returns the scenario's file or name, or NULL if there is none or it came from --scenario. */
 const char *next_run_source(const struct next_run *self);
 /* Replaces the run with a scenario, keeping only the seed, the engine and the user's program. */

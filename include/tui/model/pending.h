@@ -13,16 +13,16 @@ enum pending_fault { PENDING_KILL, PENDING_PARTITION };
 enum { PENDING_MAX = NODES_MAX };
 
 struct pending {
-    enum pending_fault fault[PENDING_MAX]; /* a queue; each fault hits one leader */
+    enum pending_fault faults[PENDING_MAX]; /* a queue; each fault hits one leader */
     int count;
-    int64_t since_us; /* cluster time at which the first fault started waiting */
-    int64_t seen_us;  /* real time at which its leader appeared, or TIME_NEVER */
+    int64_t waiting_since_us; /* cluster time at which the first fault started waiting */
+    int64_t leader_seen_us;   /* real time at which its leader appeared, or TIME_NEVER */
 };
 
 /* Returns true if a fault that targets the leader should be queued.  Faults are not queued in the
  * past, in a lesson, or if no leader can be elected without a repair. */
-bool pending_would_wait(const struct dashboard *d);
-/* Queues a fault.  Requires pending_would_wait(). */
+bool pending_should_queue(const struct dashboard *d);
+/* Queues a fault.  Requires pending_should_queue(). */
 void pending_add(struct dashboard *d, enum pending_fault fault);
 /* Injects the first fault once there is a leader, or drops the queue if it cannot be served.  Call
  * it after each batch of events. */

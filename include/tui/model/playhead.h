@@ -20,9 +20,9 @@
 enum mark {
     MARK_VIOLATION, /* or a failed expectation */
     MARK_KILL,
-    MARK_CUT,    /* cut, partition, isolate */
-    MARK_LEADER, /* a quorum has voted */
-    MARK_LAPSE,  /* a leader's lease ended */
+    MARK_CUT,           /* cut, partition, isolate */
+    MARK_LEADER,        /* a quorum has voted */
+    MARK_LEASE_EXPIRED, /* a leader's lease ended */
     MARK_PAUSE,
     MARK_OTHER, /* any other command */
     MARK_COUNT,
@@ -53,18 +53,19 @@ struct playhead {
     const struct trace_header *header; /* borrowed */
     struct history history;
     struct marks marks;
-    bool is_recording;      /* there is no present to return to */
-    bool is_past;           /* showing the past */
-    bool is_playing;        /* advancing with real time */
-    int64_t t_us;           /* the displayed time */
-    size_t event_count;     /* number of events up to the playhead */
-    size_t mark, mark_end;  /* the last jump went to event `mark` and set event_count to mark_end */
-    size_t first_violation; /* index of the first MARK_VIOLATION, or SIZE_MAX */
-    int64_t last_us;        /* time of the newest event */
+    bool is_recording;  /* there is no present to return to */
+    bool is_past;       /* showing the past */
+    bool is_playing;    /* advancing with real time */
+    int64_t t_us;       /* the displayed time */
+    size_t event_count; /* number of events up to the playhead */
+    size_t jump_event,
+        jump_end; /* the last jump went to event `jump_event` and set event_count to jump_end */
+    size_t first_violation;       /* index of the first MARK_VIOLATION, or SIZE_MAX */
+    int64_t last_us;              /* time of the newest event */
     struct history_cursor cursor; /* cache for playhead_view() */
 };
 
-enum jump {
+enum jump_target {
     JUMP_EVENT, /* any event except messages and lease renewals */
     JUMP_MARK,  /* a timeline mark */
 };
@@ -75,9 +76,9 @@ bool playhead_open(struct playhead *self, const struct trace_header *header, boo
 void playhead_close(struct playhead *self);
 /* Appends an event.  If the history drops the displayed time, moves the playhead to the oldest
  * remaining time. */
-void playhead_add(struct playhead *self, const struct event *event);
+void playhead_add_event(struct playhead *self, const struct event *event);
 /* Copies the marks to *out, adding the outages and split brains still ongoing at now_us. */
-void playhead_marks_until(const struct playhead *self, int64_t now_us, struct marks *out);
+void playhead_copy_marks(const struct playhead *self, int64_t now_us, struct marks *out);
 /* Subscribes to the session's events. */
 void playhead_subscribe(struct playhead *self, struct session *session);
 
@@ -87,11 +88,12 @@ void playhead_seek(struct playhead *self, int64_t t_us);
 void playhead_seek_mark(struct playhead *self, int64_t from_us, int64_t to_us);
 /* Seeks to just after the next or previous event or mark, starting from the playhead or, in the
  * present, from present_us.  Returns false if there is none. */
-bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us);
+bool playhead_jump(struct playhead *self, enum jump_target target, bool forward,
+                   int64_t present_us);
 /* Seeks to just before the step that caused the first violation, or to the start of the cycle for a
  * livelock found by the model checker.  Returns false if there is no violation or no earlier
  * event. */
-bool playhead_before_violation(struct playhead *self);
+bool playhead_seek_before_violation(struct playhead *self);
 /* Returns to the present.  Returns false for a recording, which has none. */
 bool playhead_go_to_present(struct playhead *self);
 /* Returns the cluster's view at the playhead, which must be in the past.  The view is stored in

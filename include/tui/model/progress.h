@@ -16,12 +16,12 @@ struct dashboard;
  * is used, so that a script's output does not depend on the user. */
 void progress_read(const struct tui_options *options);
 /* Returns true if the scenario has been finished. */
-bool progress_has(const struct builtin *scenario);
+bool progress_is_finished(const struct builtin *scenario);
 /* Returns the index in `builtins` of the first unfinished lesson, or -1. */
 int progress_next_lesson(void);
 /* Returns the name of the first unfinished lesson, or of the first lesson if all are finished. */
 const char *progress_lesson_to_begin(void);
 /* Records the scenario as finished.  Write errors are ignored. */
-void progress_add(const struct builtin *scenario);
+void progress_mark_finished(const struct builtin *scenario);
 /* Clears all progress and removes the scenario names from the file. */
 void progress_reset(struct dashboard *d);

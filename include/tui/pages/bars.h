@@ -17,10 +17,10 @@ enum { BAR_EXTRA = NODES_MAX, BARS_MAX }; /* pseudo-node for an extra bar below 
 struct bar_mark {
     const char *glyph, *ascii; /* `ascii` may be NULL for the default replacement */
     enum style style;
-    const char *meaning; /* legend text, or NULL */
+    const char *legend; /* legend text, or NULL */
 };
 
-struct bar_count {
+struct bar_counter {
     char text[BAR_TEXT_BYTES];
     enum style style;
 };
@@ -33,13 +33,13 @@ struct bars {
     char title[BAR_TEXT_BYTES]; /* shown before the legend */
     struct bar_mark marks[BAR_MARKS_MAX];
     /* Returns the index in `marks` for a node's cell. */
-    int (*mark)(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
-                int64_t now_us);
+    int (*choose_mark)(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
+                       int64_t now_us);
     const char *empty_reason[BARS_MAX]; /* shown instead of a bar; may be NULL */
 
     /* The counts beside the bars, and their total, shown in compare mode.  Either all or none are
      * "". */
-    struct bar_count count[BARS_MAX], total;
+    struct bar_counter counters[BARS_MAX], total;
 };
 
 int bars_count(const struct bars *self);

@@ -13,12 +13,12 @@
 #define LESSON_CONTINUE "continue"
 
 /* Appends a page's text as one line.  On a touch screen, omits the hints about keys. */
-void lesson_pane_add_text(const struct runner_page *page, struct text *out);
+void lesson_pane_append_text(const struct runner_page *page, struct text *out);
 /* Appends the label of the button that performs the page's requested action. */
-void lesson_pane_name_button(const struct dashboard *d, const struct runner_page *page,
-                             struct text *out);
+void lesson_pane_append_button_label(const struct dashboard *d, const struct runner_page *page,
+                                     struct text *out);
 /* Returns true if a lesson page describes the screen, so that no other hint is needed. */
-bool lesson_pane_explains(const struct dashboard *d);
+bool lesson_pane_replaces_hints(const struct dashboard *d);
 /* Returns the pane's height, which is the same for all pages of up to three lines, or 0 without a
  * lesson. */
 int lesson_pane_rows(const struct dashboard *d);

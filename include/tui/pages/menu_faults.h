@@ -19,6 +19,6 @@ void fault_menu_open(struct dashboard *d);
 
 /* Adds a statement unless the subject does not support it or it would have no effect.  `pattern`
  * has the syntax of fault_template.offer; {target} is the selected node. */
-void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help);
+void fault_menu_add_statement(const struct fault_menu *menu, const char *pattern, const char *help);
 /* Adds a setting or a partial statement, which the user confirms or completes at the prompt. */
-void fault_menu_offer_prompt(const struct fault_menu *menu, const char *line, const char *help);
+void fault_menu_add_prompt(const struct fault_menu *menu, const char *line, const char *help);

@@ -13,8 +13,9 @@ struct prompt_command {
     /* Runs the command with its arguments.  Shows an error and returns false if they are
      * invalid. */
     bool (*run)(struct dashboard *d, const char *rest);
-    key_handler *action;        /* instead of `run`, for a command without arguments */
-    const char *(*name)(int i); /* returns completion `i` for the argument, or NULL past the last */
+    key_handler *action; /* instead of `run`, for a command without arguments */
+    const char *(*completion_at)(
+        int i); /* returns completion `i` for the argument, or NULL past the last */
 };
 
 /* Sets *out to command `nth` (from 0) of this run.  Returns false past the last. */

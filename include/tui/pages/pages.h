@@ -11,7 +11,7 @@
  *
  *     static void fill(const struct dashboard *d, struct sheet *sheet) {
  *         struct event event;
- *         sheet_line(sheet, STYLE_TITLE, text_temp("now: %s", short_time(d->now_us).data));
+ *         sheet_add_line(sheet, STYLE_TITLE, text_temp("now: %s", short_time(d->now_us).data));
  *         for (size_t at = 0; dashboard_next_event(d, &at, &event);) {
  *             if (event.kind != EVENT_ROLE || event.role != ROLE_LEADER) continue;
  *             sheet_add(sheet, STYLE_DIM, short_time(event.t_us).data, STYLE_LEADER,
@@ -24,14 +24,14 @@
  *         .name = "winners",
  *         .title = "Winners",
  *         .kind = PAGE_SHEET,
- *         .key = { "v", key_page, "winners", "who has won each term", .rank = 6 },
+ *         .key = { "v", key_toggle_page, "winners", "who has won each term", .rank = 6 },
  *         .fill = fill,
  *     };
  *
  * - The keys b c d l m u v are free.  `make test ONLY=unit/tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
  *   and EVENT_VOTE (a vote) have the node's term, or TERM_NONE.  trace/event.h lists the others.
- * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.data`.
+ * - Text: text_temp() formats a string; text_local(bytes) and text_appendf() build one in `.data`.
  *   Sets of nodes: SET_EMPTY, set_with(set, node), set_has(set, node), short_names(set).data.
  * - d->now_us is the time on the screen, which may be in the past.  At that time, node i below
  *   d->view->nodes has d->view->state->node[i].term, .role and .live.

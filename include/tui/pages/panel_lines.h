@@ -1,4 +1,4 @@
-/* The lines in the panel of a node.  panel_add_lines() chooses them; panel_draw.c draws them. */
+/* The lines in the panel of a node.  build_lines() chooses them; panel_draw.c draws them. */
 #pragma once
 
 #include <stdbool.h>
@@ -34,19 +34,19 @@ struct panel {
     const struct view_report *report; /* the status that a program has reported */
     int cols;                         /* line width */
 
-    int count;
-    struct panel_line line[PANEL_LINES_MAX];
-    int detail;                /* index of the line with the lease, vote or problem */
+    int line_count;
+    struct panel_line lines[PANEL_LINES_MAX];
+    int detail_index;          /* index of the line with the lease, vote or problem */
     const char *role;          /* shown in the heading; NULL: the default */
     struct short_text warning; /* shown on the bottom edge, or "" */
 };
 
 /* Appends a line and returns it.  A panel shows as many of its first lines as fit. */
-struct panel_line *panel_add(struct panel *panel, enum style style, const char *text);
+struct panel_line *panel_add_line(struct panel *panel, enum style style, const char *text);
 
 /* Returns a node's panel, with its lines formatted for `cols` columns. */
-struct panel panel_of(const struct scene *scene, uint8_t node, int cols);
+struct panel panel_build(const struct scene *scene, uint8_t node, int cols);
 /* Returns the style for the age of the last heartbeat: a warning if the next one is overdue. */
 enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us);
 /* Returns the short label of a heartbeat: "♥", or "hb" in ASCII. */
-const char *panel_heart(const struct panel *panel);
+const char *panel_heartbeat_symbol(const struct panel *panel);

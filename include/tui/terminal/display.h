@@ -16,7 +16,7 @@
 /* Catches all signals that are not ignored (nohup), and sets up the terminal: alternate screen, raw
  * keys, mouse, bracketed paste.  On ERR_NO_FD or ERR_NO_TERMINAL, the terminal is left
  * untouched. */
-enum err display_open(bool terminal, struct err_info *info);
+enum err display_open(bool uses_terminal, struct err_info *info);
 /* Restores the terminal and the signal handlers.  Does nothing if the display is not open. */
 void display_close(void);
 /* Restores the terminal and stops the process like SIGTSTP.  Returns after SIGCONT. */
@@ -49,26 +49,26 @@ static inline bool display_can_quit(void) {
 
 /* Gets the size to draw at: the terminal's, capped by the cell grid, or 80x24 without a terminal.
  * A size change forces a full redraw. */
-void display_size(int *rows, int *cols);
+void display_get_size(int *rows, int *cols);
 /* Shows a frame without blocking.  Returns false if the previous frame is still being sent; try
  * again later. */
 bool display_draw(const struct cells *cells, enum theme theme);
 /* Forces a full redraw of the next frame. */
-void display_redraw(void);
+void display_invalidate(void);
 
-/* Waits up to `ms` (-1: forever) for a key or signal.  Returns true if keys are ready.  If real
- * time is simulated, advances the clock instead of sleeping. */
-bool display_wait(int ms);
+/* Waits up to `timeout_ms` (-1: forever) for a key or signal.  Returns true if keys are ready.  If
+ * real time is simulated, advances the clock instead of sleeping. */
+bool display_wait(int timeout_ms);
 /* Returns the next key, or CODE_NONE if there is none. */
-struct term_key display_read(void);
+struct term_key display_read_key(void);
 
 /* Pending signals.  Handlers only write to a pipe, which wakes display_wait(); handlers of fatal
  * signals restore the terminal and re-raise. */
 struct display_signals {
-    int terminating; /* the first terminating signal, or 0 */
-    bool stop;       /* SIGTSTP */
-    bool continued;  /* SIGCONT: another program may have used the terminal */
-    bool resized;    /* SIGWINCH */
+    int terminating_signal; /* the first terminating signal, or 0 */
+    bool stop;              /* SIGTSTP */
+    bool continued;         /* SIGCONT: another program may have used the terminal */
+    bool resized;           /* SIGWINCH */
 };
 /* Returns and clears the signals received since the last call. */
 struct display_signals display_take_signals(void);

@@ -22,7 +22,7 @@
     X(RESIZE, "Resize", KEY_RESIZE)
 
 /* ASCII characters, including control characters, are their own codes. */
-enum code {
+enum key_code {
     CODE_NONE = 0,
     CODE_TAB = '\t',
     CODE_ENTER = '\r', /* also for a newline */
@@ -34,7 +34,7 @@ enum code {
     CODE_PASTE_BEGIN, /* bracketed paste: what follows is text, never keys */
     CODE_PASTE_END,
     CODE_OTHER,
-    CODE_LOST, /* not a key: the terminal is gone */
+    CODE_TERMINAL_LOST, /* not a key: the terminal is gone */
 #define X(symbol, name, curses) CODE_##symbol,
     FUNCTION_KEYS(X)
 #undef X
@@ -47,13 +47,13 @@ struct term_key {
 };
 
 /* Names of non-character keys, as written in scripts and `wait key`. */
-enum { CODE_NAME_COUNT = 21 };
-extern const struct code_name {
+enum { KEY_CODE_NAME_COUNT = 21 };
+extern const struct key_code_name {
     const char *name;
     int code;
-} code_names[CODE_NAME_COUNT];
+} key_code_names[KEY_CODE_NAME_COUNT];
 
 /* Returns the name of a key as scripts write it: "k", "^L", "Enter". */
-struct short_text code_name(int code);
+struct short_text key_code_name(int code);
 /* Returns the code of the key whose name is these `length` bytes, or CODE_NONE if there is none. */
-int code_by_name(const char *name, size_t length);
+int key_code_by_name(const char *name, size_t length);

@@ -12,6 +12,6 @@
 void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d));
 /* Inserts a character.  Returns false if no line is being edited. */
-bool input_type(struct dashboard *d, int code);
+bool input_insert_char(struct dashboard *d, int code);
 /* The keys that edit the line; every PAGE_INPUT has them. */
-extern const struct key input_keys[];
+extern const struct key_binding input_keys[];

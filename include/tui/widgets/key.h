@@ -50,27 +50,27 @@ enum key_condition {
 };
 
 /* One key binding.  A table ends with { 0 }. */
-struct key {
+struct key_binding {
     const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
     key_handler *press;
     const char *footer_text; /* text in the footer, or NULL to hide it */
     /* Text in the help, or NULL to hide it; at most 26 columns unless rank is 0. */
     const char *help;
-    const char *aliases;          /* aliases that are not in the label */
-    int rank;                     /* sort order in the footer and the help, lowest first */
-    unsigned flags;               /* enum key_flags */
-    enum key_condition when;      /* condition for showing it in the footer */
-    enum key_condition available; /* condition for showing it in the footer or the help */
+    const char *aliases;                 /* aliases that are not in the label */
+    int rank;                            /* sort order in the footer and the help, lowest first */
+    unsigned flags;                      /* enum key_flags */
+    enum key_condition footer_condition; /* condition for showing it in the footer */
+    enum key_condition availability;     /* condition for showing it in the footer or the help */
     bool (*is_useful)(
         const struct dashboard *d); /* an additional condition for the footer; may be NULL */
 };
 
 /* Stores the key codes of `label` and `aliases`, and returns their number. */
-int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
+int key_get_codes(const struct key_binding *key, int out[KEY_CODES_MAX]);
 /* Returns the number of lines that d->key scrolls by; negative is up. */
-int key_lines(const struct dashboard *d);
+int key_scroll_lines(const struct dashboard *d);
 /* Returns the digit that selects a node: '1' to '9', and '0' for the tenth. */
-int key_of_node(uint8_t node);
+int key_for_node(uint8_t node);
 /* Sets *node according to d->key: a digit, or the next or previous node.  Shows an error and
  * returns false if there is no such node. */
 bool key_to_node(struct dashboard *d, uint8_t *node);

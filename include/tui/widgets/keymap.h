@@ -9,24 +9,25 @@
 
 /* Returns the binding of `code` on the top page, or NULL.  The key that opens a sheet also closes
  * it. */
-const struct key *keymap_find(const struct dashboard *d, int code);
+const struct key_binding *keymap_find(const struct dashboard *d, int code);
 
 /* Whether a lookup includes the keys shared between pages. */
 enum key_scope { KEYS_PAGE_ONLY, KEYS_PAGE_AND_SHARED };
 
 /* Returns the binding of `code` on `page`, or NULL. */
-const struct key *keymap_find_on(const struct dashboard *d, const struct page *page,
-                                 enum key_scope scope, int code);
+const struct key_binding *keymap_find_on(const struct dashboard *d, const struct page *page,
+                                         enum key_scope scope, int code);
 /* Stores all keys of a page, sorted by rank, and returns their number. */
-int keymap_of_page(const struct page_set *set, const struct page *page,
-                   const struct key *out[KEYS_MAX]);
+int keymap_list_keys(const struct page_set *set, const struct page *page,
+                     const struct key_binding *out[KEYS_MAX]);
 /* Stores the keys that the manual lists for a page, and returns their number.  Shared keys are
  * listed only once, for the first page. */
-int keymap_in_manual(const struct page_set *set, const struct page *page,
-                     const struct key *out[KEYS_MAX]);
+int keymap_list_manual_keys(const struct page_set *set, const struct page *page,
+                            const struct key_binding *out[KEYS_MAX]);
 /* Returns a code that triggers `key` on the top page, or CODE_NONE if the footer should not show
  * it: its condition is false, it would be rejected, or other bindings shadow all its codes. */
-int keymap_footer_code(const struct dashboard *d, const struct key *key);
+int keymap_footer_code(const struct dashboard *d, const struct key_binding *key);
 /* Returns true if the page's help lists `key`: it works in this run, and the page has no other help
  * for its codes. */
-bool keymap_is_in_help(const struct dashboard *d, const struct page *page, const struct key *key);
+bool keymap_is_in_help(const struct dashboard *d, const struct page *page,
+                       const struct key_binding *key);

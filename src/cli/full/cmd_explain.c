@@ -80,7 +80,7 @@ static int explain_line(const struct options *options) {
 }
 
 static enum err print_analysis(const struct analysis *analysis, const struct options *options) {
-    const enum log_report_detail extent =
+    const enum log_report_detail detail =
         options_has(options, "verbose") ? LOG_REPORT_ALL : LOG_REPORT_BRIEF;
     if (options_is(options, "format", "json")) {
         log_report_json_write(stdout, analysis);
@@ -88,7 +88,7 @@ static enum err print_analysis(const struct analysis *analysis, const struct opt
     }
 
     struct document document = { 0 };
-    log_report_add(&document, analysis, extent, NULL);
+    log_report_add(&document, analysis, detail, NULL);
 
     const enum err err = document.is_out_of_memory ? ERR_NO_MEMORY : ERR_NONE;
     if (err == ERR_NONE)
@@ -135,17 +135,17 @@ static int describe_logs(const struct analysis *analysis, const struct options *
 
 static int describe_traces(struct explain_input *input, const struct options *options) {
     const struct query query = {
-        .event = options_number(options, "event", 0),
-        .at_us = options_us(options, "at", TIME_NEVER),
+        .event_seq = options_number(options, "event", 0),
+        .at_us = options_duration_us(options, "at", TIME_NEVER),
         .node = options_text(options, "node"),
-        .wants_rules = options_has(options, "verbose"),
+        .shows_rules = options_has(options, "verbose"),
     };
     const bool has_time_query = options_has(options, "at") || query.node != NULL;
 
     struct traces_request request = {
         .limits = &options->settings,
         .required = options_choice_bits(options, "require", 0),
-        .query = has_time_query || query.event > 0 ? &query : NULL,
+        .query = has_time_query || query.event_seq > 0 ? &query : NULL,
         .print_level = PRINT_SILENT,
         .output = options_reporter(options),
     };

@@ -39,7 +39,7 @@ static const char *footnote_marker(const struct builtin *row, struct scenario *s
     struct statement_error error;
 
     /* With NODES_MAX nodes, the lines may name any node. */
-    if (scenario_parse(row->bytes, row->length, "", scenario, &error, 1) > 0 ||
+    if (scenario_parse(row->contents, row->length, "", scenario, &error, 1) > 0 ||
         scenario_validate(scenario, &programs, &error, 1) > 0)
         return " *";
     if (scenario->extra_count > 0 || scenario->intended_for[0] != '\0')
@@ -56,30 +56,32 @@ static void list_scenarios(struct manual *out) {
 
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         if (row == builtins || !text_equal(row->section, row[-1].section))
-            manual_heading(out, row->section);
-        manual_row(out, text_temp("%s%s", row->name, footnote_marker(row, scenario)), row->title);
+            manual_print_heading(out, row->section);
+        manual_print_row(out, text_temp("%s%s", row->name, footnote_marker(row, scenario)),
+                         row->title);
     }
 
     free(scenario);
-    manual_lines(out, "* needs the built-in election. + requires more than a correct election "
-                      "guarantees. The other scenarios work with any nodes.\n");
+    manual_print_paragraphs(
+        out, "* needs the built-in election. + requires more than a correct election "
+             "guarantees. The other scenarios work with any nodes.\n");
 }
 
 /* Lists the example node programs, except the last entries, which are internal. */
 static void list_nodes(struct manual *out) {
     for (int i = 0; i < example_program_count - HIDDEN_EXAMPLE_PROGRAMS; i++)
-        manual_row(out, example_programs[i].name, example_programs[i].title);
+        manual_print_row(out, example_programs[i].name, example_programs[i].title);
 }
 
 /* Lists the common lock stores and the environment variables that point a service to each. */
 static void list_stores(struct manual *out) {
-    manual_heading(out, "Stores for the lock of your service (--store)");
+    manual_print_heading(out, "Stores for the lock of your service (--store)");
     for (const char *const *name = stores_common; *name != NULL; name++) {
         struct text version = text_local(300), install = text_local(300),
                     variables = text_local(600);
         stores_describe(*name, &version, &install, &variables);
-        manual_row(out, *name, version.data);
-        manual_wrap(out, "   variables: ", variables.data);
+        manual_print_row(out, *name, version.data);
+        manual_print_wrapped(out, "   variables: ", variables.data);
         print(out->out, "   install: %s\n", install.data);
     }
 }
@@ -103,7 +105,7 @@ static void *run_query(void *argument) {
 
 static void start_query(struct system_query *self, const struct builtin *system) {
     self->system = system;
-    self->has_thread = sys_thread(&self->thread, run_query, self);
+    self->has_thread = sys_start_thread(&self->thread, run_query, self);
 }
 
 static void print_query_result(struct manual *out, struct system_query *query) {
@@ -112,8 +114,8 @@ static void print_query_result(struct manual *out, struct system_query *query) {
     else
         (void)run_query(query);
 
-    manual_row(out, query->system->name, query->system->title);
-    manual_wrap(out, "   version: ", query->version);
+    manual_print_row(out, query->system->name, query->system->title);
+    manual_print_wrapped(out, "   version: ", query->version);
 
     /* Not wrapped, so that the command can be pasted. */
     print(out->out, "   install: %s\n", query->install);
@@ -130,82 +132,85 @@ static void list_systems(struct manual *out) {
     }
 
     list_stores(out);
-    manual_heading(out, "Scenarios for real systems");
+    manual_print_heading(out, "Scenarios for real systems");
     for (const struct builtin *row = system_scenarios; row->name != NULL; row++) {
-        const char *command = strchr(row->bytes, '\n') + strlen("\n# ");
-        manual_wrap(out, "   ", row->title);
+        const char *command = strchr(row->contents, '\n') + strlen("\n# ");
+        manual_print_wrapped(out, "   ", row->title);
         print(out->out, "      %.*s\n", (int)strcspn(command, "\n"), command);
     }
 }
 
 static void list_break_hints(struct manual *out) {
-    manual_heading(out, "Finding the bug");
-    manual_wrap(out, "",
-                "`ringleader test --break RULE` stops at the first violation, which may be of "
-                "another property. These rules rarely matter, so they need extra options:");
-    manual_row(out, "extinction",
-               "--only model -n 2 --quorum majority --break direct-messages+give-way");
-    manual_row(out, "higher-term-when-free", "--only model --quorum majority");
-    manual_row(out, "give-way",
-               "--only model -n 4 --quorum majority --set kills=2,between-ticks,liveness");
-    manual_row(out, "term-at-once", "--only random -n 4 --quorum majority");
+    manual_print_heading(out, "Finding the bug");
+    manual_print_wrapped(
+        out, "",
+        "`ringleader test --break RULE` stops at the first violation, which may be of "
+        "another property. These rules rarely matter, so they need extra options:");
+    manual_print_row(out, "extinction",
+                     "--only model -n 2 --quorum majority --break direct-messages+give-way");
+    manual_print_row(out, "higher-term-when-free", "--only model --quorum majority");
+    manual_print_row(out, "give-way",
+                     "--only model -n 4 --quorum majority --set kills=2,between-ticks,liveness");
+    manual_print_row(out, "term-at-once", "--only random -n 4 --quorum majority");
 }
 
 /* Lists the rules of the built-in election: trigger, action and source location. */
 static void list_rules(struct manual *out) {
-    help_rules(out);
+    help_print_rules(out);
     list_break_hints(out);
 
-    manual_heading(out, "The protocol, rule by rule");
+    manual_print_heading(out, "The protocol, rule by rule");
     for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++) {
-        manual_wrap(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
-        manual_wrap(out, "   on:  ", protocol_table[i].condition);
-        manual_wrap(out, "   do:  ", protocol_table[i].action);
-        manual_wrap(out, "   see: ",
-                    text_temp("src/core/election/elect.c, %s()", protocol_table[i].function));
+        manual_print_wrapped(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
+        manual_print_wrapped(out, "   on:  ", protocol_table[i].condition);
+        manual_print_wrapped(out, "   do:  ", protocol_table[i].action);
+        manual_print_wrapped(
+            out,
+            "   see: ", text_temp("src/core/election/elect.c, %s()", protocol_table[i].function));
     }
 
-    manual_wrap(out, "   ", PROTOCOL_ORDER);
+    manual_print_wrapped(out, "   ", PROTOCOL_ORDER);
 }
 
 /* Lists the trace event types and their fields. */
 static void list_events(struct manual *out) {
     const struct event_info *kind;
-    for (int i = 0; (kind = subjects_event(i)) != NULL; i++) {
-        manual_row(out, kind->name, kind->help);
+    for (int i = 0; (kind = subjects_event_at(i)) != NULL; i++) {
+        manual_print_row(out, kind->name, kind->help);
         struct text fields = text_local(500);
         for (int k = 0; event_field_name(kind, k) != NULL; k++)
-            text_addf(&fields, " %s", event_field_name(kind, k));
-        manual_wrap(out, fields.length > 0 ? "   fields: " : "   fields:", fields.data);
+            text_appendf(&fields, " %s", event_field_name(kind, k));
+        manual_print_wrapped(out, fields.length > 0 ? "   fields: " : "   fields:", fields.data);
     }
 }
 
 static const struct list {
     const char *name, *help;
     void (*print)(struct manual *out); /* NULL: print the file of this name in assets/help */
-    int width;                         /* of manual_row()'s first column */
+    int width;                         /* of manual_print_row()'s first column */
 } lists[] = {
     { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
     { "nodes", "example node programs (run one with: ringleader NAME)", list_nodes, .width = 22 },
     { "systems", "real systems and stores, and how to install them", list_systems, .width = 15 },
-    { "settings", "settings for --set and scenarios, with their defaults", help_settings,
+    { "settings", "settings for --set and scenarios, with their defaults", help_print_settings,
       .width = 28 },
-    { "keys", "keys of the dashboard", reference_keys, .width = 13 },
-    { "properties", "the properties that are checked in every run", help_properties, .width = 26 },
+    { "keys", "keys of the dashboard", reference_print_keys, .width = 13 },
+    { "properties", "the properties that are checked in every run", help_print_properties,
+      .width = 26 },
     { "rules", "rules that --break can disable, and the full protocol", list_rules, .width = 22 },
-    { "statements", "statements of the scenario language", help_statements, .width = 28 },
+    { "statements", "statements of the scenario language", help_print_statements, .width = 28 },
     { "events", "trace events and their fields", list_events, .width = 20 },
-    { "reference", "all commands, statements and keys as Markdown", .print = help_reference },
+    { "reference", "all commands, statements and keys as Markdown", .print = help_print_reference },
     { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
     { "completion-fish", .help = "for fish: `ringleader list completion-fish | source`" },
     { "completion-zsh", .help = "for zsh, after compinit: `. <(ringleader list completion-zsh)`" },
     { 0 },
 };
 
-/* Gets the name and summary of list `nth` (from 0).  Returns false past the last list. */
-static bool list_name(int nth, const char **word, const char **help) {
-    *word = lists[nth].name;
-    *help = lists[nth].help;
+/* Gets the name and summary of list `index` (from 0).  Returns false past the last list. */
+static bool get_list_name(int index, const char **word, const char **help) {
+    *word = lists[index].name;
+    *help = lists[index].help;
     return *word != NULL;
 }
 
@@ -217,7 +222,7 @@ static int list_main(const struct options *options) {
         pager_open(&pager);
         pager.manual.name_width = 16;
         for (; list->name != NULL; list++)
-            manual_row(&pager.manual, list->name, list->help);
+            manual_print_row(&pager.manual, list->name, list->help);
         return pager_close(&pager);
     }
 
@@ -242,6 +247,6 @@ const struct subcommand cmd_list = {
     .name = "list",
     .operands = "[WHAT]",
     .summary = "list the built-in scenarios, systems, settings, keys and more",
-    .operand_choice = list_name,
+    .operand_choice = get_list_name,
     .main = list_main,
 };

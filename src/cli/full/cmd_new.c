@@ -21,14 +21,14 @@
 /* Prints the node program template, replacing every NAME with `path`. */
 static void print_template(FILE *out, const char *path) {
     /* The example program "new" always exists. */
-    const char *at = example_program_find("new")->bytes;
+    const char *at = example_program_find("new")->contents;
     struct text expanded = text_local(16000);
     for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
-        text_add_n(&expanded, at, (size_t)(next - at));
-        text_add_posix_quoted(&expanded, path);
+        text_append_n(&expanded, at, (size_t)(next - at));
+        text_append_posix_quoted(&expanded, path);
     }
 
-    text_add(&expanded, at);
+    text_append(&expanded, at);
     print_lines(out, expanded.data);
 }
 
@@ -36,14 +36,14 @@ static void print_template(FILE *out, const char *path) {
 static enum err find_scenario(const char *path, const char *name, const char **out,
                               struct err_info *info) {
     const struct builtin *scenario =
-        builtin_find(name) != NULL ? builtin_find(name) : catalog_scenario(name);
+        builtin_find(name) != NULL ? builtin_find(name) : catalog_find_scenario(name);
     if (scenario == NULL)
         return err_describe(info, ERR_USAGE,
                             "new: `%.100s`: there is no built-in scenario of this name to copy "
                             "(ringleader list scenarios)",
                             path);
 
-    *out = scenario->bytes;
+    *out = scenario->contents;
     return ERR_NONE;
 }
 
@@ -57,7 +57,7 @@ static enum err find_subclass(const struct builtin *system, const char *name, co
                             "new: %s.py would hide a Python package of that name; call it my_%s.py",
                             name, name);
 
-    return systems_subclass(system, out, info);
+    return systems_generate_subclass(system, out, info);
 }
 
 /* Creates the file named by the operand, which must not exist: a subclass if a system or store
@@ -83,7 +83,7 @@ static int new_main(const struct options *options) {
     struct err_info info;
     const char *text = NULL;
     enum err err = ERR_NONE;
-    text_add_n(&name, base, (size_t)(dot - base));
+    text_append_n(&name, base, (size_t)(dot - base));
     if (is_scenario)
         err = find_scenario(path, name.data, &text, &info);
     else if (system != NULL)
@@ -104,7 +104,7 @@ static int new_main(const struct options *options) {
         return exit_code_report(err, &info);
 
     (void)chmod(path, 0755);
-    text_add_shell_path(&quoted, path);
+    text_append_shell_path(&quoted, path);
     if (system != NULL)
         print(stdout, "%s %s%s\n",
               store != NULL ? "use it with: --store" : "watch it: ringleader --",

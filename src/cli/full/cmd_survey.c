@@ -23,7 +23,7 @@ static const struct option_row survey_options[] = {
     { "fault-time", "DUR", "minimum duration of each fault, and of a service's no-fault row",
       TAKES_DURATION, .min = 1, .is_setting = true },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_CHOICES,
-      .choice_at = survey_fault_name },
+      .choice_at = survey_fault_name_at },
     { "links", "N", "maximum number of link-cut rows (default: one per distinct link)",
       TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
     REPEAT_OPTION,
@@ -50,7 +50,7 @@ static int make_header(const struct options *options, struct trace_header *out) 
             "(ringleader help locks); for a JSON node there is `ringleader test`");
 
     struct diagnostics diagnostics;
-    (void)setup_header(&options->settings, NULL, NULL, out, &diagnostics);
+    (void)setup_build_header(&options->settings, NULL, NULL, out, &diagnostics);
     return diagnostics_print(&diagnostics);
 }
 
@@ -59,8 +59,8 @@ static int choose_faults(const struct options *options, struct survey_request *r
     const uint64_t names = options_choice_bits(options, "only", UINT64_MAX);
     bool is_chosen[SURVEY_FAULTS_MAX] = { false };
 
-    for (int i = 0; survey_fault_name(i) != NULL; i++) {
-        const char *name = survey_fault_name(i);
+    for (int i = 0; survey_fault_name_at(i) != NULL; i++) {
+        const char *name = survey_fault_name_at(i);
         const struct fault_template *fault = survey_fault_find(name, header);
         if (fault != NULL)
             is_chosen[survey_fault_index(fault)] = (names >> i & 1) != 0;
@@ -71,7 +71,7 @@ static int choose_faults(const struct options *options, struct survey_request *r
 
     for (int i = 0; i < SURVEY_FAULTS_MAX; i++) {
         if (is_chosen[i])
-            request->fault[request->fault_count++] = survey_fault_at(i);
+            request->faults[request->fault_count++] = survey_fault_at(i);
     }
 
     return EXIT_PASS;
@@ -80,22 +80,22 @@ static int choose_faults(const struct options *options, struct survey_request *r
 static int check_needs(const struct options *options, const struct survey_request *request) {
     bool cuts_links = false;
     for (int i = 0; i < request->fault_count; i++)
-        cuts_links |= text_equal(request->fault[i]->name, "link-cut");
+        cuts_links |= text_equal(request->faults[i]->name, "link-cut");
 
     const unsigned unmet = options_unmet_needs(options, request->spec.header.subject);
     return options_check_needs(options, unmet | UNMET_UNLESS(LINK_CUT, cuts_links));
 }
 
 static int check_traces(const struct survey_request *request) {
-    if (strchr(request->output.trace, '%') == NULL)
+    if (strchr(request->output.trace_path, '%') == NULL)
         return setup_usage_error("--trace: FILE must contain %%, which becomes the fault's name");
 
     struct err_info info;
     enum err err = ERR_NONE;
     for (int i = 0; err == ERR_NONE && i < request->fault_count; i++) {
         struct text path = text_local(PATH_MAX);
-        output_trace_name(request->output.trace, request->fault[i]->name, &path);
-        err = output_check(request->spec.overwrite, path.data, OUTPUT_TRACE, &info);
+        output_expand_trace_path(request->output.trace_path, request->faults[i]->name, &path);
+        err = output_check_overwrite(request->spec.overwrite, path.data, OUTPUT_TRACE, &info);
     }
 
     return exit_code_report(err, &info);
@@ -106,9 +106,9 @@ static int survey_main(const struct options *options) {
     struct survey_request request = {
         .spec = { .overwrite = options_overwrite_policy(options), .collects_details = true },
         .requires_all_faults = options_has(options, "only"),
-        .links_max = (int)options_number(options, "links", LINKS_MAX),
-        .fault_us = options_us(options, "fault-time", 0),
-        .has_movable_clocks = system_setup(settings)->movable_clocks,
+        .link_rows_max = (int)options_number(options, "links", LINKS_MAX),
+        .fault_us = options_duration_us(options, "fault-time", 0),
+        .virtualizes_clocks = system_setup(settings)->movable_clocks,
         .limits = options_limits(options),
         .output = options_reporter(options),
     };
@@ -118,7 +118,7 @@ static int survey_main(const struct options *options) {
         code = choose_faults(options, &request);
     if (code == EXIT_PASS)
         code = check_needs(options, &request);
-    if (code == EXIT_PASS && request.output.trace != NULL)
+    if (code == EXIT_PASS && request.output.trace_path != NULL)
         code = check_traces(&request);
 
     return code == EXIT_PASS ? survey_execute(&request) : code;

@@ -131,7 +131,8 @@ static struct test_request read_request(const struct options *options) {
         .spec = options_run_spec(options),
         .limits = options_limits(options),
         .searches = (unsigned)options_choice_bits(
-            options, "only", is_real_time(options) ? 1 << SEARCH_RANDOM : (1 << TEST_SEARCHES) - 1),
+            options, "only",
+            is_real_time(options) ? 1 << SEARCH_RANDOM : (1 << TEST_SEARCH_COUNT) - 1),
         .nodes = read_nodes(options),
         .seeds = read_seeds(options),
         .has_nodes = options_has(options, "nodes"),
@@ -139,11 +140,12 @@ static struct test_request read_request(const struct options *options) {
         .messages = options->repeated,
         .message_count = options->repeated_count,
         .should_shrink = !options_is(options, "shrink", "no"),
-        .faults_us = options_us(options, "fault-time", 0),
+        .fault_phase_us = options_duration_us(options, "fault-time", 0),
         .permanent_faults = read_permanent_faults(options),
     };
 
-    request.time_us = options_us(options, "time", default_time_us(options, &request));
+    request.time_limit_us =
+        options_duration_us(options, "time", default_time_us(options, &request));
     return request;
 }
 
@@ -157,7 +159,8 @@ static int check_trace(const struct options *options) {
         return EXIT_PASS;
 
     struct err_info info = { "" };
-    enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
+    enum err err =
+        output_check_overwrite(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     if (err == ERR_NONE)
         err = output_check_writable(path, &info);
     return exit_code_report(err, &info);
@@ -182,7 +185,7 @@ static int check_messages(const struct test_request *request) {
 
 static int prepare_clusters(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
-    if (settings.programs.stable)
+    if (settings.programs.checks_stability)
         return setup_usage_error(
             "test: `stable` is for simulations, not for a real system or a service");
     if (request->searches != 1 << SEARCH_RANDOM)
@@ -191,18 +194,18 @@ static int prepare_clusters(const struct options *options, struct test_request *
         return setup_usage_error("test: a real system or a service needs a fixed number of nodes");
 
     if (request->has_nodes) {
-        settings.specified |= SETTING_BIT(NODES);
+        settings.specified_mask |= SETTING_BIT(NODES);
         settings.nodes = (uint8_t)request->nodes.first;
     }
 
     struct diagnostics diagnostics;
-    (void)setup_header(&settings, NULL, NULL, &request->spec.header, &diagnostics);
+    (void)setup_build_header(&settings, NULL, NULL, &request->spec.header, &diagnostics);
     return diagnostics_print(&diagnostics);
 }
 
 static int prepare_simulation(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
-    if (request->permanent_faults != PERMANENT_NO && request->faults_us > 0)
+    if (request->permanent_faults != PERMANENT_NO && request->fault_phase_us > 0)
         return setup_usage_error(
             "test: `fault-time` ends all faults, so it cannot be combined with `lasting`");
 
@@ -211,12 +214,12 @@ static int prepare_simulation(const struct options *options, struct test_request
         return code;
 
     /* Validate every cluster size, because the constraints between the timers depend on it. */
-    settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(ENGINE);
+    settings.specified_mask |= SETTING_BIT(NODES) | SETTING_BIT(ENGINE);
     settings.engine = ENGINE_SIM;
     for (settings.nodes = (uint8_t)request->nodes.last; settings.nodes >= request->nodes.first;
          settings.nodes--) {
         struct diagnostics diagnostics;
-        if (!setup_header(&settings, NULL, NULL, &request->spec.header, &diagnostics))
+        if (!setup_build_header(&settings, NULL, NULL, &request->spec.header, &diagnostics))
             return diagnostics_print(&diagnostics);
     }
 
@@ -227,7 +230,7 @@ static int prepare_simulation(const struct options *options, struct test_request
 
 static unsigned unmet_needs(const struct options *options, const struct test_request *request) {
     const struct subject *subject = subject_select(&options->settings);
-    const struct number_range model_nodes = search_model_nodes(request);
+    const struct number_range model_nodes = search_model_cluster_sizes(request);
 
     return options_unmet_needs(options, subject) | test_unmet_needs(request->searches, subject) |
            UNMET_UNLESS(MODEL, model_nodes.first <= model_nodes.last);
@@ -249,11 +252,11 @@ static int test_main(const struct options *options) {
     if (code != EXIT_PASS)
         return code;
 
-    if (request.time_us != TIME_NEVER) {
+    if (request.time_limit_us != TIME_NEVER) {
         const int64_t now_us = clock_now_us();
-        request.limits.deadline_us = now_us + request.time_us;
+        request.limits.deadline_us = now_us + request.time_limit_us;
         request.first_run_deadline_us =
-            now_us + options_us(options, "time", FIRST_RUN_TIME_S * US_PER_S);
+            now_us + options_duration_us(options, "time", FIRST_RUN_TIME_S * US_PER_S);
     }
 
     const struct reporter_request output = options_reporter(options);
@@ -262,7 +265,7 @@ static int test_main(const struct options *options) {
 
 static void override_defaults(struct settings *out) {
     out->programs.recover_us = TEST_RECOVER_US;
-    out->specified |= SETTING_BIT(RECOVER);
+    out->specified_mask |= SETTING_BIT(RECOVER);
 }
 
 const struct subcommand cmd_test = {

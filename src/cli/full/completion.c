@@ -33,7 +33,7 @@ static void offer_builtins(const char *typed, const struct builtin *rows, int co
 static const struct option_row *option_with_value(const struct subcommand *command,
                                                   const char *word) {
     const struct option_row *row =
-        subcommand_option(command, text_temp("%.*s", (int)strcspn(word, "="), word));
+        subcommand_find_option(command, text_temp("%.*s", (int)strcspn(word, "="), word));
     return row != NULL && row->argument[0] != '\0' ? row : NULL;
 }
 
@@ -44,7 +44,7 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     const char *words[OPTION_CHOICES_MAX];
     char prefix[300];
     snprintf(prefix, sizeof prefix, "%.*s", (int)value_offset, typed);
-    for (int i = 0, count = option_row_choices(row, words); i < count; i++)
+    for (int i = 0, count = option_row_get_choices(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* e.g. quorum=majority,lea */
         struct completions found = { .count = 0 };
@@ -67,7 +67,7 @@ static enum completion offer_settings(const struct subcommand *command, const ch
     const char *before = text_temp("%.*s", (int)(item - typed), typed);
     const struct option_row *rows[OPTIONS_MAX];
 
-    for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
+    for (int i = 0, count = subcommand_get_options(command, rows); i < count; i++) {
         const struct option_row *row = rows[i];
         if (!row->is_setting)
             continue;
@@ -151,10 +151,10 @@ enum completion completion_print(const char *line) {
         return offer_operands(command, typed, count == 2);
 
     const struct option_row *rows[OPTIONS_MAX];
-    count = subcommand_options(command, rows);
+    count = subcommand_get_options(command, rows);
     for (int i = 0; i < count; i++) {
         struct text help = text_local(OPTION_HELP_BYTES);
-        option_help_add(command, rows[i], &help);
+        option_help_append(command, rows[i], &help);
         if (!rows[i]->is_setting)
             offer(typed, "--", rows[i]->name, help.data);
     }

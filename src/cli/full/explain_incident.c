@@ -11,30 +11,30 @@
 #include "report/incident_summary.h"
 #include "runtime/io/writer.h"
 
-static void add_step(const struct incident_step *step, struct text *out) {
+static void append_step(const struct incident_step *step, struct text *out) {
     struct text line = text_local(INCIDENT_SENTENCE_BYTES);
-    incident_step_add_line(step, &line);
-    text_addf(out, "%s\n", line.data);
+    incident_step_append_line(step, &line);
+    text_appendf(out, "%s\n", line.data);
 }
 
-static void add_omitted_note(uint64_t count, const char *advice, struct text *out) {
-    text_addf(out, "%12s(%s step%s left out: %s)\n", "", short_count(count).data,
-              count == 1 ? " is" : "s are", advice);
+static void append_omitted_note(uint64_t count, const char *advice, struct text *out) {
+    text_appendf(out, "%12s(%s step%s left out: %s)\n", "", short_count(count).data,
+                 count == 1 ? " is" : "s are", advice);
 }
 
-void explain_incident_full(const struct run_record *record, struct text *out) {
+void explain_incident_append_all(const struct run_record *record, struct text *out) {
     int count;
     const struct incident_step *steps = run_record_steps(record, &count);
 
     for (int i = 0; i < count; i++) {
         if (i == RECORD_LIST_MAX / 2 && record->steps.dropped_count > 0)
-            add_omitted_note(record->steps.dropped_count, "-vv prints every event", out);
-        add_step(&steps[i], out);
+            append_omitted_note(record->steps.dropped_count, "-vv prints every event", out);
+        append_step(&steps[i], out);
     }
 }
 
 static bool is_key_step(const struct incident_step *step) {
-    return incident_step_has(step, IS_CONTEXT) || incident_step_has(step, IS_HIGHLIGHTED);
+    return incident_step_has_flag(step, IS_CONTEXT) || incident_step_has_flag(step, IS_HIGHLIGHTED);
 }
 
 /* Returns how many key steps to skip so that a third of those shown come after focus_us. */
@@ -50,12 +50,12 @@ static int count_skipped(const struct run_record *record, int64_t focus_us, int 
     return before + after > shown ? before + after - shown : 0;
 }
 
-void explain_incident_around(const struct run_record *record, int64_t focus_us, int lines_max,
-                             struct text *out) {
+void explain_incident_append_around(const struct run_record *record, int64_t focus_us,
+                                    int lines_max, struct text *out) {
     int count;
     const struct incident_step *steps = run_record_steps(record, &count);
     if (count <= lines_max) {
-        explain_incident_full(record, out);
+        explain_incident_append_all(record, out);
         return;
     }
 
@@ -72,14 +72,14 @@ void explain_incident_around(const struct run_record *record, int64_t focus_us, 
         if (!is_key_step(&steps[i]) || (i != fault && i != last_fault && skipped-- > 0))
             continue;
 
-        add_step(&steps[i], out);
+        append_step(&steps[i], out);
         shown++;
     }
 
-    add_omitted_note((uint64_t)(count - shown) + record->steps.dropped_count, "see -v", out);
+    append_omitted_note((uint64_t)(count - shown) + record->steps.dropped_count, "see -v", out);
 }
 
-void explain_incident_write(const void *record, struct writer *out) {
+void explain_incident_write_json(const void *record, struct writer *out) {
     const struct run_record *run = record;
     int count;
     const struct incident_step *steps = run_record_steps(run, &count);

@@ -12,12 +12,12 @@
 enum { EXPLAIN_INCIDENT_BYTES = (RECORD_LIST_MAX + 1) * INCIDENT_SENTENCE_BYTES };
 
 /* Appends every step. */
-void explain_incident_full(const struct run_record *record, struct text *out);
+void explain_incident_append_all(const struct run_record *record, struct text *out);
 
 /* Appends at most lines_max lines.  If the steps do not fit, keeps only the faults, leader changes
  * and alarming steps around focus_us. */
-void explain_incident_around(const struct run_record *record, int64_t focus_us, int lines_max,
-                             struct text *out);
+void explain_incident_append_around(const struct run_record *record, int64_t focus_us,
+                                    int lines_max, struct text *out);
 
 /* Writes every step as members of the current JSON object.  `record` is a struct run_record. */
-void explain_incident_write(const void *record, struct writer *out);
+void explain_incident_write_json(const void *record, struct writer *out);

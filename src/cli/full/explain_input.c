@@ -59,14 +59,14 @@ static enum err reject_mixed_input(const char *path, const char *description,
 }
 
 static enum err add_trace(struct explain_input *self, const char *path) {
-    return buffer_add(&self->traces, path, strlen(path) + 1) ? ERR_NONE : ERR_NO_MEMORY;
+    return buffer_add(&self->trace_paths, path, strlen(path) + 1) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
 static enum err add_if_trace(struct explain_input *self, const char *dir, const char *name) {
     struct text path = text_local(PATH_MAX);
-    text_add(&path, dir);
-    text_add(&path, path.data[path.length - 1] == '/' ? "" : "/");
-    text_add(&path, name);
+    text_append(&path, dir);
+    text_append(&path, path.data[path.length - 1] == '/' ? "" : "/");
+    text_append(&path, name);
 
     enum file_type content;
     if (!file_type_detect(path.data, &content))
@@ -105,20 +105,20 @@ static enum err list_path(struct explain_input *self, const char *path, enum fil
     if (*content != FILE_TYPE_OTHER)
         return add_trace(self, path);
 
-    const size_t bytes = buffer_bytes(&self->traces);
+    const size_t bytes = buffer_bytes(&self->trace_paths);
     const enum err err = add_saved_traces(self, path);
-    if (buffer_bytes(&self->traces) > bytes)
+    if (buffer_bytes(&self->trace_paths) > bytes)
         *content = FILE_TYPE_TRACE;
     return err;
 }
 
 bool explain_input_has_trace(const struct explain_input *self) {
-    return self->has_traces && self->next_offset < buffer_bytes(&self->traces);
+    return self->has_traces && self->next_offset < buffer_bytes(&self->trace_paths);
 }
 
-enum err explain_input_next_trace(struct explain_input *self, struct trace_source *out,
-                                  const char **name, struct err_info *info) {
-    const char *path = self->traces.data + self->next_offset;
+enum err explain_input_open_next_trace(struct explain_input *self, struct trace_source *out,
+                                       const char **name, struct err_info *info) {
+    const char *path = self->trace_paths.data + self->next_offset;
     self->next_offset += strlen(path) + 1;
     *name = text_equal(path, "-") ? "stdin" : path;
 
@@ -152,7 +152,7 @@ static const char *pipe_name(const char *path, int number, struct text *out) {
         return "stdin";
     if (!text_starts_with(path, "/dev/fd/") && !text_starts_with(path, "/proc/self/fd/"))
         return path;
-    text_addf(out, "pipe%d", number);
+    text_appendf(out, "pipe%d", number);
     return out->data;
 }
 
@@ -207,7 +207,7 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     if (err != ERR_NONE || self->reader == NULL)
         return err;
 
-    err = log_reader_check(self->reader, info);
+    err = log_reader_check_has_logs(self->reader, info);
     if (err != ERR_NONE)
         return err;
 
@@ -256,7 +256,7 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
 void explain_input_close(struct explain_input *self) {
     shards_free(&self->shards);
     results_free(&self->results);
-    free(self->traces.data);
+    free(self->trace_paths.data);
     lines_close(&self->pipe);
     close_logs(self);
 }

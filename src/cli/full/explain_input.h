@@ -25,9 +25,9 @@ struct explain_request {
 /* Only one of the three groups of members is in use: traces, results or logs. */
 struct explain_input {
     bool has_traces;
-    struct buffer traces; /* NUL-terminated paths */
-    size_t next_offset;   /* offset of the next path in `traces` */
-    struct lines pipe;    /* the first trace, if detecting it required opening it */
+    struct buffer trace_paths; /* NUL-terminated paths */
+    size_t next_offset;        /* offset of the next path in `trace_paths` */
+    struct lines pipe;         /* the first trace, if detecting it required opening it */
 
     struct shards shards;
     /* The merged shards; has no kind unless the operands are saved results. */
@@ -48,5 +48,5 @@ void explain_input_close(struct explain_input *self);
 bool explain_input_has_trace(const struct explain_input *self);
 
 /* Opens the next trace like trace_source_open().  Always sets *name, which the input owns. */
-enum err explain_input_next_trace(struct explain_input *self, struct trace_source *out,
-                                  const char **name, struct err_info *info);
+enum err explain_input_open_next_trace(struct explain_input *self, struct trace_source *out,
+                                       const char **name, struct err_info *info);

@@ -15,14 +15,14 @@ enum { EXPLAIN_QUERY_BYTES = 2 * NODES_MAX * EXPLANATION_LINES_MAX * EXPLANATION
 
 /* A query about one event, or else about the nodes at a given time. */
 struct query {
-    uint64_t event;   /* sequence number, from 1; 0: none */
-    int64_t at_us;    /* TIME_NEVER: the end of the run */
-    const char *node; /* borrowed; node letter in either case, or NULL for all nodes */
-    bool wants_rules; /* also list the built-in election's rules and their conditions */
+    uint64_t event_seq; /* sequence number, from 1; 0: none */
+    int64_t at_us;      /* TIME_NEVER: the end of the run */
+    const char *node;   /* borrowed; node letter in either case, or NULL for all nodes */
+    bool shows_rules;   /* also list the built-in election's rules and their conditions */
 };
 
 /* Appends the answer to `query` for a run that ended at end_us.  Returns ERR_USAGE if the event or
  * node does not exist, or the run is of a real system or a service.  Returns ERR_NO_MEMORY if out
  * of memory or the history has dropped events. */
-enum err explain_query_answer(const struct history *history, int64_t end_us,
-                              const struct query *query, struct text *out, struct err_info *info);
+enum err explain_query_execute(const struct history *history, int64_t end_us,
+                               const struct query *query, struct text *out, struct err_info *info);

@@ -59,8 +59,8 @@ static bool wants_timeline(const struct traces_request *request) {
 
 /* ---- checking ---- */
 
-static void note_tolerated(struct trace_check *self, const struct run *run,
-                           const struct event *event) {
+static void record_tolerated_violation(struct trace_check *self, const struct run *run,
+                                       const struct event *event) {
     if (self->tolerated_count == TOLERATED_MAX)
         return;
 
@@ -68,7 +68,7 @@ static void note_tolerated(struct trace_check *self, const struct run *run,
                                            .trace_line = run_trace_line(run, event) };
     struct text line = text_local(2 * RUN_LINE_BYTES);
     run_failure_describe(&tolerated, &self->run.spec, &line);
-    text_add(&line, event->expected ? " (expected)" : " (a failure only with --require)");
+    text_append(&line, event->expected ? " (expected)" : " (a failure only with --require)");
 
     results_add_lines(self->results, &self->tolerated, line.data);
     self->tolerated_count++;
@@ -77,17 +77,17 @@ static void note_tolerated(struct trace_check *self, const struct run *run,
 static void on_event(void *context, const struct run *run, const struct event *event) {
     struct trace_check *self = context;
 
-    event_printer_event(&self->printer, event);
-    run_record_on_event(self->record, event);
+    event_printer_handle_event(&self->printer, event);
+    run_record_handle_event(self->record, event);
     if (self->request->query != NULL)
         history_add(&self->history, event);
     if (event->kind == EVENT_VIOLATION &&
         !monitor_violation_fails_run(&run_session(run)->monitor, event))
-        note_tolerated(self, run, event);
+        record_tolerated_violation(self, run, event);
 }
 
 static void replace_limits(struct trace_header *header, const struct settings *limits) {
-    header->programs.stable |= limits->programs.stable;
+    header->programs.checks_stability |= limits->programs.checks_stability;
     if (settings_have(limits, SETTING_OVERLAP))
         header->programs.overlap_us = limits->programs.overlap_us;
     if (settings_have(limits, SETTING_RECOVER)) {
@@ -116,7 +116,7 @@ static enum err check_trace(struct trace_check *self, struct trace_source *trace
     const struct traces_request *request = self->request;
     struct run_spec *spec = &self->run.spec;
     spec->recording = trace;
-    spec->required = request->required;
+    spec->required_properties = request->required;
     spec->collects_details = true;
     spec->header = trace->header;
     replace_limits(&spec->header, request->limits);
@@ -125,8 +125,8 @@ static enum err check_trace(struct trace_check *self, struct trace_source *trace
         return ERR_NO_MEMORY;
 
     event_printer_begin(&self->printer, request->output.out, request->print_level, &spec->header);
-    run_execute(spec, &(struct run_observer){ self, .before = on_event }, &self->run.result);
-    run_record_end(self->record, self->run.result.end_us);
+    run_execute(spec, &(struct run_observer){ self, .before_event = on_event }, &self->run.result);
+    run_record_finish(self->record, self->run.result.end_us);
     return self->record != NULL && self->record->timeline.is_out_of_memory ? ERR_NO_MEMORY
                                                                            : ERR_NONE;
 }
@@ -136,23 +136,23 @@ static enum err check_trace(struct trace_check *self, struct trace_source *trace
 static void describe_setup(const struct campaign_run *run, struct text *out) {
     const struct trace_header *header = &run->spec.header;
 
-    text_add(out, "trace of ");
+    text_append(out, "trace of ");
     if (header->scenario[0] != '\0')
-        text_addf(out, "%s on ", header->scenario);
-    text_addf(out, "%.300s", phrases_of(header).name);
+        text_appendf(out, "%s on ", header->scenario);
+    text_appendf(out, "%.300s", phrases_of(header).name);
 
     /* The seed reproduces only simulated runs. */
     if (header->engine == ENGINE_SIM)
-        text_addf(out, ", seed %" PRIu64, header->seed);
-    text_addf(out, ": %d nodes, %s\n", header->elect.nodes,
-              compact_timestamp(run->result.end_us).data);
+        text_appendf(out, ", seed %" PRIu64, header->seed);
+    text_appendf(out, ": %d nodes, %s\n", header->elect.nodes,
+                 compact_timestamp(run->result.end_us).data);
 }
 
 /* Returns the time of the first failure, else of an ongoing outage, else of the longest outage. */
 static int64_t find_focus_us(const struct run_result *result) {
     const struct summary *summary = &result->verdict.summary;
     if (result->failure_count > 0)
-        return result->failure[0].event.t_us;
+        return result->failures[0].event.t_us;
     return summary->is_ongoing[SUMMARY_DOWNTIME] ? result->end_us : summary->longest_outage.from_us;
 }
 
@@ -169,17 +169,17 @@ static int count_free_lines(struct trace_check *self, const struct entry *entry)
     return lines > INCIDENT_LINES_MIN ? lines : INCIDENT_LINES_MIN;
 }
 
-static void add_incident(struct trace_check *self, struct entry *entry, struct text *out) {
-    text_add(out, self->tolerated);
+static void append_incident(struct trace_check *self, struct entry *entry, struct text *out) {
+    text_append(out, self->tolerated);
     describe_setup(&self->run, out);
 
     if (self->request->output.audience == FOR_VERBOSE)
-        explain_incident_full(self->record, out);
+        explain_incident_append_all(self->record, out);
     else
-        explain_incident_around(self->record, find_focus_us(&self->run.result),
-                                count_free_lines(self, entry), out);
+        explain_incident_append_around(self->record, find_focus_us(&self->run.result),
+                                       count_free_lines(self, entry), out);
 
-    results_json_add_members(self->results, entry, explain_incident_write, self->record);
+    results_json_add_members(self->results, entry, explain_incident_write_json, self->record);
 }
 
 /* Appends the incident summary, or the answer to the query, to the entry's failures. */
@@ -190,16 +190,16 @@ static enum err add_details(struct trace_check *self, struct entry *entry, struc
         return ERR_NO_MEMORY;
 
     struct text lines = text_init(memory, bytes);
-    text_add(&lines, entry->incident);
+    text_append(&lines, entry->incident);
 
     enum err err = ERR_NONE;
     if (self->request->query != NULL)
-        err = explain_query_answer(&self->history, entry->duration_us, self->request->query, &lines,
-                                   info);
+        err = explain_query_execute(&self->history, entry->duration_us, self->request->query,
+                                    &lines, info);
     else
-        add_incident(self, entry, &lines);
+        append_incident(self, entry, &lines);
 
-    entry->incident = results_copy(self->results, lines.data);
+    entry->incident = results_copy_string(self->results, lines.data);
     free(memory);
     return err;
 }
@@ -256,13 +256,14 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
     self->request = request;
     self->results = &reporter->results;
     self->tolerated = "";
-    run->order.position = self->results->executed++;
+    run->order.position = self->results->runs_executed++;
     run->spec.header.subject = &subject_builtin; /* fallback if the header is unreadable */
 
     struct trace_source trace;
     struct err_info open_error = { "" };
-    enum err err = explain_input_next_trace(input, &trace, &run->spec.source, &open_error);
-    text_copy(run->name, sizeof run->name, run->spec.source);
+    enum err err =
+        explain_input_open_next_trace(input, &trace, &run->spec.source_name, &open_error);
+    text_copy(run->name, sizeof run->name, run->spec.source_name);
     if (err == ERR_NONE && !setup_check_limits(request->limits, &trace.header, info)) {
         err = ERR_USAGE;
     } else {

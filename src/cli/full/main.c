@@ -21,11 +21,11 @@ int main(int argc, char **argv) {
     command_set = full_commands;
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();
-    if (!start_process())
+    if (!start_init_process())
         return EXIT_ENVIRONMENT;
 
     if (argc == 3 && strcmp(argv[1], COMPLETION_ARGUMENT) == 0)
         return (int)completion_print(argv[2]);
 
-    return start_command(argc, argv);
+    return start_run_command(argc, argv);
 }

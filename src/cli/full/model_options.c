@@ -40,10 +40,10 @@ const struct option_row model_options[] = {
     SETTING_FOR(NEEDS(PROGRAM),
             "tells", "K", "maximum number of --tell messages sent",
             TAKES_NUMBER, .max = BOUND_MAX, .default_value = "3", .requires_one_of = WORD_LIST("tell")),
-    SETTING("terms", "T", "maximum term spread; for programs, the highest term (default: the term after each node has been a candidate " STRINGIFY(ELECTION_TRIES) " times)",
+    SETTING("terms", "T", "maximum term spread; for programs, the highest term (default: the term after each node has been a candidate " STRINGIFY(ELECTIONS_PER_NODE) " times)",
             TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX),
     SETTING("channel", "K", "maximum queued messages for a paused node or on a program's link",
-            TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX, .default_value = "2"),
+            TAKES_NUMBER, .min = 1, .max = QUEUE_CAPACITY_MAX, .default_value = "2"),
     SETTING_FOR(NEEDS(ELECTION),
             "hop-ticks", "K", "hop delay in ticks", TAKES_NUMBER, .max = DELAY_TICKS_MAX),
     SETTING_FOR(NEEDS(ELECTION),
@@ -110,27 +110,27 @@ static int read_for_programs(const struct options *options, const struct test_re
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
     out->has_atomic_responses = options_has(options, "whole-answers");
     out->uses_symmetry = !options_is(options, "reduction", "no");
-    out->first_pass = out->uses_symmetry ? FIRST_PASS_STATES : 0;
+    out->first_pass_states = out->uses_symmetry ? FIRST_PASS_STATES : 0;
 
     out->messages = test->messages;
     out->message_count = (uint8_t)test->message_count;
     out->max_injections = small_number(options, "tells");
     out->has_late_bound = options_has(options, "late");
-    out->until_ms =
-        (uint16_t)time_min((test->faults_us + US_PER_MS - 1) / US_PER_MS, EXPLORE_UNTIL_MAX_MS);
+    out->until_ms = (uint16_t)time_min((test->fault_phase_us + US_PER_MS - 1) / US_PER_MS,
+                                       EXPLORE_UNTIL_MAX_MS);
     return EXIT_PASS;
 }
 
 static int read_for_election(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
     out->elect.policy = test->spec.header.elect.policy;
-    out->elect.broken = test->spec.header.elect.broken;
-    out->term_spread = (uint8_t)options_number(options, "terms", EXPLORE_TERMS_MAX);
+    out->elect.broken_rules = test->spec.header.elect.broken_rules;
+    out->max_term_spread = (uint8_t)options_number(options, "terms", EXPLORE_TERMS_MAX);
     out->ticks.hop = (uint8_t)options_number(options, "hop-ticks", 0);
     out->ticks.lease = (uint8_t)options_number(options, "lease-ticks", 0);
     out->has_drift = options_is(options, "clocks", "drift");
     out->has_arbitrary_start = options_is(options, "start", "any");
-    out->faults_between_ticks = options_has(options, "between-ticks");
+    out->faults_only_between_ticks = options_has(options, "between-ticks");
 
     /* Always use relative terms; otherwise the state space is infinite. */
     out->reductions = options_is(options, "reduction", "no") ? 1 << REDUCE_TERMS : REDUCE_ALL;
@@ -145,18 +145,18 @@ static int read_for_election(const struct options *options, const struct test_re
 
 int model_options_read(const struct options *options, const struct test_request *test,
                        struct model_request *out) {
-    const struct number_range nodes = search_model_nodes(test);
+    const struct number_range nodes = search_model_cluster_sizes(test);
     if (nodes.last > EXPLORE_NODES_MAX)
         return setup_usage_error("test: the model checker takes at most %d nodes",
                                  EXPLORE_NODES_MAX);
 
     *out = (struct model_request){
         .config = { .elect.nodes = (uint8_t)nodes.first,
-                    .channel = small_number(options, "channel"),
+                    .queue_capacity = small_number(options, "channel"),
                     .properties = (uint32_t)options_choice_bits(options, "property", UINT32_MAX) },
         .limits = read_limits(options),
         .has_term_bound = options_has(options, "terms"),
-        .allows_unsafe = test->settings->unsafe,
+        .allows_unsafe_timers = test->settings->unsafe,
         .should_shrink = test->should_shrink,
     };
     for (int i = 0; i < BOUND_COUNT; i++) {
@@ -169,5 +169,5 @@ int model_options_read(const struct options *options, const struct test_request 
 
     struct err_info info = { "" };
     const int code = read_for_election(options, test, &out->config);
-    return code != EXIT_PASS ? code : exit_code_report(model_request_complete(out, &info), &info);
+    return code != EXIT_PASS ? code : exit_code_report(model_request_configure(out, &info), &info);
 }

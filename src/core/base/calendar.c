@@ -44,31 +44,31 @@ struct date calendar_date(int64_t us) {
     return date;
 }
 
-void calendar_add_date(struct text *out, int64_t us, enum date_style style) {
+void calendar_append_date(struct text *out, int64_t us, enum date_style style) {
     static const char months[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
     const struct date date = calendar_date(us);
     if (style == DATE_WITH_YEAR)
-        text_addf(out, "%04d-%02d-%02d", date.year, date.month, date.day);
+        text_appendf(out, "%04d-%02d-%02d", date.year, date.month, date.day);
     else
-        text_addf(out, "%s %d", months[date.month - 1], date.day);
+        text_appendf(out, "%s %d", months[date.month - 1], date.day);
 }
 
-void calendar_add_time(struct text *out, int64_t us, int decimals) {
+void calendar_append_time(struct text *out, int64_t us, int decimals) {
     const int64_t of_day_us = calendar_time_of_day(us);
     const int seconds = (int)(of_day_us / US_PER_S);
-    text_addf(out, "%02d:%02d:%02d%s", seconds / 3600, seconds / 60 % 60, seconds % 60,
-              decimals > 0 ? "." : "");
+    text_appendf(out, "%02d:%02d:%02d%s", seconds / 3600, seconds / 60 % 60, seconds % 60,
+                 decimals > 0 ? "." : "");
 
     for (int64_t unit = US_PER_S / 10; decimals > 0 && unit > 0; unit /= 10, decimals--) {
-        text_add_char(out, (char)('0' + of_day_us / unit % 10));
+        text_append_char(out, (char)('0' + of_day_us / unit % 10));
     }
 }
 
-void calendar_add_zone(struct text *out, int32_t zone_s) {
-    const int minutes = zone_s < 0 ? -(zone_s / 60) : zone_s / 60;
-    if (zone_s == 0)
-        text_add(out, "UTC");
+void calendar_append_zone(struct text *out, int32_t utc_offset_s) {
+    const int minutes = utc_offset_s < 0 ? -(utc_offset_s / 60) : utc_offset_s / 60;
+    if (utc_offset_s == 0)
+        text_append(out, "UTC");
     else
-        text_addf(out, "%c%02d:%02d", zone_s < 0 ? '-' : '+', minutes / 60, minutes % 60);
+        text_appendf(out, "%c%02d:%02d", utc_offset_s < 0 ? '-' : '+', minutes / 60, minutes % 60);
 }

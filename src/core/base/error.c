@@ -32,6 +32,6 @@ static int severity(int code) {
     return (size_t)code < COUNT_OF(severities) ? severities[code] : 4; /* a signal */
 }
 
-int exit_code_worse(int a, int b) {
+int exit_code_most_severe(int a, int b) {
     return severity(b) > severity(a) ? b : a;
 }

@@ -289,7 +289,7 @@ const char *json_find(const char *object, const char *name) {
     return NULL;
 }
 
-bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
+bool json_parse_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
     int64_t number;
     if (json_type_of(value) != JSON_INTEGER ||
         !text_parse_int(value, integer_length(value), &number) || number < min || number > max)
@@ -299,7 +299,7 @@ bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
 }
 
 /* Returns the value of four hexadecimal digits. */
-static uint32_t hex_number(const char *digits) {
+static uint32_t parse_hex4(const char *digits) {
     const char copy[5] = { digits[0], digits[1], digits[2], digits[3] };
     return (uint32_t)strtoul(copy, NULL, 16);
 }
@@ -313,8 +313,8 @@ static uint32_t decode_escape(const char **at) {
     if (letter != 'u')
         return (uint32_t)(control != NULL ? unescaped[control - escaped] : letter);
 
-    const uint32_t code = hex_number(*at - 4);
-    const uint32_t low = (*at)[0] == '\\' && (*at)[1] == 'u' ? hex_number(*at + 2) : 0;
+    const uint32_t code = parse_hex4(*at - 4);
+    const uint32_t low = (*at)[0] == '\\' && (*at)[1] == 'u' ? parse_hex4(*at + 2) : 0;
     if (code >= 0xD800 && code < 0xDC00 && low >= 0xDC00 && low < 0xE000) { /* a surrogate pair */
         *at += 6;
         return 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
@@ -328,10 +328,10 @@ void json_decode_string(const char *string, struct text *out) {
         size_t plain = 0;
         while (at[plain] != '"' && at[plain] != '\\')
             plain++;
-        text_add_n(out, at, plain);
+        text_append_n(out, at, plain);
         at += plain;
         if (*at == '\\')
-            text_add_codepoint(out, decode_escape(&at));
+            text_append_codepoint(out, decode_escape(&at));
     }
 }
 
@@ -370,5 +370,5 @@ size_t json_length(const char *value) {
 }
 
 void json_copy_raw(const char *value, struct text *out) {
-    text_add_n(out, value, json_length(value));
+    text_append_n(out, value, json_length(value));
 }

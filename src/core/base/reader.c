@@ -60,7 +60,7 @@ bool reader_failf(struct reader *self, const char *format, ...) {
     struct text message = text_init(self->error.message, sizeof self->error.message);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&message, format, arguments);
+    text_vappendf(&message, format, arguments);
     va_end(arguments);
     self->error.column = reader_column(self);
     self->failed = true;
@@ -72,29 +72,29 @@ bool reader_fail_with(struct reader *self, const char *message) {
 }
 
 /* Appends the text from the current word up to `end` in backquotes, truncated if long. */
-static void quote(const struct reader *self, size_t end, struct text *out) {
+static void append_quoted_input(const struct reader *self, size_t end, struct text *out) {
     size_t stop = self->word_start;
     for (int count = 0; stop < end; stop++) {
         if (!text_is_continuation(self->text[stop]) && count++ == QUOTE_CHARACTERS_MAX)
             break;
     }
 
-    text_add_char(out, '`');
-    text_add_n(out, self->text + self->word_start, stop - self->word_start);
-    text_add(out, stop < end ? "...`" : "`");
+    text_append_char(out, '`');
+    text_append_n(out, self->text + self->word_start, stop - self->word_start);
+    text_append(out, stop < end ? "...`" : "`");
 }
 
 void reader_describe_expected(const struct reader *self, struct text *out) {
     const int count = self->expected_count;
     if (count > 2)
-        text_add(out, "one of ");
+        text_append(out, "one of ");
 
     for (int i = 0; i < count; i++) {
-        text_add_separator(out, i, count, " or ");
+        text_append_separator(out, i, count, " or ");
         const struct expected *item = &self->expected[i];
-        text_addf(out, item->kind == EXPECTED_WORD && count <= 2 ? "`%s`" : "%s", item->text);
+        text_appendf(out, item->kind == EXPECTED_WORD && count <= 2 ? "`%s`" : "%s", item->text);
         if (item->kind == EXPECTED_NODE)
-            text_addf(out, " (A to %c)", last_node_letter(self));
+            text_appendf(out, " (A to %c)", last_node_letter(self));
     }
 }
 
@@ -121,7 +121,7 @@ static const char *suggest_word(const struct reader *self) {
 
 /* Diagnoses common errors in node names: lower case, a letter past the last node, or missing
  * spaces. */
-static void check_node_names(struct reader *self) {
+static void diagnose_node_names(struct reader *self) {
     const char *word = self->text + self->word_start, last = last_node_letter(self);
     const size_t length = self->word_end - self->word_start;
     if (length == 1 && word[0] >= 'a' && word[0] <= tolower(last))
@@ -135,7 +135,7 @@ static void check_node_names(struct reader *self) {
     for (size_t i = 0; i < length; i++) {
         if (word[i] < 'A' || word[i] > last)
             return;
-        text_addf(&separated, "%s%c", i > 0 ? " " : "", word[i]);
+        text_appendf(&separated, "%s%c", i > 0 ? " " : "", word[i]);
     }
 
     (void)reader_failf(self, "separate the names: `%s`", separated.data);
@@ -155,13 +155,13 @@ bool reader_fail(struct reader *self) {
     if (!reader_has_word(self))
         return reader_failf(self, "the line ends here, but expected %s", expected.data);
 
-    quote(self, self->word_end, &word);
+    append_quoted_input(self, self->word_end, &word);
     if (self->expected_count == 1 && is_expected(self, EXPECTED_END))
         return reader_failf(self, "unexpected %s: expected the end of the line", word.data);
 
     /* The first error wins, so try the most specific messages first. */
     if (is_expected(self, EXPECTED_NODE))
-        check_node_names(self);
+        diagnose_node_names(self);
     int64_t number;
     if (is_expected(self, EXPECTED_DURATION) &&
         text_parse_int(self->text + self->word_start, self->word_end - self->word_start, &number))
@@ -462,7 +462,7 @@ bool reader_json_message(struct reader *self, char *out, size_t bytes) {
         self->word_start += error_offset;
         if (!reader_has_word(self))
             return reader_failf(self, "this is not JSON: it ends too early");
-        quote(self, self->length, &rest);
+        append_quoted_input(self, self->length, &rest);
         return reader_failf(self, "this is not JSON: unexpected %s", rest.data);
     }
 
@@ -485,7 +485,7 @@ bool reader_quoted(struct reader *self, char *out, size_t bytes) {
     for (size_t at = self->word_start + 1; at < end; at++) {
         if (self->text[at] == '\\')
             at++;
-        text_add_char(&text, self->text[at]);
+        text_append_char(&text, self->text[at]);
     }
 
     if (text.truncated)
@@ -497,12 +497,12 @@ bool reader_quoted(struct reader *self, char *out, size_t bytes) {
     return advance(self);
 }
 
-void reader_print_quoted(const char *string, struct text *out) {
-    text_add(out, " \"");
+void reader_append_quoted(const char *string, struct text *out) {
+    text_append(out, " \"");
     for (const char *at = string; *at != '\0'; at++) {
         if (*at == '"' || *at == '\\')
-            text_add_char(out, '\\');
-        text_add_char(out, *at);
+            text_append_char(out, '\\');
+        text_append_char(out, *at);
     }
-    text_add_char(out, '"');
+    text_append_char(out, '"');
 }

@@ -21,11 +21,11 @@ struct text text_init(char *buffer, size_t bytes) {
     return (struct text){ .data = buffer, .capacity = bytes };
 }
 
-void text_add_n(struct text *self, const char *string, size_t length) {
+void text_append_n(struct text *self, const char *string, size_t length) {
     /* On overflow, append byte by byte to truncate at a character boundary. */
     if (self->truncated || length >= self->capacity - self->length) {
         for (size_t i = 0; i < length; i++)
-            text_add_char(self, string[i]);
+            text_append_char(self, string[i]);
         return;
     }
 
@@ -35,11 +35,11 @@ void text_add_n(struct text *self, const char *string, size_t length) {
     self->data[self->length] = '\0';
 }
 
-void text_add(struct text *self, const char *string) {
-    text_add_n(self, string, strlen(string));
+void text_append(struct text *self, const char *string) {
+    text_append_n(self, string, strlen(string));
 }
 
-void text_add_char(struct text *self, char c) {
+void text_append_char(struct text *self, char c) {
     if (!self->truncated && self->length + 1 < self->capacity) {
         self->data[self->length++] = c;
         self->data[self->length] = '\0';
@@ -58,22 +58,22 @@ void text_add_char(struct text *self, char c) {
     self->truncated = true;
 }
 
-void text_add_spaces(struct text *self, int count) {
+void text_append_spaces(struct text *self, int count) {
     for (int i = 0; i < count; i++)
-        text_add_char(self, ' ');
+        text_append_char(self, ' ');
 }
 
-void text_add_codepoint(struct text *self, uint32_t code) {
+void text_append_codepoint(struct text *self, uint32_t code) {
     static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
     const int continuation_bytes = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
-    text_add_char(self, (char)(lead[continuation_bytes] | code >> 6 * continuation_bytes));
+    text_append_char(self, (char)(lead[continuation_bytes] | code >> 6 * continuation_bytes));
     for (int i = continuation_bytes - 1; i >= 0; i--)
-        text_add_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
+        text_append_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
 }
 
 void text_copy(char *out, size_t bytes, const char *string) {
     struct text text = text_init(out, bytes);
-    text_add(&text, string);
+    text_append(&text, string);
 }
 
 /* ---- untrusted text ---- */
@@ -108,27 +108,27 @@ static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprinta
     return code;
 }
 
-size_t text_add_escaped_char(struct text *self, const char *string) {
+size_t text_append_escaped_char(struct text *self, const char *string) {
     size_t bytes;
     bool unprintable;
     if (*string >= 0x20 && *string < 0x7f) { /* fast path */
-        text_add_char(self, *string);
+        text_append_char(self, *string);
         return 1;
     }
 
     uint32_t code = next_codepoint(string, &bytes, &unprintable);
     if (!unprintable) {
-        text_add_n(self, string, bytes);
+        text_append_n(self, string, bytes);
         return bytes;
     }
 
     if (code > 0xffff) { /* a UTF-16 surrogate pair, as in JSON */
         /* Simplified from 0xd800 + ((code - 0x10000) >> 10). */
-        text_addf(self, "\\u%04x", 0xd7c0 + (code >> 10));
+        text_appendf(self, "\\u%04x", 0xd7c0 + (code >> 10));
         code = 0xdc00 | (code & 0x3ffu);
     }
 
-    text_addf(self, "\\u%04x", code);
+    text_appendf(self, "\\u%04x", code);
     return bytes;
 }
 
@@ -141,50 +141,50 @@ static bool needs_quotes(const char *word) {
     return false;
 }
 
-void text_add_shell_word(struct text *self, const char *word) {
+void text_append_shell_word(struct text *self, const char *word) {
     bool unprintable = false;
     for (size_t at = 0, bytes; word[at] != '\0' && !unprintable; at += bytes)
         (void)next_codepoint(word + at, &bytes, &unprintable);
     if (!unprintable) {
-        text_add_posix_quoted(self, word);
+        text_append_posix_quoted(self, word);
         return;
     }
 
-    text_add(self, "$'");
+    text_append(self, "$'");
     for (size_t bytes; *word != '\0'; word += bytes) {
         (void)next_codepoint(word, &bytes, &unprintable);
         if (*word == '\'' || *word == '\\')
-            text_add_char(self, '\\');
+            text_append_char(self, '\\');
         if (!unprintable)
-            text_add_n(self, word, bytes);
+            text_append_n(self, word, bytes);
         for (size_t i = 0; unprintable && i < bytes; i++)
-            text_addf(self, "\\x%02x", (unsigned char)word[i]);
+            text_appendf(self, "\\x%02x", (unsigned char)word[i]);
     }
 
-    text_add_char(self, '\'');
+    text_append_char(self, '\'');
 }
 
-void text_add_shell_path(struct text *self, const char *path) {
+void text_append_shell_path(struct text *self, const char *path) {
     /* A lone "-" stands for stdin or stdout. */
     if (path[0] == '-' && path[1] != '\0')
-        text_add(self, "./");
-    text_add_shell_word(self, path);
+        text_append(self, "./");
+    text_append_shell_word(self, path);
 }
 
-void text_add_posix_quoted(struct text *self, const char *argument) {
+void text_append_posix_quoted(struct text *self, const char *argument) {
     const bool quotes = *argument == '\0' || needs_quotes(argument);
     if (quotes)
-        text_add_char(self, '\'');
+        text_append_char(self, '\'');
 
     for (; *argument != '\0'; argument++) {
         if (*argument == '\'')
-            text_add(self, "'\\''");
+            text_append(self, "'\\''");
         else
-            text_add_char(self, *argument);
+            text_append_char(self, *argument);
     }
 
     if (quotes)
-        text_add_char(self, '\'');
+        text_append_char(self, '\'');
 }
 
 /* Returns the display width of the first character after escaping, and sets *bytes to its length.
@@ -210,7 +210,7 @@ int text_columns(const char *string) {
     return columns;
 }
 
-size_t text_fit(const char *string, int columns) {
+size_t text_fitting_length(const char *string, int columns) {
     size_t length = 0;
     for (size_t bytes; string[length] != '\0'; length += bytes) {
         columns -= next_columns(string + length, &bytes);
@@ -221,8 +221,8 @@ size_t text_fit(const char *string, int columns) {
     return length;
 }
 
-size_t text_fit_words(const char *text, int columns) {
-    const size_t fitting = text_fit(text, columns > 0 ? columns : 0);
+size_t text_fitting_words_length(const char *text, int columns) {
+    const size_t fitting = text_fitting_length(text, columns > 0 ? columns : 0);
     if (text[fitting] == '\0')
         return fitting;
 
@@ -250,9 +250,9 @@ size_t text_fit_words(const char *text, int columns) {
 
 /* Appends an escaped string for %s.  `spec` is the conversion without its letter, such as
  * "%-12.40". */
-static void add_padded_string(struct text *self, const char *spec, const char *string) {
+static void append_padded_string(struct text *self, const char *spec, const char *string) {
     while (spec[1] == '\0' && *string != '\0')
-        string += text_add_escaped_char(self, string);
+        string += text_append_escaped_char(self, string);
     if (spec[1] == '\0')
         return; /* no width or precision */
 
@@ -267,18 +267,18 @@ static void add_padded_string(struct text *self, const char *spec, const char *s
         padding -= next_columns(stop, &bytes);
 
     for (; width > 0 && padding > 0; padding--)
-        text_add_char(self, ' ');
+        text_append_char(self, ' ');
     while (string < stop)
-        string += text_add_escaped_char(self, string);
+        string += text_append_escaped_char(self, string);
     for (; padding > 0; padding--)
-        text_add_char(self, ' ');
+        text_append_char(self, ' ');
 }
 
-void text_vaddf(struct text *self, const char *format, va_list arguments) {
+void text_vappendf(struct text *self, const char *format, va_list arguments) {
     /* snprintf() formats the numbers; strings and characters are escaped here. */
     while (*format != '\0') {
         if (*format != '%') {
-            text_add_char(self, *format++);
+            text_append_char(self, *format++);
             continue;
         }
 
@@ -288,30 +288,30 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
         int longs = 0;
         do {
             if (*format == '*')
-                text_add_int(&spec, va_arg(arguments, int));
+                text_append_int(&spec, va_arg(arguments, int));
             else if (*format == 'l' || *format == 'z')
                 longs++;
             else
-                text_add_char(&spec, *format);
+                text_append_char(&spec, *format);
         } while (strchr("scduxXfg%", *++format) == NULL);
 
         const char letter = *format++;
         if (letter == 's') {
             const char *string = va_arg(arguments, const char *);
-            add_padded_string(self, spec.data, string != NULL ? string : "(null)");
+            append_padded_string(self, spec.data, string != NULL ? string : "(null)");
             continue;
         }
 
         if (letter == 'c' || letter == '%') {
             value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
-            add_padded_string(self, spec.data, value);
+            append_padded_string(self, spec.data, value);
             continue;
         }
 
         /* Fetch each integer as its actual type and print it as intmax_t or uintmax_t. */
         if (letter != 'f' && letter != 'g')
-            text_add_char(&spec, 'j');
-        text_add_char(&spec, letter);
+            text_append_char(&spec, 'j');
+        text_append_char(&spec, letter);
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
         if (letter == 'f' || letter == 'g') {
@@ -331,7 +331,7 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
             (void)snprintf(value, sizeof value, spec.data, number);
         }
 #pragma GCC diagnostic pop
-        text_add(self, value);
+        text_append(self, value);
     }
 }
 
@@ -339,26 +339,26 @@ char *text_format(char *out, size_t bytes, const char *format, ...) {
     struct text text = text_init(out, bytes);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
     return out;
 }
 
-void text_addf(struct text *self, const char *format, ...) {
+void text_appendf(struct text *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(self, format, arguments);
+    text_vappendf(self, format, arguments);
     va_end(arguments);
 }
 
 /* ---- numbers, times, names ------------------------------------------------------------- */
 
-void text_add_int(struct text *self, int64_t value) {
-    /* text_addf() cannot be used here, because it calls this function. */
+void text_append_int(struct text *self, int64_t value) {
+    /* text_appendf() cannot be used here, because it calls this function. */
     char digits[20];
     size_t count = 0;
     if (value < 0)
-        text_add_char(self, '-');
+        text_append_char(self, '-');
 
     do {
         digits[count++] = (char)('0' + llabs(value % 10));
@@ -366,7 +366,7 @@ void text_add_int(struct text *self, int64_t value) {
     } while (value != 0);
 
     while (count > 0)
-        text_add_char(self, digits[--count]);
+        text_append_char(self, digits[--count]);
 }
 
 struct short_text short_decimal(int64_t value, int64_t unit) {
@@ -382,9 +382,9 @@ struct short_text short_decimal(int64_t value, int64_t unit) {
     return short_format("%" PRId64 ".%0*" PRId64, value / unit, digits, fraction);
 }
 
-void text_add_separator(struct text *self, int index, int count, const char *last) {
+void text_append_separator(struct text *self, int index, int count, const char *last) {
     if (index > 0)
-        text_add(self, index + 1 == count ? last : ", ");
+        text_append(self, index + 1 == count ? last : ", ");
 }
 
 /* Joins node letters with `between`, using `last` as the final separator. */
@@ -394,8 +394,8 @@ static struct short_text join_nodes(struct node_set set, const char *between, co
     for (uint8_t node = set_first(set); node != NODE_NONE; node = set_first(set)) {
         set = set_without(set, node);
         if (text.length > 0)
-            text_add(&text, set_is_empty(set) ? last : between);
-        text_add_char(&text, node_letter(node));
+            text_append(&text, set_is_empty(set) ? last : between);
+        text_append_char(&text, node_letter(node));
     }
 
     return out;
@@ -468,12 +468,12 @@ struct short_text short_symbolic_duration(struct duration duration) {
 struct short_text short_count(uint64_t count) {
     struct short_text out;
     struct text digits = text_local(24), text = text_init(out.data, sizeof out.data);
-    text_addf(&digits, "%" PRIu64, count);
+    text_appendf(&digits, "%" PRIu64, count);
 
     for (size_t i = 0; i < digits.length; i++) {
         if (i > 0 && (digits.length - i) % 3 == 0)
-            text_add_char(&text, ',');
-        text_add_char(&text, digits.data[i]);
+            text_append_char(&text, ',');
+        text_append_char(&text, digits.data[i]);
     }
 
     return out;
@@ -490,13 +490,13 @@ struct short_text short_format(const char *format, ...) {
     struct text text = text_init(out.data, sizeof out.data);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
     return out;
 }
 
 struct short_text short_time(int64_t us) {
-    if (us == TIME_PAST || us == TIME_NEVER)
+    if (us == TIME_DISTANT_PAST || us == TIME_NEVER)
         return short_format("-");
 
     const char *sign = us < 0 ? "-" : "";
@@ -692,8 +692,8 @@ bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
 }
 
 enum {
-    NEAREST_WORD_MAX = 32,
-    LONG_WORD = 7, /* words of this length or more tolerate two edits */
+    MATCH_LENGTH_MAX = 32,
+    LONG_WORD_LENGTH = 7, /* words of this length or more tolerate two edits */
 };
 
 static bool is_same_letter(char a, char b) {
@@ -705,10 +705,10 @@ static size_t min_size(size_t a, size_t b) {
 }
 
 /* Returns the optimal string alignment distance between `a` and `b`: insertions, deletions,
- * substitutions and adjacent swaps.  Both lengths must be at most NEAREST_WORD_MAX. */
+ * substitutions and adjacent swaps.  Both lengths must be at most MATCH_LENGTH_MAX. */
 static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
     /* edits[i][j] is the distance between a[0, i) and b[0, j). */
-    size_t edits[NEAREST_WORD_MAX + 1][NEAREST_WORD_MAX + 1] = { { 0 } };
+    size_t edits[MATCH_LENGTH_MAX + 1][MATCH_LENGTH_MAX + 1] = { { 0 } };
     for (size_t j = 0; j <= b_length; j++)
         edits[0][j] = j;
 
@@ -731,16 +731,16 @@ const char *text_closest_match(const char *word, const char *const *words, size_
     const size_t length = strlen(word);
     const char *best = NULL;
     size_t best_distance = SIZE_MAX;
-    if (length == 0 || length > NEAREST_WORD_MAX)
+    if (length == 0 || length > MATCH_LENGTH_MAX)
         return NULL;
 
     for (size_t i = 0; i < count; i++) {
         const size_t other = strlen(words[i]);
-        if (other > NEAREST_WORD_MAX)
+        if (other > MATCH_LENGTH_MAX)
             continue;
 
         const size_t distance = edit_distance(word, length, words[i], other);
-        const size_t allowed = min_size(length, other) >= LONG_WORD ? 2 : 1;
+        const size_t allowed = min_size(length, other) >= LONG_WORD_LENGTH ? 2 : 1;
         if (distance <= allowed && distance < best_distance) {
             best = words[i];
             best_distance = distance;

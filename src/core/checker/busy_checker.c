@@ -1,9 +1,9 @@
 /* Separates certain failures from those that machine load can explain.
  *
  * Lost writes, crashes and safety violations are always certain.  A missed time limit is uncertain
- * if busy_explains() it, so this module tracks the length of the overrun.  An EVENT_BUSY arrives
- * after the delay that it reports, so the classification can change until the run ends.  It depends
- * only on events, so rechecking a trace gives the same result.
+ * if busy_explains_overrun() it, so this module tracks the length of the overrun.  An EVENT_BUSY
+ * arrives after the delay that it reports, so the classification can change until the run ends.  It
+ * depends only on events, so rechecking a trace gives the same result.
  */
 #include "core/checker/busy_checker.h"
 
@@ -29,16 +29,16 @@
 
 struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us,
                                               enum overdue_kind overdue) {
-    return (struct timed_failure){ .miss = { .from_us = time_minus(until_us, limit_us),
-                                             .until_us = until_us },
+    return (struct timed_failure){ .missed_limit = { .from_us = time_minus(until_us, limit_us),
+                                                     .until_us = until_us },
                                    .overdue = overdue };
 }
 
 /* Returns the interval on which a violation depends; it is empty if the violation is certain. */
-static struct timed_failure span_of_violation(const struct monitor *monitor,
-                                              const struct event *event) {
+static struct timed_failure timed_failure_from_violation(const struct monitor *monitor,
+                                                         const struct event *event) {
     const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
-    const int64_t t_us = event_violated_us(event);
+    const int64_t t_us = event_violation_start_us(event);
 
     switch ((enum property)event->property) {
     case PROPERTY_FIRST_ELECTION:
@@ -51,27 +51,30 @@ static struct timed_failure span_of_violation(const struct monitor *monitor,
             return timed_failure_from_limit(t_us, t_us, OVERDUE_OUTAGE);
         return timed_failure_from_limit(monitor->header.max_downtime_us, t_us, OVERDUE_OUTAGE);
     case PROPERTY_NODE_PROTOCOL:
-        return (struct timed_failure){ .miss.from_us = monitor->busy.error_from_us,
-                                       .miss.until_us = monitor->busy.error_until_us };
+        return (struct timed_failure){ .missed_limit.from_us = monitor->busy.error_from_us,
+                                       .missed_limit.until_us = monitor->busy.error_until_us };
     default:
-        return checker->span != NULL ? checker->span(monitor, event) : TIMED_FAILURE_CERTAIN;
+        return checker->timed_failure != NULL ? checker->timed_failure(monitor, event)
+                                              : TIMED_FAILURE_CERTAIN;
     }
 }
 
-static struct timed_failure span_of(const struct monitor *monitor, const struct event *event) {
+static struct timed_failure timed_failure_from_event(const struct monitor *monitor,
+                                                     const struct event *event) {
     if (event->kind == EVENT_VIOLATION)
-        return span_of_violation(monitor, event);
+        return timed_failure_from_violation(monitor, event);
 
     return (struct timed_failure){
-        .miss.from_us = event->span_from_us,
-        .miss.until_us = event->span_until_us,
+        .missed_limit.from_us = event->span_from_us,
+        .missed_limit.until_us = event->span_until_us,
         .overdue = event->is_leaderless ? OVERDUE_OUTAGE : OVERDUE_UNTRACKED,
     };
 }
 
 static bool is_certain(const struct monitor *monitor, const struct timed_failure *timed) {
     const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
-    if (monitor->header.engine != ENGINE_THREADS || timed->miss.from_us >= timed->miss.until_us)
+    if (monitor->header.engine != ENGINE_THREADS ||
+        timed->missed_limit.from_us >= timed->missed_limit.until_us)
         return true;
     return timed->overdue == OVERDUE_OUTAGE && checker->is_outage_certain != NULL &&
            checker->is_outage_certain(&monitor->state);
@@ -79,16 +82,16 @@ static bool is_certain(const struct monitor *monitor, const struct timed_failure
 
 /* ---- measuring the overrun ---- */
 
-/* Returns the end, as of now_us, of the outage in progress at at_us, or TIME_PAST. */
+/* Returns the end, as of now_us, of the outage in progress at at_us, or TIME_DISTANT_PAST. */
 static int64_t outage_end_us(const struct state *state, int64_t at_us, int64_t now_us) {
     const struct summary_source *source = summary_source_of(state);
     const struct outage outage = source->longest_outage != NULL
                                      ? source->longest_outage(state, at_us, now_us)
                                      : state_availability(state, now_us).last_outage;
-    return outage.from_us <= at_us ? outage.from_us + outage.length_us : TIME_PAST;
+    return outage.from_us <= at_us ? outage.from_us + outage.length_us : TIME_DISTANT_PAST;
 }
 
-static void update_miss(struct missed_limit *miss, int64_t lasted_us, bool is_ongoing) {
+static void update_overrun(struct missed_limit *miss, int64_t lasted_us, bool is_ongoing) {
     miss->overrun_until_us = time_max(miss->overrun_until_us, lasted_us);
     miss->has_ended = !is_ongoing && miss->overrun_until_us > miss->until_us;
 }
@@ -97,17 +100,17 @@ static void update_miss(struct missed_limit *miss, int64_t lasted_us, bool is_on
 static void track_outage(struct missed_limit *miss, const struct state *state) {
     const int64_t lasted_us = outage_end_us(state, miss->until_us, state->now_us);
     const int64_t soon_us = time_plus(state->now_us, US_PER_S);
-    update_miss(miss, lasted_us, outage_end_us(state, miss->until_us, soon_us) > lasted_us);
+    update_overrun(miss, lasted_us, outage_end_us(state, miss->until_us, soon_us) > lasted_us);
 }
 
-static bool is_split(const struct state *state) {
+static bool has_split_brain(const struct state *state) {
     return !set_is_empty(summary_split_brain_at(state, state->now_us));
 }
 
 /* Updates how long the failure condition has lasted. */
 static void track_failure(struct timed_failure *self, const struct state *state) {
     const struct availability now = state_availability(state, state->now_us);
-    struct missed_limit *miss = &self->miss;
+    struct missed_limit *miss = &self->missed_limit;
 
     switch (self->overdue) {
     case OVERDUE_UNTRACKED:
@@ -117,28 +120,28 @@ static void track_failure(struct timed_failure *self, const struct state *state)
         break;
     case OVERDUE_FIRST_LEADER:
         if (!miss->has_ended)
-            update_miss(miss, state->now_us, now.failovers.leader == NODE_NONE);
+            update_overrun(miss, state->now_us, now.failovers.leader == NODE_NONE);
         break;
     case OVERDUE_OVERLAP:
         if (!miss->has_ended)
-            update_miss(miss, state->now_us, now.has_conflict);
+            update_overrun(miss, state->now_us, now.has_conflict);
         break;
     case OVERDUE_SPLIT_BRAIN_TOTAL:
-        update_miss(miss,
-                    miss->from_us + summary_of(state, state->now_us).split_brain_us -
-                        self->uncounted_us,
-                    is_split(state));
+        update_overrun(miss,
+                       miss->from_us + summary_of(state, state->now_us).split_brain_us -
+                           self->initial_total_us,
+                       has_split_brain(state));
         break;
     }
 }
 
-static bool is_downtime_violation(const struct main_failure *failure) {
+static bool is_downtime_violation(const struct ranked_failure *failure) {
     return failure->is_violation && failure->property == PROPERTY_DOWNTIME_LIMIT;
 }
 
 /* Classifies why the cluster does not have exactly one leader. */
 static enum overdue_kind classify_outage(const struct state *state,
-                                         const struct main_failure *failure) {
+                                         const struct ranked_failure *failure) {
     if (state->availability.failovers.leader == NODE_NONE)
         return OVERDUE_FIRST_LEADER;
     return state->availability.has_conflict && !is_downtime_violation(failure) ? OVERDUE_OVERLAP
@@ -148,21 +151,22 @@ static enum overdue_kind classify_outage(const struct state *state,
 /* ---- classification ---- */
 
 /* On a tie, keeps *main. */
-static void keep_higher_rank(struct main_failure *main, const struct main_failure *other) {
+static void keep_higher_rank(struct ranked_failure *main, const struct ranked_failure *other) {
     if (other->rank > main->rank)
         *main = *other;
 }
 
 static void classify_failure(const struct monitor *monitor, const struct timed_failure *timed,
-                             struct main_failure *certain, struct main_failure *uncertain) {
-    keep_higher_rank(busy_explains(&monitor->state.busy, &timed->miss) ? uncertain : certain,
+                             struct ranked_failure *certain, struct ranked_failure *uncertain) {
+    keep_higher_rank(busy_explains_overrun(&monitor->state.busy, &timed->missed_limit) ? uncertain
+                                                                                       : certain,
                      &timed->failure);
 }
 
-bool busy_checker_main_failure(const struct monitor *monitor, struct main_failure *out) {
+bool busy_checker_main_failure(const struct monitor *monitor, struct ranked_failure *out) {
     const struct busy_checker *self = &monitor->busy;
-    struct main_failure certain = self->certain, uncertain = self->uncertain;
-    for (int i = 0; i < self->count; i++)
+    struct ranked_failure certain = self->certain, uncertain = self->uncertain;
+    for (int i = 0; i < self->timed_count; i++)
         classify_failure(monitor, &self->timed[i], &certain, &uncertain);
 
     *out = certain.rank > 0 ? certain : uncertain;
@@ -170,26 +174,26 @@ bool busy_checker_main_failure(const struct monitor *monitor, struct main_failur
 }
 
 void busy_checker_add_failure(struct monitor *monitor, const struct event *event,
-                              const struct main_failure *failure) {
+                              const struct ranked_failure *failure) {
     struct busy_checker *self = &monitor->busy;
-    struct timed_failure timed = span_of(monitor, event);
+    struct timed_failure timed = timed_failure_from_event(monitor, event);
     if (is_certain(monitor, &timed)) {
         keep_higher_rank(&self->certain, failure);
         return;
     }
 
-    if (self->count == TIMED_FAILURES_MAX) {
+    if (self->timed_count == TIMED_FAILURES_MAX) {
         classify_failure(monitor, &self->timed[0], &self->certain, &self->uncertain);
-        memmove(self->timed, self->timed + 1, (size_t)--self->count * sizeof *self->timed);
+        memmove(self->timed, self->timed + 1, (size_t)--self->timed_count * sizeof *self->timed);
     }
 
     timed.failure = *failure;
     if (timed.overdue == OVERDUE_OUTAGE)
         timed.overdue = classify_outage(&monitor->state, failure);
-    self->timed[self->count++] = timed;
+    self->timed[self->timed_count++] = timed;
 }
 
-bool busy_checker_event(struct monitor *monitor, const struct event *event) {
+bool busy_checker_handle_event(struct monitor *monitor, const struct event *event) {
     struct busy_checker *self = &monitor->busy;
     if (event->kind == EVENT_ERROR) {
         self->error_from_us = event->span_from_us;
@@ -198,20 +202,21 @@ bool busy_checker_event(struct monitor *monitor, const struct event *event) {
 
     /* Downtime added by a later fault is irrelevant to an earlier deadline. */
     const bool is_fault = event->kind == EVENT_COMMAND && command_is_fault(&event->command);
-    for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
+    for (struct timed_failure *timed = self->timed; timed < self->timed + self->timed_count;
+         timed++) {
         track_failure(timed, &monitor->state);
         if (is_fault && timed->overdue == OVERDUE_OUTAGE && !is_downtime_violation(&timed->failure))
             timed->overdue = OVERDUE_UNTRACKED;
     }
 
-    return self->count > 0;
+    return self->timed_count > 0;
 }
 
 /* Returns when the overrun will exceed the load-induced delay, which may still be growing. */
-static int64_t outlasts_waiting_us(const struct state *state, const struct missed_limit *miss) {
+static int64_t certain_after_us(const struct state *state, const struct missed_limit *miss) {
     const int64_t waited_us = busy_waited_us(&state->busy, miss->from_us, state->now_us);
     if (waited_us == 0)
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     return time_plus(miss->until_us,
                      time_min(time_plus(waited_us, UNREPORTED_WAIT_US), state->wait_timeout_us));
@@ -219,14 +224,13 @@ static int64_t outlasts_waiting_us(const struct state *state, const struct misse
 
 int64_t busy_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct busy_checker *self = &monitor->busy;
-    int64_t pending_until_us = TIME_PAST;
+    int64_t pending_until_us = TIME_DISTANT_PAST;
 
-    for (int i = 0; i < self->count; i++) {
-        const struct missed_limit *miss = &self->timed[i].miss;
+    for (int i = 0; i < self->timed_count; i++) {
+        const struct missed_limit *miss = &self->timed[i].missed_limit;
         if (self->timed[i].overdue != OVERDUE_UNTRACKED && !miss->has_ended &&
             miss->from_us <= planned_end_us)
-            pending_until_us =
-                time_max(pending_until_us, outlasts_waiting_us(&monitor->state, miss));
+            pending_until_us = time_max(pending_until_us, certain_after_us(&monitor->state, miss));
     }
 
     return pending_until_us;

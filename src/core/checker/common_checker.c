@@ -2,7 +2,7 @@
  *
  * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the two hooks
  * at the end of this file.  Lists, help, reports and `expect violation` are generated from the row.
- * For example, in common_checker_before():
+ * For example, in common_checker_before_event():
  *
  *    if (event->kind == EVENT_SEND && monitor->state.node[event->from].paused)
  *        violations_add(&monitor->found, PROPERTY_QUIET_PAUSE, "%s sends while paused",
@@ -113,7 +113,7 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
         uint64_t *last = &self->last_delivered[from][to];
         if (!monitor->state.node[to].live)
             report_message(monitor, event, "was delivered to a node that is down");
-        if (!cuts_reach(&monitor->state.cuts, from, to))
+        if (!cuts_can_reach(&monitor->state.cuts, from, to))
             report_message(monitor, event, "was delivered across a partition");
         else if (monitor->state.cuts.generation[from][to] != message->generation)
             report_message(monitor, event,
@@ -189,12 +189,12 @@ int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t p
         state_availability(&monitor->state, time_max(planned_end_us, monitor->state.now_us));
     const int64_t outage_us = outage_deadline_us(monitor, &now);
     const bool is_pending = outage_us != TIME_NEVER && now.last_outage.from_us <= planned_end_us;
-    return is_pending ? outage_us : TIME_PAST;
+    return is_pending ? outage_us : TIME_DISTANT_PAST;
 }
 
 /* ---- hooks ---- */
 
-void common_checker_before(struct monitor *monitor, const struct event *event) {
+void common_checker_before_event(struct monitor *monitor, const struct event *event) {
     /* A message that was delivered and then ignored has both a DELIVER and a DROP event. */
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->drop_reason].arrived;
     if (event->kind == EVENT_SEND)
@@ -203,7 +203,7 @@ void common_checker_before(struct monitor *monitor, const struct event *event) {
         check_arrival(monitor, event, !lost);
 }
 
-void common_checker_time(struct monitor *monitor, int64_t now_us) {
+void common_checker_handle_time(struct monitor *monitor, int64_t now_us) {
     if (monitor->header.max_downtime_us != 0 && state_is_ready(&monitor->state))
         check_outage(monitor, now_us);
 }

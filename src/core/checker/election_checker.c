@@ -16,42 +16,42 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 
-static void election_before(struct monitor *monitor, const struct event *event) {
+static void election_before_event(struct monitor *monitor, const struct event *event) {
     if (!monitor_is_annotation(event))
-        safety_checker_event(&monitor->safety, event, &monitor->found);
+        safety_checker_handle_event(&monitor->safety, event, &monitor->found);
 }
 
-static void election_after(struct monitor *monitor, const struct event *event) {
+static void election_after_event(struct monitor *monitor, const struct event *event) {
     /* Fast path: messages cannot affect the liveness checker while it is idle. */
     const bool is_message =
         event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     const bool idle = is_message && event->t_us < monitor->liveness.idle_until_us;
     if (monitor->liveness.is_enabled && !idle && !monitor_is_annotation(event))
-        liveness_checker_event(monitor, event);
+        liveness_checker_handle_event(monitor, event);
 }
 
 /* No liveness deadline can expire before idle_until_us. */
-static void election_time(struct monitor *monitor, int64_t now_us) {
+static void election_handle_time(struct monitor *monitor, int64_t now_us) {
     (void)now_us;
     if (monitor->liveness.is_enabled &&
         violations_is_overdue(&monitor->found, monitor->liveness.idle_until_us))
-        liveness_checker_time(monitor);
+        liveness_checker_handle_time(monitor);
 }
 
-static struct timed_failure election_span(const struct monitor *monitor,
-                                          const struct event *violation) {
+static struct timed_failure election_timed_failure(const struct monitor *monitor,
+                                                   const struct event *violation) {
     if (violation->property != PROPERTY_RECOVERY)
         return TIMED_FAILURE_CERTAIN;
-    return timed_failure_from_limit(monitor->liveness.bound_us, event_violated_us(violation),
+    return timed_failure_from_limit(monitor->liveness.bound_us, event_violation_start_us(violation),
                                     OVERDUE_OUTAGE);
 }
 
-/* Returns the recovery deadline if its timer started by planned_end_us, or TIME_PAST. */
+/* Returns the recovery deadline if its timer started by planned_end_us, or TIME_DISTANT_PAST. */
 static int64_t election_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct liveness_checker *liveness = &monitor->liveness;
-    const bool was_running = liveness->deadline_us != TIME_NEVER &&
-                             liveness->deadline_us - liveness->bound_us <= planned_end_us;
-    return was_running ? liveness->deadline_us : TIME_PAST;
+    const bool was_running = liveness->recovery_deadline_us != TIME_NEVER &&
+                             liveness->recovery_deadline_us - liveness->bound_us <= planned_end_us;
+    return was_running ? liveness->recovery_deadline_us : TIME_DISTANT_PAST;
 }
 
 /* Liveness cannot be checked without a quorum and valid timers.  Recovery is also unchecked if
@@ -61,7 +61,7 @@ static struct unchecked election_unchecked(const struct monitor *monitor, int64_
     const struct liveness_checker *liveness = &monitor->liveness;
 
     /* An agreed leader implies a met deadline, and a violation a missed one. */
-    const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
+    const bool had_deadline = liveness->recovery_deadline_us != TIME_NEVER ||
                               liveness->agreed_leader != NODE_NONE ||
                               state->violation_counts[PROPERTY_RECOVERY] > 0;
 
@@ -79,10 +79,10 @@ static struct unchecked election_unchecked(const struct monitor *monitor, int64_
 }
 
 const struct subject_checker election_checker_ops = {
-    .before = election_before,
-    .after = election_after,
-    .time = election_time,
-    .span = election_span,
+    .before_event = election_before_event,
+    .after_event = election_after_event,
+    .handle_time = election_handle_time,
+    .timed_failure = election_timed_failure,
     .pending_until_us = election_pending_until_us,
     .unchecked = election_unchecked,
 };

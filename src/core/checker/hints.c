@@ -10,8 +10,8 @@
 bool hint_misnamed_role(const struct monitor *monitor, struct text *out) {
     if (monitor->state.elections > 0 || monitor->programs.misnamed_role[0] == '\0')
         return false;
-    text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
-              monitor->programs.misnamed_role);
+    text_appendf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
+                 monitor->programs.misnamed_role);
     return true;
 }
 
@@ -21,10 +21,10 @@ bool hint_non_voters(const struct monitor *monitor, struct text *out) {
     if (set_is_empty(never_candidates))
         return false;
 
-    text_addf(out,
-              "%s never ran for leader; if not every node votes, specify the voters: --set "
-              "voters=NODES, or the role \"learner\"",
-              short_names(never_candidates).data);
+    text_appendf(out,
+                 "%s never ran for leader; if not every node votes, specify the voters: --set "
+                 "voters=NODES, or the role \"learner\"",
+                 short_names(never_candidates).data);
     return true;
 }
 
@@ -33,8 +33,8 @@ static bool hint_overlap(const struct monitor *monitor, struct text *out) {
     if (!monitor->programs.overlap_was_partitioned || !monitor->programs.elects_without_majority)
         return false;
 
-    text_add(out, "an election without a quorum has two leaders while they cannot reach each "
-                  "other; --overlap DUR allows that for so long");
+    text_append(out, "an election without a quorum has two leaders while they cannot reach each "
+                     "other; --overlap DUR allows that for so long");
     return true;
 }
 
@@ -42,9 +42,9 @@ static bool hint_overlap(const struct monitor *monitor, struct text *out) {
  * thesis, sections 6.2 and 9.6). */
 static bool hint_partition(const struct monitor *monitor, struct text *out) {
     if (monitor->programs.stuck_partition == STUCK_ONE_WAY)
-        text_add(out, "no progress under a one-way partition: see check-quorum");
+        text_append(out, "no progress under a one-way partition: see check-quorum");
     if (monitor->programs.stuck_partition == STUCK_PARTIAL)
-        text_add(out, "no progress under a partial partition: see check-quorum and pre-vote");
+        text_append(out, "no progress under a partial partition: see check-quorum and pre-vote");
     return monitor->programs.stuck_partition != STUCK_NONE;
 }
 
@@ -68,15 +68,16 @@ bool hint_for_program(const struct monitor *monitor, struct text *out) {
         return false;
 
     if (has_option)
-        text_addf(out, "nobody sends `%s`, but ", type);
+        text_appendf(out, "nobody sends `%s`, but ", type);
     else
-        text_add(out, "no node reports its role; a Maelstrom node needs --set leader-sends=");
+        text_append(out, "no node reports its role; a Maelstrom node needs --set leader-sends=");
 
     for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
-        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].name : "...");
+        text_appendf(out, "%s%s", i > 0 ? ", " : "",
+                     i < TYPES_SHOWN ? verdict->type[i].name : "...");
     }
 
     if (has_option)
-        text_add(out, ": is `leader-sends` right?");
+        text_append(out, ": is `leader-sends` right?");
     return true;
 }

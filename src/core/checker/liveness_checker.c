@@ -51,13 +51,13 @@ void liveness_checker_init(struct monitor *monitor) {
         .is_enabled = is_enabled,
         .agreed_leader = NODE_NONE,
         .stable_leader = NODE_NONE,
-        .deadline_us = TIME_NEVER,
+        .recovery_deadline_us = TIME_NEVER,
         .recover_us = monitor->header.programs.recover_us,
         .leader_due_us = TIME_NEVER,
-        .start_deadline_us =
-            is_enabled ? 2 * timers->ring_us + elect->nodes * timers->stagger_us : TIME_NEVER,
-        .drained_us = TIME_PAST,
-        .crash_us = TIME_PAST,
+        .first_election_deadline_us =
+            is_enabled ? 2 * timers->round_us + elect->nodes * timers->stagger_us : TIME_NEVER,
+        .drained_us = TIME_DISTANT_PAST,
+        .last_crash_us = TIME_DISTANT_PAST,
     };
 }
 
@@ -68,7 +68,7 @@ static struct node_set quorum_group(const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (!set_has(running, i))
             continue;
-        const struct node_set group = set_intersect(cuts_mutual(&state->cuts, i), running);
+        const struct node_set group = set_intersect(cuts_two_way_peers(&state->cuts, i), running);
         if (state_is_quorum(state, group))
             return group;
     }
@@ -101,7 +101,7 @@ static void begin_phase(struct liveness_checker *self, const struct state *state
         self->stable_leader = NODE_NONE;
     self->is_partial_partition = false;
     self->agreed_leader = NODE_NONE;
-    self->deadline_us = TIME_NEVER;
+    self->recovery_deadline_us = TIME_NEVER;
 
     /* No leader is required while messages are delayed or lost, a clock exceeds rho, or no quorum
      * is connected. */
@@ -139,13 +139,13 @@ static void begin_phase(struct liveness_checker *self, const struct state *state
     if (self->drained_us > state->now_us)
         self->bound_us += self->drained_us - state->now_us;
     self->bound_us = time_max(self->bound_us, self->recover_us);
-    self->deadline_us = state->now_us + self->bound_us;
+    self->recovery_deadline_us = state->now_us + self->bound_us;
     if (self->recover_us > 0)
         self->leader_due_us = state->now_us + self->recover_us;
 }
 
 static int64_t next_limit_check_us(const struct liveness_checker *self) {
-    return self->deadline_us != TIME_NEVER ? self->leader_due_us : TIME_NEVER;
+    return self->recovery_deadline_us != TIME_NEVER ? self->leader_due_us : TIME_NEVER;
 }
 
 /* Checks `recover`.  A lease may predate the fault, so it counts only until it expires. */
@@ -163,7 +163,7 @@ static void check_recover_limit(struct monitor *monitor) {
         }
 
         self->bound_us = self->recover_us;
-        self->deadline_us = TIME_NEVER;
+        self->recovery_deadline_us = TIME_NEVER;
         violations_add_overdue(&monitor->found, self->leader_due_us, PROPERTY_RECOVERY,
                                "a quorum is connected, but has no leader within %s",
                                short_time(self->recover_us).data);
@@ -192,10 +192,10 @@ static enum property lost_leader_property(const struct liveness_checker *self) {
 
 /* Completes the violation text and prevents a second report. */
 static void finish_lost_leader_report(struct liveness_checker *self, struct text *text) {
-    text_addf(text, " although %s",
-              self->is_partial_partition
-                  ? "nothing disturbed the ring and a quorum is connected both ways"
-                  : "nothing but revivals and kills of followers disturbed the ring");
+    text_appendf(text, " although %s",
+                 self->is_partial_partition
+                     ? "nothing disturbed the ring and a quorum is connected both ways"
+                     : "nothing but revivals and kills of followers disturbed the ring");
     self->stable_leader = NODE_NONE;
 }
 
@@ -206,12 +206,12 @@ static void report_lost_leader(struct monitor *monitor, uint8_t node, const char
     finish_lost_leader_report(&monitor->liveness, &text);
 }
 
-void liveness_checker_time(struct monitor *monitor) {
+void liveness_checker_handle_time(struct monitor *monitor) {
     struct liveness_checker *self = &monitor->liveness;
     struct violations *found = &monitor->found;
     check_recover_limit(monitor);
 
-    const int64_t deadline_us = self->deadline_us;
+    const int64_t deadline_us = self->recovery_deadline_us;
     if (violations_is_overdue(found, deadline_us)) {
         const struct short_text bound = short_time(self->bound_us);
         /* Agreement is not required under a partial partition, but the leader at the deadline must
@@ -219,7 +219,7 @@ void liveness_checker_time(struct monitor *monitor) {
         if (self->is_partial_partition)
             self->stable_leader = state_leader(&monitor->state, deadline_us);
 
-        self->deadline_us = TIME_NEVER;
+        self->recovery_deadline_us = TIME_NEVER;
         if (!self->is_partial_partition) {
             violations_add_overdue(
                 found, deadline_us, PROPERTY_RECOVERY,
@@ -234,11 +234,11 @@ void liveness_checker_time(struct monitor *monitor) {
         }
     }
 
-    if (violations_is_overdue(found, self->start_deadline_us)) {
-        violations_add_overdue(found, self->start_deadline_us, PROPERTY_FIRST_ELECTION,
+    if (violations_is_overdue(found, self->first_election_deadline_us)) {
+        violations_add_overdue(found, self->first_election_deadline_us, PROPERTY_FIRST_ELECTION,
                                "nobody leads %s after the common start",
-                               short_time(self->start_deadline_us).data);
-        self->start_deadline_us = TIME_NEVER;
+                               short_time(self->first_election_deadline_us).data);
+        self->first_election_deadline_us = TIME_NEVER;
     }
 
     if (self->stable_leader == NODE_NONE)
@@ -261,7 +261,7 @@ static void on_command(struct liveness_checker *self, const struct state *state,
     if (!command_disturbs(command))
         return;
 
-    self->start_deadline_us = TIME_NEVER;
+    self->first_election_deadline_us = TIME_NEVER;
 
     /* These are handled at the stop, start or role change that follows. */
     if (command_kills(kind) || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN)
@@ -282,12 +282,12 @@ static void on_stop(struct liveness_checker *self, const struct state *state, ui
     const struct timers *timers = &state->elect.timers;
     /* A crashed node may lose the heartbeat that it was to forward.  The default lease survives one
      * lost heartbeat, but not two within L. */
-    const bool is_second_crash =
-        self->crash_us != TIME_PAST && state->now_us - self->crash_us < timers->lease_us;
+    const bool is_second_crash = self->last_crash_us != TIME_DISTANT_PAST &&
+                                 state->now_us - self->last_crash_us < timers->lease_us;
     if (is_second_crash || !timers_tolerate_lost_heartbeat(timers))
         self->is_stability_suspended = true;
 
-    self->crash_us = state->now_us;
+    self->last_crash_us = state->now_us;
 
     /* A revived node cannot vote for P, so only followers can renew the lease. */
     const struct node_set voters =
@@ -302,7 +302,7 @@ static void on_stop(struct liveness_checker *self, const struct state *state, ui
  * another node is the stable leader. */
 static void on_lease(struct monitor *monitor, const struct event *event) {
     struct liveness_checker *self = &monitor->liveness;
-    self->start_deadline_us = TIME_NEVER;
+    self->first_election_deadline_us = TIME_NEVER;
     /* Resume only on a lease of the agreed leader, after all delayed messages have arrived. */
     if (self->is_stability_suspended && self->agreed_leader == event->node &&
         event->t_us >= self->drained_us) {
@@ -312,7 +312,7 @@ static void on_lease(struct monitor *monitor, const struct event *event) {
         /* 2 * L * rho, rounded up. */
         const int64_t slack_us = 2 * (timers->lease_us / 1000 * timers->drift_ppm / 1000 + 1);
         self->is_stability_suspended =
-            event->lease_until_us - event->t_us < timers->lease_us - timers->ring_us - slack_us;
+            event->lease_until_us - event->t_us < timers->lease_us - timers->round_us - slack_us;
         if (!self->is_stability_suspended && is_intact(&monitor->state))
             self->stable_leader = self->agreed_leader;
     }
@@ -331,7 +331,7 @@ static void on_resign(struct liveness_checker *self, const struct state *state, 
 
     /* After late acknowledgements, a node waits longer than TH before it skips a failed node. */
     const bool may_skip_late =
-        self->drained_us != TIME_PAST && set_count(live) < state->elect.nodes;
+        self->drained_us != TIME_DISTANT_PAST && set_count(live) < state->elect.nodes;
     if (self->is_stability_suspended || may_skip_late || set_count(live) < 2 ||
         !set_is_empty(unaware) || !is_intact(state)) {
         suspend_stability(self, state);
@@ -342,7 +342,7 @@ static void on_resign(struct liveness_checker *self, const struct state *state, 
     begin_phase(self, state, LEADER_RESIGNED);
 }
 
-void liveness_checker_event(struct monitor *monitor, const struct event *event) {
+void liveness_checker_handle_event(struct monitor *monitor, const struct event *event) {
     struct liveness_checker *self = &monitor->liveness;
     const struct state *state = &monitor->state;
     switch (event->kind) {
@@ -376,7 +376,7 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
         /* The leader could not renew while the removal that restores its quorum was queued, so its
          * remaining lease proves nothing.  This does not apply to a stable leader, nor at the
          * instant of a crash, which on_stop() handles. */
-        if (self->stable_leader == NODE_NONE && state->now_us != self->crash_us)
+        if (self->stable_leader == NODE_NONE && state->now_us != self->last_crash_us)
             self->is_stability_suspended = true;
         begin_membership_phase(self, state);
         break;
@@ -385,9 +385,9 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
     }
 
     /* Recovery is complete once the group agrees on one of its nodes; then stability applies. */
-    if (self->deadline_us != TIME_NEVER && !self->is_partial_partition) {
+    if (self->recovery_deadline_us != TIME_NEVER && !self->is_partial_partition) {
         /* Any message may complete the agreement, so the monitor must not skip any. */
-        self->idle_until_us = TIME_PAST;
+        self->idle_until_us = TIME_DISTANT_PAST;
         if (set_is_empty(state->availability.leaders))
             return;
 
@@ -397,7 +397,7 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
             return;
 
         self->agreed_leader = leader;
-        self->deadline_us = TIME_NEVER;
+        self->recovery_deadline_us = TIME_NEVER;
         if (!self->is_stability_suspended && is_intact(state))
             self->stable_leader = leader;
     }
@@ -406,6 +406,7 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
     const int64_t lease_us = self->stable_leader == NODE_NONE
                                  ? TIME_NEVER
                                  : state->node[self->stable_leader].lease_until_us;
-    const int64_t recovery_us = time_min(self->deadline_us, next_limit_check_us(self));
-    self->idle_until_us = time_min(lease_us, time_min(recovery_us, self->start_deadline_us));
+    const int64_t recovery_us = time_min(self->recovery_deadline_us, next_limit_check_us(self));
+    self->idle_until_us =
+        time_min(lease_us, time_min(recovery_us, self->first_election_deadline_us));
 }

@@ -39,8 +39,8 @@ bool monitor_has_sent(const struct monitor *self, const char *type) {
 
 /* ---- events ---- */
 
-static void put(struct event_sink *sink, const struct event *event) {
-    monitor_event((struct monitor *)sink, event);
+static void sink_put(struct event_sink *sink, const struct event *event) {
+    monitor_handle_event((struct monitor *)sink, event);
 }
 _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
@@ -50,12 +50,12 @@ void monitor_init(struct monitor *self, const struct trace_header *header,
      * here are initialized below or before use. */
     memset(self, 0, offsetof(struct monitor, state));
     memset(&self->channel, 0, offsetof(struct channel_checker, in_flight));
-    self->sink.put = put;
+    self->sink.put = sink_put;
     self->downstream = downstream;
 
     self->checked_properties = UINT32_MAX;
     self->header = *header;
-    self->reported_outage_us = TIME_PAST;
+    self->reported_outage_us = TIME_DISTANT_PAST;
     state_init(&self->state, header);
     safety_checker_init(&self->safety, header);
     liveness_checker_init(self);
@@ -63,8 +63,8 @@ void monitor_init(struct monitor *self, const struct trace_header *header,
     stability_checker_init(self);
 
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
-    if (checker->begin != NULL)
-        checker->begin(self);
+    if (checker->init != NULL)
+        checker->init(self);
 }
 
 bool monitor_violation_fails_run(const struct monitor *self, const struct event *violation) {
@@ -105,7 +105,7 @@ static void update_exit_code(struct monitor *self) {
 
 static void record_failure(struct monitor *self, const struct event *event) {
     const bool is_violation = event->kind == EVENT_VIOLATION;
-    const struct main_failure failure = {
+    const struct ranked_failure failure = {
         .rank = main_failure_rank(event),
         .is_violation = is_violation,
         .property = event->property,
@@ -147,7 +147,7 @@ static void count_by_kind(struct monitor *self, const struct event *event) {
         struct text warning = text_init(self->warning, sizeof self->warning);
         command_describe(&event->command, &warning);
     } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_GAVE_UP)) {
-        text_copy(self->gave_up, sizeof self->gave_up, event->command.note);
+        text_copy(self->gave_up_reason, sizeof self->gave_up_reason, event->command.note);
         self->gave_up_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && monitor_violation_fails_run(self, event)) {
         verdict->violations++;
@@ -158,7 +158,7 @@ static void count_by_kind(struct monitor *self, const struct event *event) {
         self->has_error = true;
         self->error_node = event->node;
         self->error_us = event->t_us;
-        self->error_is_exit = event->has_exited;
+        self->error_is_exit = event->has_ended;
     }
 }
 
@@ -222,24 +222,24 @@ static void emit_found_violations(struct monitor *self, bool may_exit) {
 static inline void check_event(struct monitor *self, const struct event *event) {
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
     self->found.count = 0;
-    self->found.t_us = event->t_us;
+    self->found.now_us = event->t_us;
 
-    if (checker->before != NULL)
-        checker->before(self, event);
-    common_checker_before(self, event);
+    if (checker->before_event != NULL)
+        checker->before_event(self, event);
+    common_checker_before_event(self, event);
 
     state_apply_event(&self->state, event);
-    if (checker->after != NULL)
-        checker->after(self, event);
+    if (checker->after_event != NULL)
+        checker->after_event(self, event);
 
-    for (int i = 0; i < PROPERTY_TABLES; i++) {
+    for (int i = 0; i < CUSTOM_PROPERTY_TABLES; i++) {
         const struct property_info *extra = self->state.subject->custom_properties[i];
         for (; extra != NULL && extra->name != NULL; extra++)
             extra->check(self, event, property_by_name(extra->name));
     }
 
     self->verdict.elections = self->state.elections;
-    if (self->header.engine == ENGINE_THREADS && busy_checker_event(self, event))
+    if (self->header.engine == ENGINE_THREADS && busy_checker_handle_event(self, event))
         update_exit_code(self);
 }
 
@@ -247,15 +247,15 @@ static inline void check_event(struct monitor *self, const struct event *event) 
 static inline void check_deadlines(struct monitor *self, int64_t now_us) {
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
     self->found.count = 0;
-    self->found.t_us = now_us;
-    self->found.due_us = TIME_NEVER;
+    self->found.now_us = now_us;
+    self->found.next_check_us = TIME_NEVER;
 
-    if (checker->time != NULL)
-        checker->time(self, now_us);
-    common_checker_time(self, now_us);
+    if (checker->handle_time != NULL)
+        checker->handle_time(self, now_us);
+    common_checker_handle_time(self, now_us);
 }
 
-void monitor_event(struct monitor *self, const struct event *event) {
+void monitor_handle_event(struct monitor *self, const struct event *event) {
     check_deadlines(self, event->t_us);
     if (self->found.count > 0)
         emit_found_violations(self, false);
@@ -265,8 +265,8 @@ void monitor_event(struct monitor *self, const struct event *event) {
     if (self->found.count == 0)
         return;
 
-    const struct node_set may_exit = set_union(self->may_exit, self->damaged);
-    emit_found_violations(self, event->kind == EVENT_ERROR && event->has_exited &&
+    const struct node_set may_exit = set_union(self->may_exit, self->disk_damaged);
+    emit_found_violations(self, event->kind == EVENT_ERROR && event->has_ended &&
                                     set_has(may_exit, event->node));
 }
 
@@ -274,14 +274,14 @@ int64_t monitor_check_deadlines(struct monitor *self, int64_t now_us) {
     check_deadlines(self, now_us);
     if (self->found.count > 0)
         emit_found_violations(self, false);
-    return self->found.due_us;
+    return self->found.next_check_us;
 }
 
 void monitor_add_violation(struct monitor *self, const struct violation *violation) {
     emit_violation(self, violation, self->seq, false);
 }
 
-void monitor_replay(struct monitor *self, const struct event *event) {
+void monitor_replay_event(struct monitor *self, const struct event *event) {
     self->seq = event->seq;
     count_event(self, event);
     check_deadlines(self, event->t_us);
@@ -294,7 +294,7 @@ int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
     const int64_t pending_until_us = checker->pending_until_us != NULL
                                          ? checker->pending_until_us(self, planned_end_us)
-                                         : TIME_PAST;
+                                         : TIME_DISTANT_PAST;
     return time_max(
         time_max(pending_until_us, common_checker_pending_until_us(self, planned_end_us)),
         busy_checker_pending_until_us(self, planned_end_us));

@@ -27,7 +27,7 @@ static bool has_successor(const struct state *state) {
 static bool is_failover_pending(const struct state *state) {
     /* Add 1 us so that a failover that has just become due has a nonzero length. */
     const struct summary summary = summary_of(state, state->now_us + 1);
-    return (summary.leadership == LEADERSHIP_NEVER || summary.failover_due_us > 0) &&
+    return (summary.leadership == LEADERSHIP_NEVER || summary.failover_pending_us > 0) &&
            has_successor(state);
 }
 
@@ -48,23 +48,23 @@ static bool is_fault_unnoticed(const struct state *state) {
     return false;
 }
 
-void observation_event(struct observation *self, const struct state *state,
-                       const struct event *event) {
+void observation_handle_event(struct observation *self, const struct state *state,
+                              const struct event *event) {
     const int64_t timeout_us = state->elect.timers.vote_timeout_us;
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
         const int64_t length_us = command_is_fault(&event->command) ? 2 * timeout_us : timeout_us;
-        self->minimum_us = time_max(self->minimum_us, time_plus(event->t_us, length_us));
-        self->until_us = time_max(self->until_us, self->minimum_us);
-        self->deadline_us = time_plus(event->t_us, state->wait_timeout_us);
+        self->earliest_end_us = time_max(self->earliest_end_us, time_plus(event->t_us, length_us));
+        self->until_us = time_max(self->until_us, self->earliest_end_us);
+        self->reaction_deadline_us = time_plus(event->t_us, state->wait_timeout_us);
     }
 
     /* Most events are messages, which change no role. */
-    if (event->t_us >= self->deadline_us || event->kind == EVENT_SEND ||
+    if (event->t_us >= self->reaction_deadline_us || event->kind == EVENT_SEND ||
         event->kind == EVENT_DELIVER)
         return;
 
     /* Flapping leaders must not extend the run indefinitely. */
-    if (event->t_us > self->minimum_us && !self->awaits_reaction)
+    if (event->t_us > self->earliest_end_us && !self->awaits_reaction)
         return;
 
     const bool is_pending = is_failover_pending(state) || is_fault_unnoticed(state);
@@ -74,6 +74,7 @@ void observation_event(struct observation *self, const struct state *state,
 }
 
 int64_t observation_end_us(const struct observation *self, bool has_failed) {
-    return self->awaits_reaction && !has_failed ? time_max(self->until_us, self->deadline_us)
-                                                : self->until_us;
+    return self->awaits_reaction && !has_failed
+               ? time_max(self->until_us, self->reaction_deadline_us)
+               : self->until_us;
 }

@@ -22,8 +22,8 @@ static void on_leader_send(struct observed_timers *self, const struct event *eve
     leader->sent_us[event->to] = event->t_us;
 }
 
-static void on_other_send(struct observed_timers *self, const struct state *state,
-                          const struct event *event) {
+static void on_non_leader_send(struct observed_timers *self, const struct state *state,
+                               const struct event *event) {
     struct observed_node *node = &self->node[event->from];
     if (!node->timer_fired || node->leader_contact_us == 0)
         return;
@@ -31,19 +31,19 @@ static void on_other_send(struct observed_timers *self, const struct state *stat
     const int64_t waited_us = event->t_us - node->leader_contact_us;
     node->leader_contact_us = 0;
     if (set_is_empty(state_claimants(state)) &&
-        (self->timeout_us == 0 || waited_us < self->timeout_us))
-        self->timeout_us = waited_us;
+        (self->election_timeout_us == 0 || waited_us < self->election_timeout_us))
+        self->election_timeout_us = waited_us;
 }
 
-void observed_timers_event(struct observed_timers *self, const struct state *state,
-                           struct node_set healthy, const struct event *event) {
+void observed_timers_handle_event(struct observed_timers *self, const struct state *state,
+                                  struct node_set healthy, const struct event *event) {
     if (event->kind == EVENT_SEND)
         self->last_id = event->id;
 
     if (event->kind == EVENT_SEND && state->node[event->from].role == ROLE_LEADER) {
         on_leader_send(self, event);
     } else if (event->kind == EVENT_SEND) {
-        on_other_send(self, state, event);
+        on_non_leader_send(self, state, event);
     } else if (event->kind == EVENT_DELIVER) {
         const bool is_from_leader = event->id <= self->node[event->from].last_leader_id;
         self->node[event->to].leader_contact_us = is_from_leader ? event->t_us : 0;
@@ -66,10 +66,11 @@ void observed_timers_event(struct observed_timers *self, const struct state *sta
     }
 }
 
-bool observed_timers_tolerate(const struct observed_timers *self, int64_t round_trip_us) {
-    const int64_t by_spread_us = self->timeout_us / TIMEOUT_SPREAD;
+bool observed_timers_tolerate_round_trip(const struct observed_timers *self,
+                                         int64_t round_trip_us) {
+    const int64_t by_spread_us = self->election_timeout_us / TIMEOUT_SPREAD;
     const int64_t by_heartbeats_us =
-        time_min(TIMEOUT_HEARTBEATS * self->heartbeat_us, self->timeout_us);
+        time_min(TIMEOUT_HEARTBEATS * self->heartbeat_us, self->election_timeout_us);
 
     return round_trip_us < by_spread_us &&
            self->heartbeat_us + round_trip_us < time_max(by_spread_us, by_heartbeats_us);

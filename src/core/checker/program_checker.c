@@ -58,21 +58,21 @@ void program_checker_init(struct monitor *monitor) {
     struct program_checker *self = &monitor->programs;
     *self = (struct program_checker){ .reported_leaderless_us = TIME_NEVER };
     if (monitor->header.programs.overlap_us > 0)
-        self->overlap_us = monitor->header.programs.overlap_us;
+        self->max_overlap_us = monitor->header.programs.overlap_us;
     else
-        self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
+        self->max_overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
         self->node[i].min_term = TERM_NONE;
-        self->node[i].confirm_us = TIME_NEVER;
-        self->node[i].sent_us = TIME_PAST;
-        self->node[i].last_loss_us = TIME_PAST;
+        self->node[i].confirm_at_us = TIME_NEVER;
+        self->node[i].sent_us = TIME_DISTANT_PAST;
+        self->node[i].last_loss_us = TIME_DISTANT_PAST;
         self->node[i].leading_since_us = TIME_NEVER;
     }
 }
 
-static bool applies(const struct monitor *monitor, enum property property) {
+static bool is_applicable(const struct monitor *monitor, enum property property) {
     return property_applies(property, monitor->header.subject, monitor->header.elect.policy);
 }
 
@@ -87,8 +87,8 @@ static bool is_quiescent(const struct state *state) {
 
 /* Returns true if the reported terms are durable terms of the election under test. */
 static bool has_durable_terms(const struct monitor *monitor) {
-    return !monitor->header.programs.has_volatile_terms && !monitor->state.has_many_leaders &&
-           applies(monitor, PROPERTY_VOTE_AND_TERM);
+    return !monitor->header.programs.has_nonmonotonic_terms && !monitor->state.is_multi_primary &&
+           is_applicable(monitor, PROPERTY_VOTE_AND_TERM);
 }
 
 /* Records that `leader` leads `term`, which refutes claims about other nodes in that term as of
@@ -122,12 +122,12 @@ static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
 
         struct violations *found = &monitor->found;
         struct text text =
-            node->confirm_us < found->t_us
-                ? violations_add_overdue(found, node->confirm_us, PROPERTY_ELECTION_SAFETY, "%s",
+            node->confirm_at_us < found->now_us
+                ? violations_add_overdue(found, node->confirm_at_us, PROPERTY_ELECTION_SAFETY, "%s",
                                          node_name(leader))
                 : violations_add(found, PROPERTY_ELECTION_SAFETY, "%s", node_name(leader));
-        text_addf(&text, " leads in term %s, in which %s has led", short_term(term).data,
-                  node_name(i));
+        text_appendf(&text, " leads in term %s, in which %s has led", short_term(term).data,
+                     node_name(i));
     }
 }
 
@@ -150,13 +150,13 @@ static void confirm_report(struct monitor *monitor, uint8_t node_id) {
             check_leader(monitor, node_id, node->term);
     }
 
-    node->confirm_us = TIME_NEVER;
+    node->confirm_at_us = TIME_NEVER;
 }
 
-void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id) {
+void program_checker_handle_data_loss(struct monitor *monitor, uint8_t node_id) {
     struct program_checker *self = &monitor->programs;
     self->node[node_id].min_term = TERM_NONE;
-    self->node[node_id].confirm_us = TIME_NEVER;
+    self->node[node_id].confirm_at_us = TIME_NEVER;
     self->node[node_id].has_stored = false;
 
     self->lost_data = set_with(self->lost_data, node_id);
@@ -169,7 +169,7 @@ void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id) {
             continue;
 
         monitor->safety.node[i].led_terms = (struct term_set){ 0 };
-        self->node[i].maybe_led_any |= self->node[i].ever_led;
+        self->node[i].maybe_led_any_term |= self->node[i].ever_led;
     }
 }
 
@@ -193,15 +193,15 @@ static void report_term_regression(struct monitor *monitor, const struct event *
     if (!node->restarted)
         return;
 
-    text_add(&text, ": it was revived");
+    text_append(&text, ": it was revived");
     if (!monitor->state.subject->speaks_node_protocol)
-        text_add(&text, ", and had not lost its disk");
+        text_append(&text, ", and had not lost its disk");
     else if (node->disk_failed)
-        text_add(&text, ", and had stored nothing since its disk failed");
+        text_append(&text, ", and had stored nothing since its disk failed");
     else if (node->has_stored)
-        text_add(&text, " and did not restore the term from what it had stored");
+        text_append(&text, " and did not restore the term from what it had stored");
     else
-        text_add(&text, " and had stored nothing");
+        text_append(&text, " and had stored nothing");
 }
 
 /* Checks the term in a role report. */
@@ -216,7 +216,7 @@ static void check_term(struct monitor *monitor, const struct event *event) {
     if (!is_polled)
         node->min_term = event->term;
     else if (event->term != node->term || node->restarted || event->role == ROLE_LEADER)
-        node->confirm_us = event->t_us + CONFIRM_US;
+        node->confirm_at_us = event->t_us + CONFIRM_US;
 
     monitor->programs.reports_term = true;
     node->term = event->term;
@@ -243,7 +243,8 @@ static void check_role(struct monitor *monitor, const struct event *event) {
     } else if (!monitor->state.node[event->node].has_led) {
         check_leader_report(monitor, event);
     } else if (event->term != TERM_NONE) {
-        term_set_add(&node->maybe_led, event->term); /* a LEASE follows if it leads this term */
+        term_set_add(&node->maybe_led_terms,
+                     event->term); /* a LEASE follows if it leads this term */
     }
 }
 
@@ -266,10 +267,11 @@ static void track_leaders(struct program_checker *self, const struct state *stat
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         struct program_checker_node *node = &self->node[i];
         const bool leads = state_is_leader(state, i, state->now_us) && !state->node[i].paused;
-        /* node->lease_us is from the previous call.  If it has expired since, leadership was
+        /* node->lease_until_us is from the previous call.  If it has expired since, leadership was
          * interrupted, even if there is a new lease. */
-        const bool led = node->leading_since_us != TIME_NEVER && state->now_us <= node->lease_us;
-        node->lease_us = state->node[i].lease_until_us;
+        const bool led =
+            node->leading_since_us != TIME_NEVER && state->now_us <= node->lease_until_us;
+        node->lease_until_us = state->node[i].lease_until_us;
         if (leads && led)
             continue;
 
@@ -316,7 +318,7 @@ static void check_lease(struct monitor *monitor, uint8_t holder) {
 /* Of two leaders, returns the one whose term is older, or NODE_NONE. */
 static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
     const uint32_t one = state->node[a].lease_term, other = state->node[b].lease_term;
-    if (one == TERM_NONE || other == TERM_NONE || one == other || state->has_many_leaders)
+    if (one == TERM_NONE || other == TERM_NONE || one == other || state->is_multi_primary)
         return NODE_NONE;
     return one < other ? a : b;
 }
@@ -325,22 +327,23 @@ static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
  * leader unless it relies on a lease.  Multiple primaries compete only while partitioned. */
 static bool are_competing(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct program_checker *self = &monitor->programs;
-    if (monitor->state.has_many_leaders)
-        return !state_leads_with(&monitor->state, a, b);
+    if (monitor->state.is_multi_primary)
+        return !state_is_same_leader_group(&monitor->state, a, b);
 
     const uint8_t older = older_leader(&monitor->state, a, b);
-    const bool has_lease = older != NODE_NONE && self->node[older].lease_us != TIME_NEVER;
+    const bool has_lease = older != NODE_NONE && self->node[older].lease_until_us != TIME_NEVER;
     return has_lease || self->node[a].term == TERM_NONE || self->node[b].term == TERM_NONE;
 }
 
-/* Returns when the current overlap ends if nothing else happens, or TIME_PAST. */
+/* Returns when the current overlap ends if nothing else happens, or TIME_DISTANT_PAST. */
 static int64_t overlap_until_us(const struct monitor *monitor) {
     const struct program_checker_node *node = monitor->programs.node;
-    int64_t until_us = TIME_PAST;
+    int64_t until_us = TIME_DISTANT_PAST;
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a && node[a].leading_since_us != TIME_NEVER; b++) {
             if (node[b].leading_since_us != TIME_NEVER && are_competing(monitor, a, b))
-                until_us = time_max(until_us, time_min(node[a].lease_us, node[b].lease_us));
+                until_us =
+                    time_max(until_us, time_min(node[a].lease_until_us, node[b].lease_until_us));
         }
     }
 
@@ -360,7 +363,7 @@ static void track_overlap(struct monitor *monitor, const struct event *event) {
     overlap_sum_extend(&self->sum, lasted_us - self->from_us, lasted_us, self->fault_us);
     if (until_us > now_us && self->until_us <= now_us) {
         self->from_us = now_us;
-        overlap_sum_next(&self->sum);
+        overlap_sum_start_next(&self->sum);
         overlap_sum_extend(&self->sum, 0, now_us, self->fault_us);
     }
 
@@ -373,12 +376,12 @@ static int64_t overlap_since_us(const struct monitor *monitor, uint8_t a, uint8_
     const struct program_checker *self = &monitor->programs;
     const int64_t from_us =
         time_max(self->node[a].leading_since_us, self->node[b].leading_since_us);
-    return monitor->state.has_many_leaders ? time_max(from_us, self->last_fault_us) : from_us;
+    return monitor->state.is_multi_primary ? time_max(from_us, self->last_fault_us) : from_us;
 }
 
 /* Returns when two leaders violate the single leader property, or TIME_NEVER.  Once a total has
  * been reported, only an overlap that is too long by itself is reported. */
-static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
+static int64_t split_brain_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct overlap_tracker *overlap = &monitor->programs.overlap;
     const int64_t from_us = overlap_since_us(monitor, a, b);
     if (!are_competing(monitor, a, b))
@@ -387,14 +390,14 @@ static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8
     int64_t counted_from_us = from_us;
     if (!overlap->is_reported && overlap->until_us > from_us)
         counted_from_us = time_min(from_us, overlap->from_us - overlap->sum.earlier_us);
-    return time_max(from_us, time_plus(counted_from_us, monitor->programs.overlap_us));
+    return time_max(from_us, time_plus(counted_from_us, monitor->programs.max_overlap_us));
 }
 
 /* Returns when the leader of the older term violates recovery by not stepping down, or
  * TIME_NEVER. */
 static int64_t stale_leader_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
                                         int64_t from_us) {
-    const struct programs *limits = &monitor->header.programs;
+    const struct program_config *limits = &monitor->header.programs;
     const struct state *state = &monitor->state;
     if (limits->recover_us == 0 || older_leader(state, a, b) == NODE_NONE)
         return TIME_NEVER;
@@ -402,7 +405,7 @@ static int64_t stale_leader_deadline_us(const struct monitor *monitor, uint8_t a
         return time_plus(from_us, limits->recover_us);
 
     /* Without an explicit limit, it need not step down before it can reach its successor. */
-    if (!set_has(cuts_mutual(&state->cuts, a), b) || !is_quiescent(state))
+    if (!set_has(cuts_two_way_peers(&state->cuts, a), b) || !is_quiescent(state))
         return TIME_NEVER;
     return time_plus(time_max(from_us, monitor->programs.last_fault_us), limits->recover_us);
 }
@@ -415,7 +418,7 @@ struct overlap_limit {
 
 /* The deadline is TIME_NEVER if the nodes are not both leaders, a lease expires first, or the
  * overlap was already reported. */
-static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint8_t one,
+static struct overlap_limit overlap_limit_of(const struct monitor *monitor, uint8_t one,
                                              uint8_t other) {
     const struct program_checker_node *a = &monitor->programs.node[one];
     const struct program_checker_node *b = &monitor->programs.node[other];
@@ -423,11 +426,12 @@ static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint
     if (from_us == TIME_NEVER || set_has(a->reported_overlaps, other))
         return (struct overlap_limit){ .deadline_us = TIME_NEVER };
 
-    const int64_t split_us = split_deadline_us(monitor, one, other);
+    const int64_t split_us = split_brain_deadline_us(monitor, one, other);
     const int64_t end_us =
         time_min(split_us, stale_leader_deadline_us(monitor, one, other, from_us));
     return (struct overlap_limit){
-        .deadline_us = end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER,
+        .deadline_us =
+            end_us < time_min(a->lease_until_us, b->lease_until_us) ? end_us : TIME_NEVER,
         .property = end_us == split_us ? PROPERTY_SINGLE_LEADER : PROPERTY_RECOVERY,
     };
 }
@@ -436,15 +440,15 @@ static void report_split_brain(struct monitor *monitor, uint8_t a, uint8_t b, in
     struct program_checker *self = &monitor->programs;
     struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
                                               "%s and %s lead at once", node_name(b), node_name(a));
-    const bool is_sum = deadline_us - overlap_since_us(monitor, a, b) < self->overlap_us;
-    if (self->overlap_us != OVERLAP_ANY_US)
-        text_addf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_TEXT : " for",
-                  short_time(self->overlap_us).data);
-    if (monitor->state.has_many_leaders)
-        text_add(&text, ", and do not reach each other");
+    const bool is_sum = deadline_us - overlap_since_us(monitor, a, b) < self->max_overlap_us;
+    if (self->max_overlap_us != OVERLAP_FORBIDDEN_US)
+        text_appendf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_TEXT : " for",
+                     short_time(self->max_overlap_us).data);
+    if (monitor->state.is_multi_primary)
+        text_append(&text, ", and do not reach each other");
 
     self->overlap.is_reported = true;
-    self->overlap_was_partitioned |= !set_has(cuts_mutual(&monitor->state.cuts, a), b);
+    self->overlap_was_partitioned |= !set_has(cuts_two_way_peers(&monitor->state.cuts, a), b);
 }
 
 static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
@@ -463,7 +467,7 @@ static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
 static void check_overlaps(struct monitor *monitor) {
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            const struct overlap_limit limit = limit_of_overlap(monitor, a, b);
+            const struct overlap_limit limit = overlap_limit_of(monitor, a, b);
             if (!violations_is_overdue(&monitor->found, limit.deadline_us))
                 continue;
 
@@ -490,7 +494,7 @@ static void check_overlaps(struct monitor *monitor) {
 
 /* Returns the end of the grace period in which a leader need not yet have reported its role. */
 static int64_t grace_end_us(const struct program_checker *self, int64_t from_us) {
-    return time_plus(from_us, time_max(self->overlap_us, GRACE_MIN_US));
+    return time_plus(from_us, time_max(self->max_overlap_us, GRACE_MIN_US));
 }
 
 /* Returns true unless the node certainly has not led `term` (any term, for TERM_NONE).  There is no
@@ -501,13 +505,13 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
     if (term == TERM_NONE)
         return node->ever_led || node->maybe_ever_led;
     return term_set_may_have(&monitor->safety.node[leader].led_terms, term) ||
-           term_set_may_have(&node->maybe_led, term) || node->maybe_led_any ||
+           term_set_may_have(&node->maybe_led_terms, term) || node->maybe_led_any_term ||
            (node->ever_led && node->term == TERM_NONE);
 }
 
 /* Such a node cannot have requested votes. */
 static bool has_never_sent(const struct program_checker *self, uint8_t node) {
-    return self->node[node].sent_us == TIME_PAST;
+    return self->node[node].sent_us == TIME_DISTANT_PAST;
 }
 
 /* Returns a node that is known to have led this term, or NODE_NONE. */
@@ -525,18 +529,19 @@ static void report_claim(struct monitor *monitor, const struct follow_claim *cla
                                               "%s follows %s", node_name(claim->follower),
                                               node_name(claim->leader));
     if (claim->term == TERM_NONE) {
-        text_add(&text, ", which never had the role `leader`");
+        text_append(&text, ", which never had the role `leader`");
         if (claim->other_leader != NODE_NONE)
-            text_addf(&text, ", although %s leads and reaches it", node_name(claim->other_leader));
+            text_appendf(&text, ", although %s leads and reaches it",
+                         node_name(claim->other_leader));
         return;
     }
 
-    text_addf(&text, " in term %s, in which ", short_term(claim->term).data);
+    text_appendf(&text, " in term %s, in which ", short_term(claim->term).data);
     if (claim->other_leader != NODE_NONE)
-        text_addf(&text, "%s has led and %s has not", node_name(claim->other_leader),
-                  node_name(claim->leader));
+        text_appendf(&text, "%s has led and %s has not", node_name(claim->other_leader),
+                     node_name(claim->leader));
     else
-        text_addf(&text, "%s never had the role `leader`", node_name(claim->leader));
+        text_appendf(&text, "%s never had the role `leader`", node_name(claim->leader));
 }
 
 /* Without terms, a claim is refuted if the follower maintains it although another leader has been
@@ -549,7 +554,7 @@ static bool check_termless_claim(struct monitor *monitor, const struct follow_cl
     if (follower->follows != claim->leader)
         return false;
     if (leader == NODE_NONE || leader == claim->follower || follower->paused ||
-        !is_quiescent(state) || !set_has(cuts_mutual(&state->cuts, leader), claim->follower))
+        !is_quiescent(state) || !set_has(cuts_two_way_peers(&state->cuts, leader), claim->follower))
         return true;
 
     struct follow_claim refuted = *claim;
@@ -577,7 +582,7 @@ static void check_claims(struct monitor *monitor) {
 
         const bool is_refuted =
             claim.other_leader != NODE_NONE || has_never_sent(self, claim.leader);
-        if (claim.inbound > 0 || monitor->state.node[claim.leader].paused ||
+        if (claim.inbound_count > 0 || monitor->state.node[claim.leader].paused ||
             !violations_is_overdue(&monitor->found, claim.due_us))
             self->claim[open_count++] = claim;
         else if (!claim.may_be_lost && is_refuted)
@@ -591,7 +596,7 @@ static void check_claims(struct monitor *monitor) {
 }
 
 /* Frees a slot in a full table if the oldest claim is past its deadline. */
-static void forget_oldest_claim(struct program_checker *self, int64_t now_us) {
+static void evict_oldest_claim(struct program_checker *self, int64_t now_us) {
     if (self->claim_count < CLAIMS_MAX || self->claim[0].due_us >= now_us)
         return;
 
@@ -609,7 +614,7 @@ static void add_claim(struct monitor *monitor, const struct event *event) {
             return;
     }
 
-    forget_oldest_claim(self, event->t_us);
+    evict_oldest_claim(self, event->t_us);
     if (self->claim_count == CLAIMS_MAX)
         return;
 
@@ -621,7 +626,7 @@ static void add_claim(struct monitor *monitor, const struct event *event) {
         .claimed_us = event->t_us,
         .due_us = grace_end_us(self, event->t_us),
         .last_id = self->last_id,
-        .inbound = leader->inbound,
+        .inbound_count = leader->inbound_count,
         .may_be_lost = event->t_us <= grace_end_us(self, leader->last_loss_us),
     };
 }
@@ -637,8 +642,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     const bool is_exempt =
         monitor->header.engine == ENGINE_CHECK && event->drop_reason == DROP_FULL;
     const bool lost = event->kind == EVENT_DROP && !is_exempt;
-    if (node->inbound > 0)
-        node->inbound--;
+    if (node->inbound_count > 0)
+        node->inbound_count--;
     if (lost)
         node->last_loss_us = event->t_us;
 
@@ -652,8 +657,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
          * outdated, because TERM_NONE is the largest value. */
         if (lost || (node->term != TERM_NONE && node->term > claim->term))
             claim->may_be_lost = true;
-        if (claim->inbound > 0)
-            claim->inbound--;
+        if (claim->inbound_count > 0)
+            claim->inbound_count--;
 
         claim->due_us = grace_end_us(self, event->t_us);
     }
@@ -677,7 +682,7 @@ static void on_resume_or_stop(struct program_checker *self, const struct event *
     }
 
     if (event->kind == EVENT_RESUME) {
-        node->confirm_us = time_max(node->confirm_us, event->t_us + CONFIRM_US);
+        node->confirm_at_us = time_max(node->confirm_at_us, event->t_us + CONFIRM_US);
         return;
     }
 
@@ -698,9 +703,9 @@ static void on_resume_or_stop(struct program_checker *self, const struct event *
     /* It may have become the leader in the response during which it crashed. */
     node->maybe_ever_led = true;
     if (node->sent_term != TERM_NONE)
-        term_set_add(&node->maybe_led, node->sent_term);
+        term_set_add(&node->maybe_led_terms, node->sent_term);
     else
-        node->maybe_led_any = true;
+        node->maybe_led_any_term = true;
 }
 
 /* ---- recovery: a leader within `recover` ---- */
@@ -711,7 +716,7 @@ static void on_resume_or_stop(struct program_checker *self, const struct event *
 static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
     const struct state *state = &monitor->state;
     const struct node_set group = state_component(state, leader);
-    struct node_set served = cuts_mutual(&state->cuts, leader);
+    struct node_set served = cuts_two_way_peers(&state->cuts, leader);
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *other = &state->node[i];
@@ -749,9 +754,9 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
 /* Records whether recovery failed under a one-way or partial partition. */
 static void record_partition_kind(struct program_checker *self, const struct cuts *cuts) {
     self->stuck_partition = cuts_are_clean(cuts) ? STUCK_NONE : STUCK_PARTIAL;
-    for (uint8_t from = 0; from < cuts->nodes; from++) {
+    for (uint8_t from = 0; from < cuts->node_count; from++) {
         for (uint8_t to = 0; to < from; to++) {
-            if (cuts_reach(cuts, from, to) != cuts_reach(cuts, to, from))
+            if (cuts_can_reach(cuts, from, to) != cuts_can_reach(cuts, to, from))
                 self->stuck_partition = STUCK_ONE_WAY;
         }
     }
@@ -785,7 +790,7 @@ static void record_suspected_non_voters(struct monitor *monitor, int64_t failed_
         return;
 
     /* If all nodes are connected, so are all voters. */
-    const struct node_set group = state_connected(state);
+    const struct node_set group = state_main_component(state);
     if (set_equal(group, set_all(state->elect.nodes)))
         return;
 
@@ -816,9 +821,9 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY, "nobody leads");
     const struct node_set leaders = state_running_leaders(&monitor->state, deadline_us + 1);
     if (!set_is_empty(leaders)) {
-        text_addf(&text, " but %s, which has no two-way link with most %s,",
-                  short_set(leaders).data,
-                  voters_are_specified(&monitor->state.voters) ? "voters" : "nodes");
+        text_appendf(&text, " but %s, which has no two-way link with most %s,",
+                     short_set(leaders).data,
+                     voters_are_specified(&monitor->state.voters) ? "voters" : "nodes");
     }
 
     const char *since = "the loss of the leader";
@@ -828,7 +833,7 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
         since = "the last fault";
     else if (monitor->programs.can_elect_since_us + recover_us == deadline_us)
         since = "the change of the voters";
-    text_addf(&text, " %s after %s", short_time(recover_us).data, since);
+    text_appendf(&text, " %s after %s", short_time(recover_us).data, since);
 }
 
 /* Tracks candidates and whether an election is possible.  A voter change that makes it possible
@@ -852,28 +857,29 @@ static void track_voters(struct program_checker *self, const struct state *state
 
 /* Detects a node that leads without having received messages from a majority in this
  * incarnation. */
-static void track_quorum(struct program_checker *self, const struct state *state,
-                         const struct event *event) {
+static void detect_minority_leader(struct program_checker *self, const struct state *state,
+                                   const struct event *event) {
     if (event->kind == EVENT_START)
-        self->node[event->node].heard_from = SET_EMPTY;
+        self->node[event->node].received_from = SET_EMPTY;
     if (event->kind == EVENT_DELIVER)
-        self->node[event->to].heard_from = set_with(self->node[event->to].heard_from, event->from);
+        self->node[event->to].received_from =
+            set_with(self->node[event->to].received_from, event->from);
     if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
         const struct node_set supporters =
-            set_with(self->node[event->node].heard_from, event->node);
+            set_with(self->node[event->node].received_from, event->node);
         self->elects_without_majority |= !state_is_majority(state, supporters);
     }
 }
 
 /* ---- monitor hooks ---- */
 
-void program_checker_time(struct monitor *monitor, int64_t now_us) {
+void program_checker_handle_time(struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state))
         return;
 
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (!monitor->state.node[i].paused &&
-            violations_is_overdue(&monitor->found, monitor->programs.node[i].confirm_us))
+            violations_is_overdue(&monitor->found, monitor->programs.node[i].confirm_at_us))
             confirm_report(monitor, i);
     }
 
@@ -889,7 +895,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
     bool served = false;
     track_leaders(self, state);
     track_voters(self, state, event);
-    track_quorum(self, state, event);
+    detect_minority_leader(self, state, event);
 
     for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
         served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);
@@ -901,9 +907,9 @@ static void check_event(struct monitor *monitor, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         self->last_fault_us = event->t_us;
-        if (state->node[node_id].started_empty) {
+        if (state->node[node_id].started_with_empty_disk) {
             self->node[node_id].term = TERM_NONE;
-            program_checker_on_data_loss(monitor, node_id);
+            program_checker_handle_data_loss(monitor, node_id);
         }
         break;
     case EVENT_READY: /* the nodes agree, which confirms their reports */
@@ -938,7 +944,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
             self->last_id = event->id;
         self->node[event->from].sent_us = event->t_us;
         self->node[event->from].sent_term = event->term;
-        self->node[event->to].inbound++;
+        self->node[event->to].inbound_count++;
         break;
     case EVENT_DELIVER:
     case EVENT_DROP:
@@ -974,7 +980,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
     check_claims(monitor); /* this event may have resolved a claim */
 }
 
-void program_checker_event(struct monitor *monitor, const struct event *event) {
+void program_checker_handle_event(struct monitor *monitor, const struct event *event) {
     if (event->kind == EVENT_EXPECT && !event->met)
         record_suspected_non_voters(monitor, event->t_us);
     if (monitor_is_annotation(event))
@@ -983,12 +989,12 @@ void program_checker_event(struct monitor *monitor, const struct event *event) {
     check_event(monitor, event);
     if (state_is_ready(&monitor->state))
         track_overlap(monitor, event);
-    stability_checker_event(monitor, event);
+    stability_checker_handle_event(monitor, event);
 }
 
-struct timed_failure program_checker_span(const struct monitor *monitor,
-                                          const struct event *violation) {
-    const int64_t t_us = event_violated_us(violation);
+struct timed_failure program_checker_timed_failure(const struct monitor *monitor,
+                                                   const struct event *violation) {
+    const int64_t t_us = event_violation_start_us(violation);
 
     switch (violation->property) {
     case PROPERTY_RECOVERY:
@@ -997,7 +1003,7 @@ struct timed_failure program_checker_span(const struct monitor *monitor,
                                     step down */
         if (monitor->programs.reports_lease)
             return TIMED_FAILURE_CERTAIN;
-        return timed_failure_from_limit(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
+        return timed_failure_from_limit(monitor->programs.max_overlap_us, t_us, OVERDUE_OVERLAP);
     case PROPERTY_KNOWN_LEADER: /* a program has a time to say that it leads */
         return timed_failure_from_limit(GRACE_MIN_US, t_us, OVERDUE_UNTRACKED);
     default:
@@ -1011,32 +1017,34 @@ int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t 
     /* Recovery, unless its timer started after planned_end_us. */
     int64_t pending_until_us = recovery_deadline_us(monitor, &now);
     if (pending_until_us > time_plus(planned_end_us, monitor->header.programs.recover_us))
-        pending_until_us = TIME_PAST;
+        pending_until_us = TIME_DISTANT_PAST;
 
     /* Open claims.  A paused leader would keep the run waiting forever. */
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
         if (claim->claimed_us > planned_end_us || monitor->state.node[claim->leader].paused)
             continue;
-        pending_until_us = time_max(
-            pending_until_us, claim->inbound > 0 ? claim->claimed_us + WAIT_MAX_US : claim->due_us);
+        pending_until_us =
+            time_max(pending_until_us,
+                     claim->inbound_count > 0 ? claim->claimed_us + WAIT_MAX_US : claim->due_us);
     }
 
     /* A second leader of a term that awaits confirmation. */
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         const struct program_checker_node *node = &self->node[i];
-        if (node->leading_since_us == TIME_NEVER || node->confirm_us - CONFIRM_US > planned_end_us)
+        if (node->leading_since_us == TIME_NEVER ||
+            node->confirm_at_us - CONFIRM_US > planned_end_us)
             continue;
 
         const uint8_t first = leader_of_term(monitor, node->term);
         if (first != NODE_NONE && first != i)
-            pending_until_us = time_max(pending_until_us, node->confirm_us);
+            pending_until_us = time_max(pending_until_us, node->confirm_at_us);
     }
 
     /* Overlapping leaders. */
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            const int64_t end_us = limit_of_overlap(monitor, a, b).deadline_us;
+            const int64_t end_us = overlap_limit_of(monitor, a, b).deadline_us;
             const int64_t from_us =
                 time_max(self->node[a].leading_since_us, self->node[b].leading_since_us);
             if (end_us != TIME_NEVER && from_us <= planned_end_us)
@@ -1056,7 +1064,7 @@ struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_
         out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NOT_STARTED;
     } else {
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
-            if ((property_info(i)->traits & NEEDS_TERMS) != 0 && applies(monitor, i))
+            if ((property_info(i)->traits & NEEDS_TERMS) != 0 && is_applicable(monitor, i))
                 out.reason[i] =
                     has_durable_terms(monitor) ? UNCHECKED_NO_TERMS : UNCHECKED_NO_DURABLE_TERMS;
         }
@@ -1064,7 +1072,7 @@ struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_
         /* With terms, two leaders may coexist, so only leases can violate single leader. */
         if (self->reports_term && !self->reports_lease)
             out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NO_LEASES;
-        if (!self->reports_leader && applies(monitor, PROPERTY_KNOWN_LEADER))
+        if (!self->reports_leader && is_applicable(monitor, PROPERTY_KNOWN_LEADER))
             out.reason[PROPERTY_KNOWN_LEADER] = UNCHECKED_NO_LEADER_REPORTS;
     }
 
@@ -1077,9 +1085,9 @@ struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_
 }
 
 const struct subject_checker program_checker_ops = {
-    .after = program_checker_event,
-    .time = program_checker_time,
-    .span = program_checker_span,
+    .after_event = program_checker_handle_event,
+    .handle_time = program_checker_handle_time,
+    .timed_failure = program_checker_timed_failure,
     .pending_until_us = program_checker_pending_until_us,
     .unchecked = program_checker_unchecked,
     .hint = hint_for_program,

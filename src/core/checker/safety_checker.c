@@ -28,10 +28,10 @@
 
 void safety_checker_init(struct safety_checker *self, const struct trace_header *header) {
     *self = (struct safety_checker){
-        .nodes = header->elect.nodes,
+        .node_count = header->elect.nodes,
         .policy = header->elect.policy,
         .members = set_all(header->elect.nodes),
-        .version = 1,
+        .membership_version = 1,
         .granted_node = NODE_NONE,
         .fence_node = NODE_NONE,
     };
@@ -39,8 +39,8 @@ void safety_checker_init(struct safety_checker *self, const struct trace_header 
     for (int i = 0; i < NODES_MAX; i++) {
         self->node[i].vote = NODE_NONE;
         self->node[i].last_voted_for = NODE_NONE;
-        self->node[i].vote_until_us = TIME_PAST;
-        self->node[i].lease_us = TIME_PAST;
+        self->node[i].vote_until_us = TIME_DISTANT_PAST;
+        self->node[i].lease_until_us = TIME_DISTANT_PAST;
     }
 }
 
@@ -50,7 +50,7 @@ struct node_set safety_checker_record_leader(struct safety_checker *self, uint8_
     if (term_set_has(&self->node[node].led_terms, term))
         return competitors;
 
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         if (term_set_has(&self->node[i].led_terms, term))
             competitors = set_with(competitors, i);
     }
@@ -79,7 +79,7 @@ static void check_vote(struct safety_checker *self, const struct event *event, u
 
     /* Look for an earlier vote in this term, including one that the node lost in a restart. */
     uint8_t earlier = term == node->term ? node->vote : NODE_NONE;
-    for (uint8_t i = 0; i < self->nodes && earlier == NODE_NONE; i++) {
+    for (uint8_t i = 0; i < self->node_count && earlier == NODE_NONE; i++) {
         if (i != voted && term_set_has(&node->vote_terms[i], term))
             earlier = i;
     }
@@ -99,7 +99,7 @@ static void check_vote(struct safety_checker *self, const struct event *event, u
 static void check_grant(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
     const struct safety_checker_node *node = &self->node[event->node];
-    const bool renewed = node->lease_us > event->t_us && node->lease_term == event->term;
+    const bool renewed = node->lease_until_us > event->t_us && node->lease_term == event->term;
     if (event->term > self->granted_term) {
         self->granted_node = event->node;
         self->granted_term = event->term;
@@ -124,7 +124,7 @@ static void check_grant(struct safety_checker *self, const struct event *event,
 static void check_certificate(const struct safety_checker *self, const struct event *event,
                               struct violations *out) {
     const char *holder = node_name(event->node);
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         if (!set_has(event->votes, i))
             continue;
         if (term_set_has(&self->node[i].vote_terms[event->node], event->term))
@@ -135,21 +135,21 @@ static void check_certificate(const struct safety_checker *self, const struct ev
                        event->term, node_name(i));
     }
 
-    if (self->policy == QUORUM_ACTIVE && event->membership_version != self->version) {
+    if (self->policy == QUORUM_ACTIVE && event->membership_version != self->membership_version) {
         violations_add(
             out, PROPERTY_QUORUM_CERTIFICATE,
             "%s's lease was counted by membership version %u, but the membership is at version %u",
-            holder, event->membership_version, self->version);
+            holder, event->membership_version, self->membership_version);
     }
 
-    if (quorum_reached(self->policy, self->nodes, self->members, event->votes))
+    if (quorum_reached(self->policy, self->node_count, self->members, event->votes))
         return;
 
     const uint8_t votes = set_count(event->votes);
     violations_add(out, PROPERTY_QUORUM_CERTIFICATE,
                    "%s's lease of term %u rests on %u vote%s (%s); a quorum takes %u", holder,
                    event->term, votes, plural(votes), short_set(event->votes).data,
-                   quorum_size(self->policy, self->nodes, self->members));
+                   quorum_size(self->policy, self->node_count, self->members));
 }
 
 /* Checks that a quorum's votes last at least as long as each valid lease.  Reports each lease once.
@@ -158,34 +158,34 @@ static void check_lease_within_votes(struct safety_checker *self, struct violati
     if (self->policy == QUORUM_NONE || !set_is_empty(self->rescaling))
         return;
 
-    for (uint8_t holder = 0; holder < self->nodes; holder++) {
+    for (uint8_t holder = 0; holder < self->node_count; holder++) {
         struct safety_checker_node *leader = &self->node[holder];
         struct node_set covering = SET_EMPTY;
-        if (leader->lease_us <= out->t_us || leader->is_uncovered_reported)
+        if (leader->lease_until_us <= out->now_us || leader->is_uncovered_reported)
             continue;
 
-        for (uint8_t i = 0; i < self->nodes; i++) {
+        for (uint8_t i = 0; i < self->node_count; i++) {
             if (self->node[i].last_voted_for == holder &&
-                self->node[i].vote_until_us >= leader->lease_us)
+                self->node[i].vote_until_us >= leader->lease_until_us)
                 covering = set_with(covering, i);
         }
 
-        if (quorum_reached(self->policy, self->nodes, leader->members, covering))
+        if (quorum_reached(self->policy, self->node_count, leader->members, covering))
             continue;
 
         leader->is_uncovered_reported = true;
         violations_add(out, PROPERTY_LEASE_WITHIN_VOTES,
                        "%s's lease runs for another %s, but only the votes of %s last as long",
-                       node_name(holder), short_time(leader->lease_us - out->t_us).data,
+                       node_name(holder), short_time(leader->lease_until_us - out->now_us).data,
                        short_set(covering).data);
     }
 }
 
 static void end_lease(struct safety_checker *self, uint8_t node) {
-    self->node[node].lease_us = TIME_PAST;
+    self->node[node].lease_until_us = TIME_DISTANT_PAST;
     self->node[node].is_uncovered_reported = false;
     self->node[node].reported_overlaps = SET_EMPTY;
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         self->node[i].reported_overlaps = set_without(self->node[i].reported_overlaps, node);
     }
 }
@@ -205,15 +205,15 @@ static void check_lease(struct safety_checker *self, const struct event *event,
     self->rescaling = set_without(self->rescaling, event->node); /* its VOTE event came first */
 
     /* After an expiry this is a new lease, whose violations are reported again. */
-    if (holder->lease_us <= event->t_us)
+    if (holder->lease_until_us <= event->t_us)
         end_lease(self, event->node);
-    holder->lease_us = event->lease_until_us;
+    holder->lease_until_us = event->lease_until_us;
     holder->lease_term = event->term;
 
     /* No other lease may be valid. */
-    for (uint8_t i = 0; i < self->nodes && holder->lease_us > event->t_us; i++) {
+    for (uint8_t i = 0; i < self->node_count && holder->lease_until_us > event->t_us; i++) {
         struct safety_checker_node *other = &self->node[i];
-        if (other == holder || other->lease_us <= event->t_us ||
+        if (other == holder || other->lease_until_us <= event->t_us ||
             set_has(holder->reported_overlaps, i))
             continue;
 
@@ -222,7 +222,7 @@ static void check_lease(struct safety_checker *self, const struct event *event,
         violations_add(out, PROPERTY_SINGLE_LEADER,
                        "%s holds a lease of term %u while %s's lease runs for another %s",
                        node_name(event->node), event->term, node_name(i),
-                       short_time(other->lease_us - event->t_us).data);
+                       short_time(other->lease_until_us - event->t_us).data);
     }
 
     check_lease_within_votes(self, out);
@@ -234,7 +234,7 @@ static void check_heartbeat(struct safety_checker *self, const struct event *eve
                             struct violations *out) {
     struct term_set *announced = &self->node[event->origin].heartbeat_terms;
     if (event->from == event->origin) {
-        if (event->copy_of == 0)
+        if (event->duplicate_of == 0)
             term_set_add(announced, event->term);
     } else if (!term_set_may_have(announced, event->term)) {
         violations_add(out, PROPERTY_KNOWN_LEADER,
@@ -259,7 +259,7 @@ static void check_follow(const struct safety_checker *self, const struct event *
 static void check_leader_write(struct safety_checker_node *node, const struct event *event,
                                struct violations *out) {
     term_set_add(&node->write_terms, event->term);
-    if (node->lease_us <= event->t_us) {
+    if (node->lease_until_us <= event->t_us) {
         violations_add(out, PROPERTY_FENCING, "%s writes with fencing token %u without a lease",
                        node_name(event->node), event->term);
     } else if (node->lease_term != event->term) {
@@ -294,13 +294,13 @@ static void check_write(struct safety_checker *self, const struct event *event,
         out, PROPERTY_FENCING, "a write with fencing token %u was accepted after one with %u",
         event->term, self->fence_token);
     if (shared)
-        text_addf(&text, " of %s", node_name(self->fence_node));
+        text_appendf(&text, " of %s", node_name(self->fence_node));
 }
 
-void safety_checker_event(struct safety_checker *self, const struct event *event,
-                          struct violations *out) {
+void safety_checker_handle_event(struct safety_checker *self, const struct event *event,
+                                 struct violations *out) {
     const uint8_t node_id = event->node;
-    out->t_us = event->t_us;
+    out->now_us = event->t_us;
 
     /* A new clock rate shifts votes and leases in cluster time.  Their events arrive one by one, so
      * defer the lease within votes check until the first other event. */
@@ -359,7 +359,7 @@ void safety_checker_event(struct safety_checker *self, const struct event *event
         break;
     case EVENT_MEMBERSHIP:
         self->members = event->members;
-        self->version = event->membership_version;
+        self->membership_version = event->membership_version;
         break;
     case EVENT_COMMAND:
         if (event->command.kind == COMMAND_DRIFT)

@@ -58,9 +58,9 @@ void stability_checker_init(struct monitor *monitor) {
     *self = (struct stability_checker){ .leader = NODE_NONE,
                                         .replying_to = NODE_NONE,
                                         .disruptor = NODE_NONE,
-                                        .tainted_until_us = TIME_PAST };
+                                        .tainted_until_us = TIME_DISTANT_PAST };
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        self->node[i].fault_free_since_us = self->node[i].received_us = TIME_PAST;
+        self->node[i].fault_free_since_us = self->node[i].received_us = TIME_DISTANT_PAST;
 }
 
 static bool is_polled(const struct monitor *monitor) {
@@ -83,7 +83,7 @@ static int64_t delay_to_leader_us(const struct monitor *monitor, uint8_t node_id
 
 /* Marks all of a node's messages in flight as tainted. */
 static void taint_messages(struct stability_checker_node *node) {
-    node->tainted = node->in_flight;
+    node->tainted_count = node->in_flight_count;
     node->last_tainted_id = node->last_id;
 }
 
@@ -92,7 +92,7 @@ static void unsettle(struct monitor *monitor, uint8_t node_id) {
     struct stability_checker_node *node = &monitor->stability.node[node_id];
     node->is_settled = false;
     node->fault_free_since_us = monitor->state.now_us;
-    node->heartbeats = 0;
+    node->heartbeat_count = 0;
     node->heartbeat_id = 0;
     if (!set_has(monitor->stability.supporters, node_id))
         taint_messages(node);
@@ -144,7 +144,8 @@ static bool is_connected(const struct monitor *monitor, uint8_t node_id) {
         return true;
 
     return !set_has(state->obstructed, node_id) && !set_has(state->obstructed, leader) &&
-           state_is_reliable(state, leader, node_id) && state_is_reliable(state, node_id, leader);
+           state_link_is_reliable(state, leader, node_id) &&
+           state_link_is_reliable(state, node_id, leader);
 }
 
 /* Returns true if the node is connected, with a delay that the timers tolerate. */
@@ -154,7 +155,7 @@ static bool is_fault_free(const struct monitor *monitor, uint8_t node_id) {
 
     return is_connected(monitor, node_id) &&
            (delay_us == 0 ||
-            observed_timers_tolerate(&monitor->stability.timers, delay_us + hops_us));
+            observed_timers_tolerate_round_trip(&monitor->stability.timers, delay_us + hops_us));
 }
 
 static struct node_set nodes_where(const struct monitor *monitor,
@@ -226,7 +227,7 @@ static void on_send(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     struct stability_checker_node *sender = &self->node[event->from],
                                   *receiver = &self->node[event->to];
-    sender->in_flight++;
+    sender->in_flight_count++;
     sender->last_id = event->id;
     sender->is_passive_follower &= sender->received_us == event->t_us;
     if (!is_trusted(self, event->from))
@@ -238,7 +239,7 @@ static void on_send(struct monitor *monitor, const struct event *event) {
     const int64_t min_gap_us =
         round_trip_us(monitor) + monitor->state.delay_us[event->to][event->from];
     const bool is_next =
-        receiver->heartbeats == 0 || event->t_us >= receiver->heartbeat_us + min_gap_us;
+        receiver->heartbeat_count == 0 || event->t_us >= receiver->heartbeat_us + min_gap_us;
     if (receiver->heartbeat_id == 0 && is_next) {
         receiver->heartbeat_id = event->id;
         receiver->heartbeat_us = event->t_us;
@@ -250,9 +251,9 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     struct stability_checker_node *sender = &self->node[event->from],
                                   *receiver = &self->node[event->to];
-    const bool is_tainted = event->id <= sender->last_tainted_id && sender->tainted > 0;
-    sender->in_flight -= sender->in_flight > 0;
-    sender->tainted -= is_tainted;
+    const bool is_tainted = event->id <= sender->last_tainted_id && sender->tainted_count > 0;
+    sender->in_flight_count -= sender->in_flight_count > 0;
+    sender->tainted_count -= is_tainted;
 
     if (event->kind == EVENT_DROP) {
         if (event->from == self->leader || event->to == self->leader)
@@ -260,7 +261,7 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
         return;
     }
 
-    receiver->sender = event->from;
+    receiver->last_sender = event->from;
     receiver->received_us = event->t_us;
     if (event->to == self->leader)
         self->replying_to = event->from;
@@ -272,7 +273,7 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
 
     if (event->id == receiver->heartbeat_id) {
         receiver->heartbeat_id = 0;
-        receiver->heartbeats++;
+        receiver->heartbeat_count++;
     }
 }
 
@@ -293,7 +294,7 @@ static void track_leader(struct monitor *monitor) {
     self->leader = leader;
     self->replying_to = self->disruptor = NODE_NONE;
     self->elected_us = state->now_us;
-    self->wakeups = 0;
+    self->timer_expiries = 0;
     disturb_all(monitor);
     for (uint8_t i = 0; i < state->elect.nodes; i++)
         self->node[i].gets_heartbeats = self->node[i].is_passive_follower = false;
@@ -303,9 +304,9 @@ static void track_leader(struct monitor *monitor) {
 static bool follows_leader(const struct monitor *monitor, uint8_t node_id) {
     const uint8_t leader = monitor->stability.leader;
     const struct state_node *node = &monitor->state.node[node_id];
-    const struct node_set *with = monitor->state.voters.by_status;
+    const struct node_set *by_status = monitor->state.voters.by_status;
     const bool only_votes =
-        set_has(set_union(with[VOTER_STATUS_STORE], with[VOTER_STATUS_WITNESS]), node_id);
+        set_has(set_union(by_status[VOTER_STATUS_STORE], by_status[VOTER_STATUS_WITNESS]), node_id);
     const bool reports_no_leader =
         node->reports_no_leader || (only_votes && node->follows == NODE_NONE);
 
@@ -317,19 +318,19 @@ static bool follows_leader(const struct monitor *monitor, uint8_t node_id) {
 static bool has_settled(const struct monitor *monitor, const struct stability_checker_node *node) {
     const struct state *state = &monitor->state;
     if (node->gets_heartbeats || node->delay_us > 0)
-        return node->heartbeats >= SETTLING_HEARTBEATS;
+        return node->heartbeat_count >= SETTLING_HEARTBEATS;
 
     /* For polled nodes, vote_timeout_us is the time that a failover may take. */
     const struct timers *timers = &state->elect.timers;
     const int64_t needed_us = is_polled(monitor)
                                   ? timers->vote_timeout_us
                                   : time_max(SETTLING_HOPS * timers->hop_us, US_PER_S);
-    return node->fault_free_since_us == TIME_PAST ||
+    return node->fault_free_since_us == TIME_DISTANT_PAST ||
            state->now_us >= node->fault_free_since_us + needed_us;
 }
 
 /* Updates is_settled of each node.  Returns the settled nodes and the leader. */
-static struct node_set settle(struct monitor *monitor) {
+static struct node_set update_settled(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     struct node_set settled = set_of(self->leader);
 
@@ -360,7 +361,7 @@ static bool may_be_tainted(const struct monitor *monitor, struct node_set settle
         set_minus(set_intersect(state_live(state), state_voters(state)), settled);
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (self->node[i].tainted > 0)
+        if (self->node[i].tainted_count > 0)
             return true;
         /* Messages between polled nodes are invisible. */
         if (set_has(rest, i) && (self->node[i].may_hold_votes || is_polled(monitor)))
@@ -381,7 +382,7 @@ static void add_supporters(struct monitor *monitor) {
     if (!set_has(state_participants(state), self->leader))
         return;
 
-    const struct node_set settled = settle(monitor);
+    const struct node_set settled = update_settled(monitor);
     if (!state_is_majority(state, settled) || may_be_tainted(monitor, settled))
         return;
 
@@ -403,7 +404,8 @@ static struct node_set term_majority(const struct monitor *monitor, struct node_
     const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
     const struct stability_checker_node *leader = &self->node[self->leader];
-    if (self->is_exempt || leader->term == TERM_NONE || leader->term_us <= self->last_command_us)
+    if (self->is_exempt || leader->term == TERM_NONE ||
+        leader->term_since_us <= self->last_command_us)
         return SET_EMPTY;
 
     struct node_set voters = SET_EMPTY;
@@ -423,24 +425,24 @@ static struct node_set term_majority(const struct monitor *monitor, struct node_
 static void use_voters_as_supporters(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     self->supporters = term_majority(monitor, nodes_where(monitor, is_fault_free));
-    self->supported_since_us = self->node[self->leader].term_us;
+    self->supported_since_us = self->node[self->leader].term_since_us;
     self->was_checked |= !set_is_empty(self->supporters);
 }
 
 /* A lease may be much shorter than an election timeout. */
 static bool is_lease_expiring(const struct monitor *monitor) {
-    return monitor->stability.lease_us <= monitor->state.now_us + round_trip_us(monitor);
+    return monitor->stability.lease_until_us <= monitor->state.now_us + round_trip_us(monitor);
 }
 
 /* Returns true if the node is handling a message that cannot justify ending the leader's term. */
-static bool handles_harmless_message(const struct monitor *monitor, uint8_t node_id) {
+static bool is_handling_harmless_message(const struct monitor *monitor, uint8_t node_id) {
     const struct stability_checker *self = &monitor->stability;
     const struct stability_checker_node *node = &self->node[node_id];
     if (node->received_us != monitor->state.now_us || is_lease_expiring(monitor))
         return false;
 
     /* A sender that has crashed, or waits for its disk, may not have reported its term. */
-    if (!is_healthy(monitor, node->sender) || self->node[node->sender].term == TERM_NONE)
+    if (!is_healthy(monitor, node->last_sender) || self->node[node->last_sender].term == TERM_NONE)
         return false;
 
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
@@ -458,17 +460,18 @@ static void check_step_down(struct monitor *monitor, uint32_t term) {
     const char *name = node_name(self->leader);
 
     /* A program may notice on any input that its check-quorum timeout has passed. */
-    const bool may_have_timed_out = term == leader->term && self->wakeups >= TIMEOUT_WAKEUPS_MIN;
+    const bool may_have_timed_out =
+        term == leader->term && self->timer_expiries >= TIMEOUT_WAKEUPS_MIN;
 
     if (self->timers.node[self->leader].timer_fired) {
         if (term == leader->term)
             use_voters_as_supporters(monitor);
-    } else if (!may_have_timed_out && handles_harmless_message(monitor, self->leader)) {
+    } else if (!may_have_timed_out && is_handling_harmless_message(monitor, self->leader)) {
         self->was_checked = true;
         violations_add(&monitor->found, PROPERTY_STABILITY,
                        "%s stopped leading after a message from %s, although it had a majority "
                        "and no other node had a later term",
-                       name, node_name(leader->sender));
+                       name, node_name(leader->last_sender));
     } else if (self->disruptor != NODE_NONE && term == self->node[self->disruptor].term) {
         self->was_checked = true;
         violations_add(&monitor->found, PROPERTY_STABILITY,
@@ -486,12 +489,12 @@ static void track_term(struct monitor *monitor, const struct event *event) {
         check_step_down(monitor, event->term);
     else if (node->is_passive_follower && event->role == ROLE_CANDIDATE &&
              term_is_newer(event->term, node->term) &&
-             handles_harmless_message(monitor, event->node))
+             is_handling_harmless_message(monitor, event->node))
         self->disruptor = event->node;
 
     if (event->term != node->term) {
         node->term = event->term;
-        node->term_us = event->t_us;
+        node->term_since_us = event->t_us;
         node->is_passive_follower = false;
     }
 }
@@ -508,10 +511,10 @@ static void on_follow(struct monitor *monitor, const struct event *event) {
 }
 
 static void on_alarm(struct stability_checker *self, uint8_t node_id) {
-    self->node[node_id].received_us = TIME_PAST;
+    self->node[node_id].received_us = TIME_DISTANT_PAST;
     if (node_id == self->leader) {
         self->replying_to = NODE_NONE;
-        self->wakeups++;
+        self->timer_expiries++;
     }
 }
 
@@ -550,12 +553,12 @@ static void on_start(struct monitor *monitor, const struct event *event) {
 /* ---- reporting ---- */
 
 /* Describes how the leader was deposed.  Returns false if it was not. */
-static bool describe_loss(const struct monitor *monitor, struct text *out) {
+static bool describe_leader_loss(const struct monitor *monitor, struct text *out) {
     const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
     const char *leader = node_name(self->leader);
     if (state->node[self->leader].role != ROLE_LEADER) {
-        text_addf(out, "%s stopped leading", leader);
+        text_appendf(out, "%s stopped leading", leader);
         return true;
     }
 
@@ -567,11 +570,11 @@ static bool describe_loss(const struct monitor *monitor, struct text *out) {
 
         if (state_is_leader(state, i, state->now_us) &&
             (is_supporter || term_is_newer(node->term, state->node[self->leader].term)))
-            text_addf(out, "%s leads instead of %s", node_name(i), leader);
+            text_appendf(out, "%s leads instead of %s", node_name(i), leader);
         else if (is_supporter && node->follows != self->leader && node->follows != i &&
                  node->follows < state->elect.nodes)
-            text_addf(out, "%s follows %s instead of %s", node_name(i), node_name(node->follows),
-                      leader);
+            text_appendf(out, "%s follows %s instead of %s", node_name(i), node_name(node->follows),
+                         leader);
 
         if (out->length > 0)
             return true;
@@ -595,7 +598,7 @@ static void exempt_late_renewal(struct monitor *monitor) {
 static void check_leader(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     struct text loss = text_local(60);
-    if (!describe_loss(monitor, &loss))
+    if (!describe_leader_loss(monitor, &loss))
         return;
 
     exempt_late_renewal(monitor);
@@ -647,18 +650,18 @@ static void track_event(struct monitor *monitor, const struct event *event) {
 static void on_ready(struct monitor *monitor) {
     track_leader(monitor);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)
-        monitor->stability.node[i].fault_free_since_us = TIME_PAST;
+        monitor->stability.node[i].fault_free_since_us = TIME_DISTANT_PAST;
 }
 
-void stability_checker_event(struct monitor *monitor, const struct event *event) {
+void stability_checker_handle_event(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
-    if (!monitor->header.programs.stable)
+    if (!monitor->header.programs.checks_stability)
         return;
 
     track_event(monitor, event);
     if (!is_polled(monitor))
-        observed_timers_event(&self->timers, &monitor->state, nodes_where(monitor, is_healthy),
-                              event);
+        observed_timers_handle_event(&self->timers, &monitor->state,
+                                     nodes_where(monitor, is_healthy), event);
     if (event->kind == EVENT_READY)
         on_ready(monitor);
     if (!state_is_ready(&monitor->state))
@@ -672,11 +675,11 @@ void stability_checker_event(struct monitor *monitor, const struct event *event)
     add_supporters(monitor);
 
     if (self->leader != NODE_NONE && state_is_leader(&monitor->state, self->leader, event->t_us))
-        self->lease_us = monitor->state.node[self->leader].lease_until_us;
+        self->lease_until_us = monitor->state.node[self->leader].lease_until_us;
 }
 
 enum unchecked_reason stability_checker_unchecked(const struct monitor *monitor) {
-    if (!monitor->header.programs.stable)
+    if (!monitor->header.programs.checks_stability)
         return UNCHECKED_NEEDS_STABLE;
     return monitor->stability.was_checked ? UNCHECKED_NONE : UNCHECKED_UNSETTLED;
 }

@@ -12,16 +12,16 @@ static const char *const reasons[] = {
 #undef X
 };
 
-const char *unchecked_reason(enum unchecked_reason reason) {
+const char *unchecked_reason_text(enum unchecked_reason reason) {
     REQUIRE(reason != UNCHECKED_NONE && reason < UNCHECKED_CUSTOM);
     return reasons[reason];
 }
 
 const char *unchecked_text(const struct unchecked *self, enum unchecked_reason reason) {
-    return reason == UNCHECKED_CUSTOM ? self->custom->text : unchecked_reason(reason);
+    return reason == UNCHECKED_CUSTOM ? self->custom->text : unchecked_reason_text(reason);
 }
 
-bool unchecked_any(const struct unchecked *self, uint64_t required) {
+bool unchecked_any_required(const struct unchecked *self, uint64_t required) {
     const bool all = (required >> PROPERTY_COUNT & 1) != 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (self->reason[i] != UNCHECKED_NONE && (all || (required >> i & 1) != 0))
@@ -36,10 +36,10 @@ void unchecked_describe_reason(const struct unchecked *self, enum unchecked_reas
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (self->reason[i] != reason)
             continue;
-        text_addf(out, "%s%s", any ? ", " : "", property_title(i));
+        text_appendf(out, "%s%s", any ? ", " : "", property_title(i));
         any = true;
     }
 
     if (any)
-        text_addf(out, ": %s", unchecked_text(self, reason));
+        text_appendf(out, ": %s", unchecked_text(self, reason));
 }

@@ -48,7 +48,7 @@ static enum run_cause find_cause(const struct verdict *self, const struct monito
     if (self->exit != EXIT_PASS)
         return CAUSE_ERROR;
 
-    if (unchecked_any(&self->unchecked, self->required))
+    if (unchecked_any_required(&self->unchecked, self->required))
         return CAUSE_NOT_CHECKED;
     if (self->counts.expectations_unreached > 0)
         return CAUSE_ENDED_EARLY;
@@ -74,7 +74,7 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_
         .error_us = monitor->error_us,
     };
 
-    text_copy(self.gave_up, sizeof self.gave_up, monitor->gave_up);
+    text_copy(self.gave_up, sizeof self.gave_up, monitor->gave_up_reason);
     self.has_store = summary_of_store(state, now_us, &self.store);
     self.summary.machine_busy |= monitor->is_failure_uncertain;
     for (int i = 0; i < SUMMARY_TIME_METRIC_COUNT; i++)
@@ -132,10 +132,10 @@ uint64_t verdict_expectation_count(const struct trace_verdict *counts) {
 }
 
 void verdict_describe_expectations(const struct trace_verdict *counts, struct text *out) {
-    text_addf(out, "%" PRIu64 " of %" PRIu64 " expectations met", counts->expectations_met,
-              verdict_expectation_count(counts));
+    text_appendf(out, "%" PRIu64 " of %" PRIu64 " expectations met", counts->expectations_met,
+                 verdict_expectation_count(counts));
     if (counts->expectations_unreached > 0)
-        text_addf(out, ", %" PRIu64 " not reached", counts->expectations_unreached);
+        text_appendf(out, ", %" PRIu64 " not reached", counts->expectations_unreached);
 }
 
 /* ---- the reason ---- */
@@ -145,16 +145,16 @@ static void describe_expectation(const struct verdict *self, const char *file, s
     const uint64_t others = self->counts.expectations_failed - 1;
     const unsigned line = self->failure.line;
     if (line == 0)
-        text_add(out, "an expectation");
+        text_append(out, "an expectation");
     else if (file == NULL)
-        text_addf(out, "the expectation in line %u", line);
+        text_appendf(out, "the expectation in line %u", line);
     else
-        text_addf(out, "the expectation at %.100s:%u", file, line);
+        text_appendf(out, "the expectation at %.100s:%u", file, line);
 
     if (others > 0)
-        text_addf(out, " and %s more were not met", short_count(others).data);
+        text_appendf(out, " and %s more were not met", short_count(others).data);
     else
-        text_add(out, " was not met");
+        text_append(out, " was not met");
 }
 
 /* Describes how --max-downtime was exceeded. */
@@ -164,76 +164,77 @@ static void describe_outage(const struct verdict *self, struct text *out) {
     const struct short_text length = summary_time(summary->longest_outage.length_us);
     const struct short_text limit = summary_time(limit_us);
     if (summary->leadership == LEADERSHIP_NEVER)
-        text_addf(out, "no first leader was elected within %s",
-                  summary_time(self->first_leader_due_us).data);
+        text_appendf(out, "no first leader was elected within %s",
+                     summary_time(self->first_leader_due_us).data);
     else if (summary->longest_outage.length_us <= limit_us)
-        text_add(out, "the cluster did not elect its first leader in time");
+        text_append(out, "the cluster did not elect its first leader in time");
     else if (text_equal(length.data, limit.data))
-        text_addf(out, "an outage lasted longer than the limit of %s", limit.data);
+        text_appendf(out, "an outage lasted longer than the limit of %s", limit.data);
     else
-        text_addf(out, "an outage of %s exceeded the limit of %s", length.data, limit.data);
+        text_appendf(out, "an outage of %s exceeded the limit of %s", length.data, limit.data);
 }
 
 static void describe_failure(const struct verdict *self, const char *file, struct text *out) {
     const struct summary *summary = &self->summary;
-    const struct main_failure *failure = &self->failure;
+    const struct ranked_failure *failure = &self->failure;
     const enum property property = (enum property)failure->property;
     const struct subject_checker *checker = subject_checker_of(self->subject);
 
     if (!failure->is_violation)
         describe_expectation(self, file, out);
-    else if (property == PROPERTY_SINGLE_LEADER && leaders_are_several(summary->split_nodes) &&
-             !summary->is_split_instantaneous)
-        text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
+    else if (property == PROPERTY_SINGLE_LEADER &&
+             leaders_are_several(summary->split_brain_nodes) && !summary->is_split_instantaneous)
+        text_appendf(out, "split brain of %s", short_names(summary->split_brain_nodes).data);
     else if (property == PROPERTY_NODE_PROTOCOL && failure->node != NODE_NONE &&
              self->cause == CAUSE_BUSY_MACHINE)
-        text_addf(out, "the program of node %s did not answer in time", node_name(failure->node));
+        text_appendf(out, "the program of node %s did not answer in time",
+                     node_name(failure->node));
     else if (property == PROPERTY_NODE_PROTOCOL && failure->node != NODE_NONE)
-        text_addf(out, "the program of node %s %s", node_name(failure->node),
-                  failure->has_exited ? "crashed or exited" : "broke the protocol");
+        text_appendf(out, "the program of node %s %s", node_name(failure->node),
+                     failure->has_exited ? "crashed or exited" : "broke the protocol");
     else if (property == PROPERTY_NODE_PROTOCOL && !self->has_started)
-        text_addf(out, "the nodes have not settled on one leader within %s",
-                  summary_time(self->error_us).data);
+        text_appendf(out, "the nodes have not settled on one leader within %s",
+                     summary_time(self->error_us).data);
     else if (property == PROPERTY_DOWNTIME_LIMIT)
         describe_outage(self, out);
     else if (checker->describe_violation == NULL ||
              !checker->describe_violation(property, summary, out))
-        text_add(out, default_violation_text(property));
+        text_append(out, default_violation_text(property));
 }
 
 static void describe_success(const struct verdict *self, struct text *out) {
     const struct summary *summary = &self->summary;
     const uint64_t met = self->counts.expectations_met;
     if (met > 0)
-        text_addf(out, "%s expectation%s met, ", short_count(met).data, plural(met));
+        text_appendf(out, "%s expectation%s met, ", short_count(met).data, plural(met));
 
     if (summary->counts_writes) {
         summary_describe_writes(summary, out);
         if (summary->lost_writes > 0)
-            text_add(out, ", as allowed");
+            text_append(out, ", as allowed");
         return;
     }
 
     if (!self->has_violation)
-        text_add(out, "no violation");
+        text_append(out, "no violation");
     else
-        text_add(out, self->has_expected_violation ? "no unexpected violation"
-                                                   : "no violation of safety");
+        text_append(out, self->has_expected_violation ? "no unexpected violation"
+                                                      : "no violation of safety");
 
     /* Without this note, a pass that ends in an outage would be surprising. */
     if (met == 0 && summary->is_ongoing[SUMMARY_DOWNTIME])
-        text_add(out, ", but no expectations were given");
+        text_append(out, ", but no expectations were given");
 }
 
 /* Describes the required properties that could not be checked. */
 static void describe_unchecked(const struct unchecked *unchecked, uint64_t required,
                                struct text *out) {
     if (properties_with_reason(unchecked, UNCHECKED_NOT_STARTED) != 0) {
-        text_add(out, "the cluster had not started when the run ended");
+        text_append(out, "the cluster had not started when the run ended");
         return;
     }
     if (unchecked->custom != NULL && unchecked->custom->inconclusive_text != NULL) {
-        text_add(out, unchecked->custom->inconclusive_text);
+        text_append(out, unchecked->custom->inconclusive_text);
         return;
     }
 
@@ -242,14 +243,14 @@ static void describe_unchecked(const struct unchecked *unchecked, uint64_t requi
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         struct unchecked alone = { .custom = NULL };
         alone.reason[i] = unchecked->reason[i];
-        if (unchecked_any(&alone, required) && count++ == 0)
+        if (unchecked_any_required(&alone, required) && count++ == 0)
             first = i;
     }
 
     if (count > 1)
-        text_addf(out, "%d required properties could not be checked", count);
+        text_appendf(out, "%d required properties could not be checked", count);
     else
-        text_addf(out, "%s is required, but could not be checked", property_title(first));
+        text_appendf(out, "%s is required, but could not be checked", property_title(first));
 }
 
 static void describe_cause(const struct verdict *self, const char *file, struct text *out) {
@@ -257,7 +258,7 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
     case CAUSE_PASSED:
         describe_success(self, out);
         if (self->summary.app.is_measured) {
-            text_add(out, "; ");
+            text_append(out, "; ");
             summary_describe_app(&self->summary.app, out);
         }
         break;
@@ -265,26 +266,26 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
     case CAUSE_EXPECTATION:
         describe_failure(self, file, out);
         if (self->gave_up[0] != '\0' && self->failure.property == PROPERTY_SINGLE_LEADER)
-            text_addf(out, "; %s", self->gave_up);
+            text_appendf(out, "; %s", self->gave_up);
         break;
     case CAUSE_BUSY_MACHINE:
         describe_failure(self, file, out);
-        text_add(out, ", but waiting for a CPU can explain that");
+        text_append(out, ", but waiting for a CPU can explain that");
         break;
     case CAUSE_GAVE_UP:
-        text_addf(out, "%s", self->gave_up);
+        text_appendf(out, "%s", self->gave_up);
         break;
     case CAUSE_UNEXECUTABLE:
-        text_add(out, "a fault found no node to target");
+        text_append(out, "a fault found no node to target");
         break;
     case CAUSE_NOT_CHECKED:
         describe_unchecked(&self->unchecked, self->required, out);
         break;
     case CAUSE_NO_LEADER:
-        text_add(out, "no node ever led, and no expectations were given");
+        text_append(out, "no node ever led, and no expectations were given");
         break;
     case CAUSE_ENDED_EARLY:
-        text_add(out, "the run ended early");
+        text_append(out, "the run ended early");
         break;
     default:
         break;
@@ -297,7 +298,7 @@ struct verdict_text verdict_reason(const struct verdict *self, const char *file)
 
     describe_cause(self, file, &reason);
     if (self->counts.expectations_unreached > 0 && reason.length > 0) {
-        text_add(&reason, "; ");
+        text_append(&reason, "; ");
         verdict_describe_expectations(&self->counts, &reason);
     }
 

@@ -21,16 +21,16 @@ static struct text insert(struct violations *self, enum property property, int64
                                      .is_deadline_miss = is_deadline_miss };
 
     struct text text = text_init(violation->detail, sizeof violation->detail);
-    text_addf(&text, "%s: ", property_title(property));
+    text_appendf(&text, "%s: ", property_title(property));
     return text;
 }
 
 struct text violations_add(struct violations *self, enum property property, const char *format,
                            ...) {
-    struct text text = insert(self, property, self->t_us, false);
+    struct text text = insert(self, property, self->now_us, false);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
     return text;
 }
@@ -40,7 +40,7 @@ struct text violations_add_overdue(struct violations *self, int64_t deadline_us,
     struct text text = insert(self, property, time_plus(deadline_us, 1), true);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
     return text;
 }

@@ -63,9 +63,9 @@ struct short_text compact_timestamp(int64_t us) {
 }
 
 struct short_text compact_votes(const struct state *state, struct node_set set) {
-    return short_format("%u of %u", state_votes(state, set), set_count(state_voters(state)));
+    return short_format("%u of %u", state_count_votes(state, set), set_count(state_voters(state)));
 }
 
-struct short_text compact_names(struct node_set set) {
+struct short_text compact_node_names(struct node_set set) {
     return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
 }

@@ -25,7 +25,7 @@ struct seen_message {
     enum message_kind kind;
     uint8_t origin;
     uint32_t term, needed_term;
-    int64_t sent_us;       /* of a heartbeat; TIME_PAST if unknown */
+    int64_t sent_us;       /* of a heartbeat; TIME_DISTANT_PAST if unknown */
     struct node_set votes; /* only if `is_known` */
     bool is_known, is_direct;
 };
@@ -66,7 +66,7 @@ enum guard {
     TERM_TAKEN,
     HEARTBEAT_DUE,
     HEARTBEAT_RETURNED,
-    LEASE_OVER,
+    LEASE_HAS_EXPIRED,
     LEASE_RENEWED,
     TIMED_OUT,
     VOTE_COVERED,
@@ -117,7 +117,7 @@ static const struct rule_description by_reason[REASON_COUNT] = {
         .what_if = IF_RULE_OBEYED},
     [REASON_VOTE_STILL_VALID] = {{{FROM_STATE, HAS_VOTED}, {NO, IS_FREE}, {FROM_STATE, TERM_HIGHER}}, .what_ifs = IF_FREE},
     [REASON_LOW_TERM] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
-    [REASON_BETTER_LEADER] = {{{YES, IS_BETTER}},
+    [REASON_HIGHER_PRIORITY_LEADER] = {{{YES, IS_BETTER}},
         .what_if = "with quorum active or majority, terms and votes decide, not names"},
     [REASON_QUORUM_VOTED] = {{LEADS_IN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
         .what_ifs = IF_LATE | IF_QUORUM},
@@ -130,7 +130,7 @@ static const struct rule_description by_reason[REASON_COUNT] = {
     [REASON_HEARTBEAT] = {{{YES, HEARTBEAT_DUE}},
         .what_if = "a follower sends no heartbeat of its own"},
     [REASON_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
-    [REASON_LEASE_EXPIRED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
+    [REASON_LEASE_EXPIRED] = {{{YES, LEASE_HAS_EXPIRED}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
     [REASON_CANDIDATE_TIMEOUT] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would request votes forever (--break candidate-timeout)"},
     [REASON_RESIGNED] = {{{YES, IS_LEADING}},
@@ -198,7 +198,7 @@ static const struct rule_description *find_rule_description(const struct decisio
                is_own = decision->message.origin == decision->node;
     if (event->kind == EVENT_DROP) {
         explanation_add_rule(heartbeat ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_PRE_VOTE, out);
-        explanation_add_source(out, "ringleader list rules");
+        explanation_add_reference(out, "ringleader list rules");
         return &by_drop[event->drop_reason][heartbeat];
     }
 
@@ -228,8 +228,8 @@ static const struct rule_description *find_rule_description(const struct decisio
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
-struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
-                                  bool holds) {
+struct phrase decision_describe_free_guard(const struct state *state, uint8_t node, int64_t now_us,
+                                           bool holds) {
     const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node), *voted_for = node_state->voted_for == node
                                                          ? "itself"
@@ -239,10 +239,10 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
     /* Find the rule that binds the node's last vote, in case that rule is disabled.  Without a
      * heartbeat since the node started, it is RULE_WAIT_AFTER_REVIVE. */
     enum rule rule = node_state->voted_for == node ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT;
-    if (node_state->heartbeat_us == TIME_PAST)
+    if (node_state->heartbeat_us == TIME_DISTANT_PAST)
         rule = RULE_WAIT_AFTER_REVIVE;
 
-    if (node_state->vote_until_us == TIME_PAST || node_state->voted_for == NODE_NONE)
+    if (node_state->vote_until_us == TIME_DISTANT_PAST || node_state->voted_for == NODE_NONE)
         return phrase_format("free to vote: %s is bound by no earlier vote", name);
     if (!holds)
         return phrase_format("free to vote: %s's vote for %s is valid for another %s", name,
@@ -250,11 +250,11 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
     if (node_state->stepped_down)
         return phrase_format("free to vote: %s stepped down %s, which ended its vote for itself",
                              name, compact_ago(-left_us).data);
-    if (node_state->released_us != TIME_PAST)
+    if (node_state->released_us != TIME_DISTANT_PAST)
         return phrase_format("free to vote: %s resigned, which ended %s's vote for it %s",
                              voted_for, name,
                              compact_ago(time_minus(now_us, node_state->released_us)).data);
-    if (rule_is_broken(state->elect.broken, rule))
+    if (rule_is_broken(state->elect.broken_rules, rule))
         return phrase_format("free to vote: %s is not bound by its vote for %s (--break %s)", name,
                              voted_for, rule_table[rule].name);
 
@@ -262,17 +262,18 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
                          compact_ago(-left_us).data);
 }
 
-struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
-                                    struct node_set votes) {
+struct phrase decision_describe_quorum_guard(const struct state *state, enum message_kind kind,
+                                             struct node_set votes) {
     const char *label =
         kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
     if (state->elect.policy == QUORUM_NONE)
         return phrase_format("%s: with quorum none, votes are not counted", label);
-    return phrase_format(
-        kind == MESSAGE_PRE_VOTE ? "%s: %s nodes (%s) support the pre-vote, and a quorum is %u"
-                                 : "%s: it has %s votes (%s), and a quorum is %u",
-        label, compact_votes(state, votes).data,
-        compact_names(set_intersect(votes, state_voters(state))).data, state_quorum_size(state));
+    return phrase_format(kind == MESSAGE_PRE_VOTE
+                             ? "%s: %s nodes (%s) support the pre-vote, and a quorum is %u"
+                             : "%s: it has %s votes (%s), and a quorum is %u",
+                         label, compact_votes(state, votes).data,
+                         compact_node_names(set_intersect(votes, state_voters(state))).data,
+                         state_quorum_size(state));
 }
 
 static bool guard_holds(const struct decision *decision, enum guard guard) {
@@ -299,13 +300,13 @@ static bool guard_holds(const struct decision *decision, enum guard guard) {
     case VOTE_COVERED:
         return decision->decider->term <= message->term;
     default:
-        /* No other guard is FROM_STATE in the tables, or has a rule in rule_of(). */
+        /* No other guard is FROM_STATE in the tables, or has a rule in rule_for_guard(). */
         UNREACHABLE();
     }
 }
 
 /* Returns the rule whose breaking skips this guard, or RULE_COUNT. */
-static enum rule rule_of(const struct decision *decision, enum guard guard) {
+static enum rule rule_for_guard(const struct decision *decision, enum guard guard) {
     const bool pre_vote = decision->message.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
     case IS_FREE:
@@ -328,11 +329,12 @@ static enum rule rule_of(const struct decision *decision, enum guard guard) {
 }
 
 /* Describes a guard of the rules for pre-votes and voting (1 to 3).  May return an empty phrase. */
-static struct phrase voting_guard(const struct decision *decision, enum guard guard, bool held) {
+static struct phrase describe_voting_guard(const struct decision *decision, enum guard guard,
+                                           bool held) {
     const struct state_node *decider = decision->decider;
     const char *origin = node_name(decision->message.origin);
     const char *role = decider->role == ROLE_CANDIDATE ? "is a candidate already" : "is the leader";
-    const bool directly = state_pre_votes_directly(decision->state, decision->node);
+    const bool directly = state_will_broadcast_pre_vote(decision->state, decision->node);
     /* Node i waits i turns longer.  A turn is the hop timeout for direct requests, else the
      * stagger. */
     const int64_t turn_us =
@@ -360,7 +362,7 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
         if (decider->stepped_down)
             return phrase_format("it has let others try: it has waited until its vote for itself "
                                  "would have expired");
-        if (decider->last_attempt_us == TIME_PAST)
+        if (decider->last_attempt_us == TIME_DISTANT_PAST)
             return NO_PHRASE;
         return phrase_format(
             "the pre-vote interval has passed: it waits %s after a pre-vote before "
@@ -395,7 +397,8 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
 
 /* Describes a guard of the rules for leading, stepping down and handing over (4 to 9).  May return
  * an empty phrase. */
-static struct phrase leading_guard(const struct decision *decision, enum guard guard, bool held) {
+static struct phrase describe_leader_guard(const struct decision *decision, enum guard guard,
+                                           bool held) {
     const struct state_node *decider = decision->decider;
     const struct seen_message *message = &decision->message;
     const char *role = decider->role == ROLE_LEADER ? "is the leader" : "is a candidate";
@@ -412,7 +415,7 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
         return phrase_format("a new term: another node has led in term %u or a later one",
                              message->term);
     case IN_TIME:
-        if (!message->is_known || message->sent_us == TIME_PAST)
+        if (!message->is_known || message->sent_us == TIME_DISTANT_PAST)
             return NO_PHRASE;
         return phrase_format("in time: the heartbeat was sent %s, and a lease lasts %s from then",
                              compact_ago(time_minus(decision->t_us, message->sent_us)).data,
@@ -439,13 +442,13 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
             "a quorum voted on the ring: the last heartbeat of %s did not bring the "
             "votes of a quorum",
             decision->name);
-    case LEASE_OVER:
-        if (decider->lease_until_us == TIME_PAST)
+    case LEASE_HAS_EXPIRED:
+        if (decider->lease_until_us == TIME_DISTANT_PAST)
             return phrase_format("its lease has expired: it had no lease");
         return phrase_format("its lease has expired: its lease expired %s",
                              compact_ago(time_minus(decision->t_us, decider->lease_until_us)).data);
     case LEASE_RENEWED:
-        if (decider->lease_until_us == TIME_PAST)
+        if (decider->lease_until_us == TIME_DISTANT_PAST)
             return NO_PHRASE;
         return phrase_format(
             "renewed in time: the lease was last renewed %s",
@@ -473,20 +476,22 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
 static void describe_clause(const struct decision *decision, struct clause clause,
                             struct explanation *out) {
     const enum guard guard = clause.guard;
-    const enum rule rule = rule_of(decision, guard);
-    const bool skipped = rule != RULE_COUNT && rule_is_broken(decision->state->elect.broken, rule);
+    const enum rule rule = rule_for_guard(decision, guard);
+    const bool skipped =
+        rule != RULE_COUNT && rule_is_broken(decision->state->elect.broken_rules, rule);
     const bool held = clause.outcome == FROM_STATE || skipped ? guard_holds(decision, guard)
                                                               : clause.outcome == YES;
     struct phrase description = NO_PHRASE;
     if (guard == IS_FREE)
-        description = decision_free_guard(decision->state, decision->node, decision->t_us, held);
-    else if (guard >= IS_LEADING)
-        description = leading_guard(decision, guard, held);
-    else if (guard != HAS_QUORUM)
-        description = voting_guard(decision, guard, held);
-    else if (decision->message.is_known)
         description =
-            decision_quorum_guard(decision->state, decision->message.kind, decision->message.votes);
+            decision_describe_free_guard(decision->state, decision->node, decision->t_us, held);
+    else if (guard >= IS_LEADING)
+        description = describe_leader_guard(decision, guard, held);
+    else if (guard != HAS_QUORUM)
+        description = describe_voting_guard(decision, guard, held);
+    else if (decision->message.is_known)
+        description = decision_describe_quorum_guard(decision->state, decision->message.kind,
+                                                     decision->message.votes);
     if (phrase_is_empty(&description))
         return;
 
@@ -515,7 +520,8 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
     const struct state_node *decider = decision->decider;
     const bool heartbeat = decision->message.kind != MESSAGE_PRE_VOTE,
                is_own = decision->message.origin == decision->node;
-    const bool bound = decider->vote_until_us != TIME_PAST && decider->voted_for != NODE_NONE;
+    const bool bound =
+        decider->vote_until_us != TIME_DISTANT_PAST && decider->voted_for != NODE_NONE;
     const int64_t free_us = time_minus(decision->t_us, decider->vote_until_us);
     const struct short_text vote_timeout = short_time(decision->timers->vote_timeout_us);
 
@@ -568,7 +574,7 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
          * run. */
         if (bound && decider->voted_for != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
-            !rule_is_broken(decision->state->elect.broken, RULE_VOTE_TIMEOUT))
+            !rule_is_broken(decision->state->elect.broken_rules, RULE_VOTE_TIMEOUT))
             explanation_add_what_if(
                 out,
                 "had a heartbeat of %s come before %s, it would have renewed its vote and "
@@ -586,8 +592,8 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
 static void describe_if_message(const struct decision *decision, unsigned what_ifs,
                                 struct explanation *out) {
     const struct seen_message *message = &decision->message;
-    const struct rule_set broken = decision->state->elect.broken;
-    if ((what_ifs & IF_RENEWED) && decision->decider->lease_until_us != TIME_PAST)
+    const struct rule_set broken = decision->state->elect.broken_rules;
+    if ((what_ifs & IF_RENEWED) && decision->decider->lease_until_us != TIME_DISTANT_PAST)
         explanation_add_what_if(
             out, "a heartbeat that returned before %s with %u of %u votes would have renewed it",
             compact_timestamp(decision->decider->lease_until_us).data,
@@ -600,7 +606,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
     if (!message->is_known)
         return;
 
-    if ((what_ifs & IF_LATE) && message->sent_us != TIME_PAST &&
+    if ((what_ifs & IF_LATE) && message->sent_us != TIME_DISTANT_PAST &&
         !rule_is_broken(broken, RULE_LEASE_FROM_SEND)) {
         /* The lease time left since the message was sent.  0 is already too late, hence the 1 us
          * below. */
@@ -616,17 +622,17 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
     }
 
     if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
-        !rule_is_broken(broken, rule_of(decision, HAS_QUORUM))) {
+        !rule_is_broken(broken, rule_for_guard(decision, HAS_QUORUM))) {
         /* Negative if votes are missing. */
         const int surplus =
-            state_votes(decision->state, message->votes) - state_quorum_size(decision->state);
+            state_count_votes(decision->state, message->votes) - state_quorum_size(decision->state);
         if (surplus >= 0)
             explanation_add_what_if(
                 out, "had it been supported by %d fewer, it would have been ignored", surplus + 1);
         else
             explanation_add_what_if(
                 out, "%d more of %s would have been enough", -surplus,
-                compact_names(set_minus(state_voters(decision->state), message->votes)).data);
+                compact_node_names(set_minus(state_voters(decision->state), message->votes)).data);
     }
 }
 
@@ -637,14 +643,15 @@ static void describe_after_pre_vote(const struct decision *decision, struct expl
     const struct state *state = decision->state;
     /* After a failed attempt the node asks directly, unless that rule is broken.  With `quorum
      * none` no node ever does. */
-    if (decision->decider->last_attempt_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
+    if (decision->decider->last_attempt_us != TIME_DISTANT_PAST &&
+        state->elect.policy != QUORUM_NONE)
         (void)explanation_add_if_broken(state, RULE_DIRECT_MESSAGES, out);
-    if (state_pre_votes_directly(state, decision->node))
+    if (state_will_broadcast_pre_vote(state, decision->node))
         explanation_add_effect(
             out,
             "an earlier pre-vote on the ring has failed, so this time it asks the others directly");
     /* With this rule broken a pre-vote needs no quorum, so the sentence would be false. */
-    if (rule_is_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
+    if (rule_is_broken(state->elect.broken_rules, RULE_PRE_VOTE_QUORUM))
         return;
 
     explanation_add_effect(
@@ -722,7 +729,7 @@ static void describe_after_role(const struct decision *decision, const struct ev
                 out, "it may vote for another node immediately, but it starts no pre-vote for %s",
                 short_time(time_minus(decision->decider->vote_until_us, decision->t_us)).data);
         break;
-    case REASON_BETTER_LEADER:
+    case REASON_HIGHER_PRIORITY_LEADER:
         explanation_add_effect(
             out, "with quorum none, votes are not counted, so a split brain is possible");
         break;
@@ -849,16 +856,17 @@ static struct seen_message message_as_sent(const struct state *state, const stru
                                     .origin = sent->origin,
                                     .term = sent->term,
                                     .needed_term = sent->needed_term,
-                                    .sent_us = sent->message == MESSAGE_HEARTBEAT ? sent->sent_us
-                                                                                  : TIME_PAST,
+                                    .sent_us = sent->message == MESSAGE_HEARTBEAT
+                                                   ? sent->sent_us
+                                                   : TIME_DISTANT_PAST,
                                     .votes = sent->votes,
                                     .is_known = true,
                                     .is_direct = sent->direct };
-    const struct state_message *flight = state_message(state, sent->id);
+    const struct state_message *in_flight = state_find_message(state, sent->id);
 
     /* Direct replies are counted together. */
-    if (flight != NULL)
-        message.votes = set_union(message.votes, state_collected_votes(state, flight));
+    if (in_flight != NULL)
+        message.votes = set_union(message.votes, state_collected_votes(state, in_flight));
     return message;
 }
 
@@ -876,9 +884,10 @@ static struct seen_message find_message(const struct state *state,
     /* Infer the message from the event.  A lease, or a role change for any other reason, is about
      * the node's own heartbeat.  If a node steps down because it voted, the vote is the query's
      * response.  Vote, follow and release events have the origin in `leader`. */
-    struct seen_message message = {
-        .kind = MESSAGE_HEARTBEAT, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
-    };
+    struct seen_message message = { .kind = MESSAGE_HEARTBEAT,
+                                    .origin = event->node,
+                                    .term = event->term,
+                                    .sent_us = TIME_DISTANT_PAST };
     if (arrives) {
         message.kind = event->message;
         message.origin = event->origin;

@@ -17,9 +17,9 @@ void decision_explain(const struct state *before, const struct explanation_query
 
 /* Describes the guard "free to vote" for explanation_add_guard().  `is_satisfied` is whether `node`
  * is free at `now_us`. */
-struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
-                                  bool holds);
+struct phrase decision_describe_free_guard(const struct state *state, uint8_t node, int64_t now_us,
+                                           bool holds);
 
 /* Describes the guard that a message of this kind has the votes of a quorum. */
-struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
-                                    struct node_set votes);
+struct phrase decision_describe_quorum_guard(const struct state *state, enum message_kind kind,
+                                             struct node_set votes);

@@ -34,26 +34,26 @@ const char *role_article(const char *role) {
  * C ask, term 3".  For an EVENT_SEND, also appends its votes and the term that it requests. */
 static void describe_message(const struct event *event, struct text *out) {
     const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_HEARTBEAT;
-    if (send && event->copy_of != 0)
-        text_add(out, "copy ");
-    text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
+    if (send && event->duplicate_of != 0)
+        text_append(out, "copy ");
+    text_appendf(out, "%s > %s ", node_name(event->from), node_name(event->to));
     if (event->message_type[0] != '\0') {
-        text_addf(out, "%s", event->message_type);
+        text_appendf(out, "%s", event->message_type);
         term_describe(", ", event->term, out);
         return;
     }
 
-    text_addf(out, "%s%s of %s", event->direct ? "direct " : "", message_names[event->message],
-              node_name(event->origin));
+    text_appendf(out, "%s%s of %s", event->direct ? "direct " : "", message_names[event->message],
+                 node_name(event->origin));
     /* In the built-in election only heartbeats and releases are shown with a term.  `votes`
      * holds the voters of a heartbeat, or the nodes that have passed a pre-vote on. */
     if (heartbeat || event->message == MESSAGE_RESIGNATION)
-        text_addf(out, ", term %u", event->term);
+        text_appendf(out, ", term %u", event->term);
     if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
-        text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
-                  short_letters(event->votes).data);
+        text_appendf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
+                     short_letters(event->votes).data);
     if (send && event->needed_term != 0)
-        text_addf(out, ", needs term %u", event->needed_term);
+        text_appendf(out, ", needs term %u", event->needed_term);
 }
 
 /* Appends why a message was ignored or lost. */
@@ -61,14 +61,14 @@ static void describe_drop(const struct event *event, struct text *out) {
     if (drop_table[event->drop_reason].arrived) {
         const char *whose =
             event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
-        text_addf(out, "%s ignores %s %s", node_name(event->node), whose,
-                  message_names[event->message]);
+        text_appendf(out, "%s ignores %s %s", node_name(event->node), whose,
+                     message_names[event->message]);
     } else {
         describe_message(event, out);
-        text_add(out, " dropped");
+        text_append(out, " dropped");
     }
 
-    text_addf(out, ": %s", drop_table[event->drop_reason].description);
+    text_appendf(out, ": %s", drop_table[event->drop_reason].description);
 }
 
 /* Appends the reason for a role change.  The standard text lists the checks that passed, so it is
@@ -80,23 +80,23 @@ static void describe_reason(enum reason reason, struct rule_set broken, struct t
     const bool quorum = !rule_is_broken(broken, RULE_REPLY_QUORUM);
     const bool term = !rule_is_broken(broken, RULE_REPLY_TERM);
     if (reason == REASON_PRE_VOTE_WON && rule_is_broken(broken, RULE_PRE_VOTE_QUORUM)) {
-        text_add(
+        text_append(
             out,
             "its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
     } else if (reason == REASON_QUORUM_VOTED && !(in_time && quorum && term)) {
-        text_addf(out, "its heartbeat returned%s", in_time ? " in time" : "");
+        text_appendf(out, "its heartbeat returned%s", in_time ? " in time" : "");
         if (quorum)
-            text_add(out, ", with the votes of a quorum");
+            text_append(out, ", with the votes of a quorum");
         if (term)
-            text_add(out, quorum ? " in its term" : ", in its term");
+            text_append(out, quorum ? " in its term" : ", in its term");
         if (!quorum)
-            text_add(out, "; nobody counts its votes (--break reply-quorum)");
+            text_append(out, "; nobody counts its votes (--break reply-quorum)");
         if (!term)
-            text_add(out, "; any term will do (--break reply-term)");
+            text_append(out, "; any term will do (--break reply-term)");
         if (!in_time)
-            text_add(out, "; the lease counts from its arrival (--break lease-from-send)");
+            text_append(out, "; the lease counts from its arrival (--break lease-from-send)");
     } else {
-        text_add(out, reason_table[reason].description);
+        text_append(out, reason_table[reason].description);
     }
 }
 
@@ -112,54 +112,54 @@ static void describe_role(const struct event *event, struct rule_set broken, str
                                            [ROLE_LEADER] = "leads" };
     const char *node = node_name(event->node);
     if (event->role_name[0] == '\0') {
-        text_addf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
+        text_appendf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
         describe_reason(event->reason, broken, out);
         return;
     }
 
     if (is_no_response(event)) {
-        text_addf(out, "%s does not answer", node);
+        text_appendf(out, "%s does not answer", node);
         return;
     }
 
     if (event->role == ROLE_LEADER)
-        text_addf(out, "%s leads", node);
+        text_appendf(out, "%s leads", node);
     else
-        text_addf(out, "%s is %s%s", node, role_article(event->role_name), event->role_name);
+        text_appendf(out, "%s is %s%s", node, role_article(event->role_name), event->role_name);
 
     term_describe(", ", event->term, out);
     if (event->explanation[0] != '\0')
-        text_addf(out, ": %s", event->explanation);
+        text_appendf(out, ": %s", event->explanation);
 }
 
 /* Appends that a node starts, with its persisted term and vote.  A node that had voted waits before
  * it votes for another, unless that rule is broken. */
 static void describe_start(const struct event *event, struct text *out) {
-    text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
+    text_appendf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
     term_describe(", ", event->term, out);
     /* voted_for is valid only together with a term. */
     if (event->term == TERM_NONE || event->voted_for == NODE_NONE)
         return;
 
-    text_addf(out, "; it had voted for %s, and ", node_name(event->voted_for));
+    text_appendf(out, "; it had voted for %s, and ", node_name(event->voted_for));
     if (event->vote_until_us > event->t_us) {
-        text_addf(out, "votes for nobody else for %s",
-                  short_time(time_minus(event->vote_until_us, event->t_us)).data);
+        text_appendf(out, "votes for nobody else for %s",
+                     short_time(time_minus(event->vote_until_us, event->t_us)).data);
     } else {
-        text_add(out, "is free to vote immediately");
+        text_append(out, "is free to vote immediately");
     }
 }
 
 /* Appends a vote and how long it is valid.  A broken rule can make it expire immediately. */
 static void describe_vote(const struct event *event, struct text *out) {
-    text_addf(out, "%s votes for %s in term %u", node_name(event->node),
-              event->leader == event->node ? "itself" : node_name(event->leader), event->term);
+    text_appendf(out, "%s votes for %s in term %u", node_name(event->node),
+                 event->leader == event->node ? "itself" : node_name(event->leader), event->term);
 
     if (event->vote_until_us > event->t_us) {
-        text_addf(out, " (valid for %s)",
-                  short_time(time_minus(event->vote_until_us, event->t_us)).data);
+        text_appendf(out, " (valid for %s)",
+                     short_time(time_minus(event->vote_until_us, event->t_us)).data);
     } else {
-        text_add(out, " (the vote expires immediately)");
+        text_append(out, " (the vote expires immediately)");
     }
 }
 
@@ -170,30 +170,31 @@ static void describe_lease(const struct event *event, struct text *out) {
     const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
 
     if (event->lease_until_us == TIME_NEVER) {
-        text_addf(out, "%s leads until it reports otherwise", node);
+        text_appendf(out, "%s leads until it reports otherwise", node);
     } else if (set_is_empty(event->votes) && event->lease_until_us <= event->t_us) {
-        text_addf(out, "%s holds no lease", node);
+        text_appendf(out, "%s holds no lease", node);
         term_describe(", ", event->term, out);
     } else if (set_is_empty(event->votes)) { /* a program */
-        text_addf(out, "%s holds a lease for %s", node, left.data);
+        text_appendf(out, "%s holds a lease for %s", node, left.data);
         term_describe(", ", event->term, out);
     } else {
-        text_addf(out, "%s holds the lease of term %u for %s, by the votes of %s", node,
-                  event->term, left.data, short_letters(event->votes).data);
+        text_appendf(out, "%s holds the lease of term %u for %s, by the votes of %s", node,
+                     event->term, left.data, short_letters(event->votes).data);
     }
 }
 
 /* Appends the node's view of the voters. */
 static void describe_voters(const struct event *event, struct text *out) {
     if (set_is_empty(event->voters)) {
-        text_addf(out, "%s does not report who votes", node_name(event->node));
+        text_appendf(out, "%s does not report who votes", node_name(event->node));
         return;
     }
 
-    text_addf(out, "%s counts the vote%s of %s", node_name(event->node),
-              plural(set_count(event->voters)), short_names(event->voters).data);
+    text_appendf(out, "%s counts the vote%s of %s", node_name(event->node),
+                 plural(set_count(event->voters)), short_names(event->voters).data);
     if (!set_is_empty(event->next_voters))
-        text_addf(out, ", and needs a majority of %s, too", short_names(event->next_voters).data);
+        text_appendf(out, ", and needs a majority of %s, too",
+                     short_names(event->next_voters).data);
 }
 
 void event_describe(const struct event *event, const struct elect_config *elect, struct text *out) {
@@ -210,94 +211,96 @@ void event_describe(const struct event *event, const struct elect_config *elect,
         describe_lease(event, out);
         return;
     case EVENT_STOP:
-        text_addf(out, "%s is down", node);
+        text_appendf(out, "%s is down", node);
         return;
     case EVENT_PAUSE:
-        text_addf(out, "%s is paused", node);
+        text_appendf(out, "%s is paused", node);
         return;
     case EVENT_RESUME:
-        text_addf(out, "%s resumes", node);
+        text_appendf(out, "%s resumes", node);
         return;
     case EVENT_PRE_VOTE:
-        text_addf(out, "%s starts a pre-vote", node);
+        text_appendf(out, "%s starts a pre-vote", node);
         return;
     case EVENT_ROLE:
-        describe_role(event, elect->broken, out);
+        describe_role(event, elect->broken_rules, out);
         return;
     case EVENT_FOLLOW:
-        text_addf(out, "%s follows %s", node, node_name(event->leader));
+        text_appendf(out, "%s follows %s", node, node_name(event->leader));
         term_describe(" in ", event->term, out);
         if (event->explanation[0] != '\0')
-            text_addf(out, ": %s", event->explanation);
+            text_appendf(out, ": %s", event->explanation);
         return;
     case EVENT_RELEASE:
-        text_addf(out, "%s is free to vote: %s has resigned", node, node_name(event->leader));
+        text_appendf(out, "%s is free to vote: %s has resigned", node, node_name(event->leader));
         return;
     case EVENT_LEADER_WRITE:
-        text_addf(out, "%s sends write %u of term %u", node, event->write_number, event->term);
+        text_appendf(out, "%s sends write %u of term %u", node, event->write_number, event->term);
         return;
     case EVENT_WRITE:
-        text_addf(out, "resource %s %s's write %u, fencing token %u",
-                  event->accepted ? "accepts" : "REFUSES", node, event->write_number, event->term);
+        text_appendf(out, "resource %s %s's write %u, fencing token %u",
+                     event->accepted ? "accepts" : "REFUSES", node, event->write_number,
+                     event->term);
         if (!event->accepted)
-            text_addf(out, " (it has seen %u)", event->highest_token);
+            text_appendf(out, " (it has seen %u)", event->highest_token);
         return;
     case EVENT_SEND:
         describe_message(event, out);
         return;
     case EVENT_DELIVER:
         describe_message(event, out);
-        text_add(out, " arrives");
+        text_append(out, " arrives");
         return;
     case EVENT_DROP:
         describe_drop(event, out);
         return;
     case EVENT_SKIP:
-        text_addf(out, "%s skips %s: no answer", node, node_name(event->skipped));
+        text_appendf(out, "%s skips %s: no answer", node, node_name(event->skipped));
         return;
     case EVENT_MEMBERSHIP:
-        text_addf(out, "the membership is %s",
-                  set_is_empty(event->members) ? "empty" : short_set(event->members).data);
+        text_appendf(out, "the membership is %s",
+                     set_is_empty(event->members) ? "empty" : short_set(event->members).data);
         if (!set_is_empty(event->joining))
-            text_addf(out, "; waiting to join: %s", short_set(event->joining).data);
+            text_appendf(out, "; waiting to join: %s", short_set(event->joining).data);
         if (!set_is_empty(event->leaving))
-            text_addf(out, "; waiting to leave: %s", short_set(event->leaving).data);
+            text_appendf(out, "; waiting to leave: %s", short_set(event->leaving).data);
         return;
     case EVENT_COMMAND:
         command_describe(&event->command, out);
         return;
     case EVENT_EXPECT:
-        event_add_statement(event->statement, &elect->timers, out);
-        text_add(out, event->met ? ": met" : ": not met");
+        event_append_statement(event->statement, &elect->timers, out);
+        text_append(out, event->met ? ": met" : ": not met");
         return;
     case EVENT_VIOLATION:
-        text_addf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION",
-                  event->detail);
+        text_appendf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION",
+                     event->detail);
         return;
     case EVENT_CLOCK:
-        text_addf(out, "the process did not run for %s; that time is left out",
-                  short_time(event->skipped_us).data);
+        text_appendf(out, "the process did not run for %s; that time is left out",
+                     short_time(event->skipped_us).data);
         return;
     case EVENT_ALARM:
-        text_addf(out, "%s's timer fires", node);
+        text_appendf(out, "%s's timer fires", node);
         return;
     case EVENT_HANG:
-        text_addf(out, "%s waits for its disk", node);
+        text_appendf(out, "%s waits for its disk", node);
         return;
     case EVENT_STORE:
-        text_addf(out, "%s stores %s", node, event->stored_value);
+        text_appendf(out, "%s stores %s", node, event->stored_value);
         return;
     case EVENT_ERROR:
-        text_addf(out, "%s", event->detail);
+        text_appendf(out, "%s", event->detail);
         return;
     case EVENT_READY:
-        text_add(out, "the cluster has started");
+        text_append(out, "the cluster has started");
         return;
     case EVENT_VOTERS:
         describe_voters(event, out);
         return;
     case EVENT_BUSY:
-        text_addf(out, "the run waited up to %s for a core", short_time(event->cpu_wait_us).data);
+        text_appendf(out, "the run waited up to %s for a core",
+                     short_time(event->cpu_wait_us).data);
         return;
     case EVENT_CUSTOM:
         event->custom_info->describe(event, out);
@@ -311,7 +314,7 @@ void event_describe(const struct event *event, const struct elect_config *elect,
 
 /* ---- message details ---- */
 
-void event_add_body(const struct event *send, struct text *out) {
+void event_append_body(const struct event *send, struct text *out) {
     enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
     const char *body = send->body;
     struct json_member field;
@@ -325,7 +328,7 @@ void event_add_body(const struct event *send, struct text *out) {
             continue;
 
         /* Strip the quotes from the name. */
-        text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
+        text_appendf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
         json_copy_raw(field.value, out);
         count++;
     }
@@ -333,26 +336,27 @@ void event_add_body(const struct event *send, struct text *out) {
 
 void event_describe_reply(const struct event *send, struct text *out) {
     const bool is_heartbeat = send->message == MESSAGE_HEARTBEAT;
-    text_addf(out, "%s %s%s%s", node_name(send->from),
-              send->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
-              send->direct ? "sends it back" : "passes it on",
-              is_heartbeat ? " without a vote" : "");
+    text_appendf(out, "%s %s%s%s", node_name(send->from),
+                 send->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
+                 send->direct ? "sends it back" : "passes it on",
+                 is_heartbeat ? " without a vote" : "");
 
     if (is_heartbeat && send->needed_term != 0)
-        text_addf(out, ", asking for term %u", send->needed_term);
+        text_appendf(out, ", asking for term %u", send->needed_term);
 }
 
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
                               const struct state *state, struct text *out) {
-    if (state->subject->names_messages) {
+    if (state->subject->has_message_types) {
         const bool is_to_all = set_count(receivers) == state->elect.nodes - 1;
-        text_addf(out, "%s sends %s to %s", node_name(send->from), send->message_type,
-                  is_to_all ? "all others" : short_set(receivers).data);
+        text_appendf(out, "%s sends %s to %s", node_name(send->from), send->message_type,
+                     is_to_all ? "all others" : short_set(receivers).data);
         return;
     }
 
-    text_addf(out, "%s asks the others directly: %s on the ring has failed", node_name(send->from),
-              send->message == MESSAGE_PRE_VOTE ? "a pre-vote" : "its last heartbeat");
+    text_appendf(out, "%s asks the others directly: %s on the ring has failed",
+                 node_name(send->from),
+                 send->message == MESSAGE_PRE_VOTE ? "a pre-vote" : "its last heartbeat");
 }
 
 /* ---- announcements ---- */
@@ -368,7 +372,7 @@ static const char *first_person_reason(enum reason reason) {
         return "I was asked to resign";
     case REASON_VOTED_FOR_ANOTHER:
         return "I have voted for another node";
-    case REASON_BETTER_LEADER:
+    case REASON_HIGHER_PRIORITY_LEADER:
         return "I have heard from a better leader";
     default:
         return reason_table[reason].description;
@@ -383,32 +387,32 @@ static bool can_follow_i_am(const char *role) {
 
 /* Appends a node's announcement of its new role.  A new leader announces itself only when it gets
  * its lease. */
-static void quote_role(const struct event *event, const struct state *before, struct text *out) {
+static void announce_role(const struct event *event, const struct state *before, struct text *out) {
     const bool led = before->node[event->node].has_led;
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
-    if (led && before->has_many_leaders)
+    if (led && before->is_multi_primary)
         giving_up = "I am no longer a primary";
     if (event->role == ROLE_LEADER)
         return;
     /* The built-in election supplies a reason, and becomes a follower only by giving up. */
     if (!before->subject->reports_roles) {
         if (event->role == ROLE_CANDIDATE)
-            text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
+            text_appendf(out, "I request your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
-            text_addf(out, "%s: %s.", giving_up, first_person_reason(event->reason));
+            text_appendf(out, "%s: %s.", giving_up, first_person_reason(event->reason));
         return;
     }
 
     /* A program supplies its own role name and explanation. */
     const bool follower = text_equal(event->role_name, "follower");
     if (led || follower)
-        text_add(out, giving_up);
+        text_append(out, giving_up);
     else if (before->subject->is_polled && !can_follow_i_am(event->role_name))
-        text_addf(out, "My role is now `%s`", event->role_name);
+        text_appendf(out, "My role is now `%s`", event->role_name);
     else
-        text_addf(out, "I am %s%s", role_article(event->role_name), event->role_name);
+        text_appendf(out, "I am %s%s", role_article(event->role_name), event->role_name);
 
-    text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
+    text_appendf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
 /* Returns true if this is the node's first lease as leader, or its first in a new term. */
@@ -417,26 +421,27 @@ static bool is_newly_elected(const struct state *before, const struct event *lea
     return !node->has_led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
 }
 
-bool event_quote(const struct event *event, const struct state *before, struct text *out) {
+bool event_describe_announcement(const struct event *event, const struct state *before,
+                                 struct text *out) {
     if (event->node >= NODES_MAX)
         return false;
 
     switch (event->kind) {
     case EVENT_PRE_VOTE:
-        text_add(out, "I am starting a pre-vote.");
+        text_append(out, "I am starting a pre-vote.");
         return true;
     case EVENT_ROLE:
         if (is_no_response(event))
             return false;
-        quote_role(event, before, out);
+        announce_role(event, before, out);
         return true;
     case EVENT_LEASE:
         if (is_newly_elected(before, event))
-            text_add(out, before->has_many_leaders ? "I am a primary." : "I am the leader!");
+            text_append(out, before->is_multi_primary ? "I am a primary." : "I am the leader!");
         return true;
     case EVENT_LEADER_WRITE:
-        text_addf(out, "Periodic work: %" PRIu32 " write%s so far in term %" PRIu32 ".",
-                  event->write_number, plural(event->write_number), event->term);
+        text_appendf(out, "Periodic work: %" PRIu32 " write%s so far in term %" PRIu32 ".",
+                     event->write_number, plural(event->write_number), event->term);
         return true;
     default:
         return false;

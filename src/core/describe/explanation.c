@@ -10,7 +10,7 @@ const struct explanation_kind_info explanation_kind_info[] = { EXPLANATION_KINDS
 #undef X
 
 /* Returns the text of a line; for a guard, only the facts after the condition. */
-static const char *facts_of(const struct explanation_line *line) {
+static const char *line_facts(const struct explanation_line *line) {
     const char *colon = strstr(line->text, ": ");
     const bool is_guard = line->kind == EXPLANATION_HELD || line->kind == EXPLANATION_FAILED;
     return is_guard && colon != NULL ? colon + strlen(": ") : line->text;
@@ -26,7 +26,7 @@ void explanation_simplify(struct explanation *self) {
             continue;
 
         if (line.kind != EXPLANATION_SUMMARY) {
-            text_format(line.text, sizeof line.text, "%s.", facts_of(&self->line[i]));
+            text_format(line.text, sizeof line.text, "%s.", line_facts(&self->line[i]));
             if (line.text[0] >= 'a' && line.text[0] <= 'z')
                 line.text[0] = (char)(line.text[0] - 'a' + 'A');
         }
@@ -35,7 +35,7 @@ void explanation_simplify(struct explanation *self) {
     }
 }
 
-void explanation_add_short(const struct explanation *explanation, struct text *out) {
+void explanation_append_short(const struct explanation *explanation, struct text *out) {
     const char *separator = "";
     for (const struct explanation_line *line = explanation->line;
          line < explanation->line + explanation->count; line++) {
@@ -43,7 +43,7 @@ void explanation_add_short(const struct explanation *explanation, struct text *o
         if ((!is_guard && line->kind != EXPLANATION_BROKEN) || line->is_minor)
             continue;
 
-        text_addf(out, "%s%s%s", separator, is_guard ? "" : "but ", facts_of(line));
+        text_appendf(out, "%s%s%s", separator, is_guard ? "" : "but ", line_facts(line));
         separator = "; ";
     }
 }

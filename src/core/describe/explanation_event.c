@@ -40,7 +40,7 @@ static void describe_fixed(const struct fixed_lines *lines, struct explanation *
     if (lines->what_if != NULL)
         explanation_add_what_if(out, "%s", lines->what_if);
     if (lines->reference != NULL)
-        explanation_add_source(out, "%s", lines->reference);
+        explanation_add_reference(out, "%s", lines->reference);
 }
 
 /* ---- commands -------------------------------------------------------------------------------- */
@@ -84,7 +84,7 @@ static void describe_side(const struct state *state, struct node_set side,
     if (state->elect.policy == QUORUM_NONE) {
         explanation_add_effect(
             out, "the side of %s may have a leader of its own, because no quorum is required",
-            compact_names(side).data);
+            compact_node_names(side).data);
         return;
     }
 
@@ -95,7 +95,7 @@ static void describe_side(const struct state *state, struct node_set side,
         forecast = "its leader's lease will expire";
 
     explanation_add_effect(out, "the side of %s has %s nodes and a quorum is %u, so %s",
-                           compact_names(side).data, compact_votes(state, side).data,
+                           compact_node_names(side).data, compact_votes(state, side).data,
                            state_quorum_size(state), forecast);
 }
 
@@ -104,11 +104,11 @@ static void describe_side(const struct state *state, struct node_set side,
 static void explain_command(const struct state *state, const struct command *command,
                             struct explanation *out) {
     const enum command_shape shape = command_info_of(command)->shape;
-    const char *word = command_word(command);
+    const char *word = command_keyword(command);
     const char *effect = effects[command->kind];
     explanation_add_effect(out, "%s", effect != NULL ? effect : command_info_of(command)->help);
     describe_fixed(&by_command[command->kind], out);
-    if (command_has(command, CUTS_LINKS))
+    if (command_has_trait(command, CUTS_LINKS))
         explanation_add_what_if(out, "`heal` (the key h) restores all links");
     /* Message faults: delay, loss and the like. */
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
@@ -119,7 +119,7 @@ static void explain_command(const struct state *state, const struct command *com
             if (set_has(command->nodes, node))
                 describe_side(state, set_of(node), out);
         }
-        describe_side(state, set_minus(state_connected(state), command->nodes), out);
+        describe_side(state, set_minus(state_main_component(state), command->nodes), out);
     } else if (command->kind == COMMAND_PARTITION) {
         /* The nodes that no group names are one more side. */
         struct node_set rest = set_all(state->elect.nodes);
@@ -130,15 +130,16 @@ static void explain_command(const struct state *state, const struct command *com
         describe_side(state, rest, out);
     } else if (command->kind == COMMAND_DRIFT) {
         const unsigned ppm = (unsigned)abs(command->drift_ppm);
-        const unsigned rho = (unsigned)state->elect.timers.drift_ppm;
+        const unsigned max_ppm = (unsigned)state->elect.timers.drift_ppm;
         explanation_add_guard(
-            out, ppm <= rho,
+            out, ppm <= max_ppm,
             "within the allowed drift: the clock is %u ppm %s at %s, and the timers allow "
             "for %u ppm",
-            ppm, command->drift_ppm < 0 ? "slow" : "fast", compact_names(command->nodes).data, rho);
+            ppm, command->drift_ppm < 0 ? "slow" : "fast", compact_node_names(command->nodes).data,
+            max_ppm);
         explanation_add_effect(
             out,
-            ppm <= rho
+            ppm <= max_ppm
                 ? "votes still outlast the leases that rest on them"
                 : "a lease may outlast the votes that it rests on, which can cause a split brain");
         explanation_add_what_if(
@@ -192,7 +193,7 @@ static void explain_loss(const struct state *state, const struct explanation_que
                                ack ? from : to,
                                short_time(state->elect.timers.hop_timeout_us).data);
 
-    explanation_add_source(out, "ringleader list statements");
+    explanation_add_reference(out, "ringleader list statements");
 }
 
 /* Explains why a node gave up waiting for the next one on the ring.  The node sees only silence;
@@ -279,7 +280,7 @@ static void explain_message(const struct state *state, const struct explanation_
             "somebody answered: no node between %s and the message's origin %s answered",
             node_name(event->node), node_name(event->origin));
         explanation_add_what_if(out, "one answer within %s would have carried it on", timeout.data);
-    } else if (sends && event->copy_of != 0) {
+    } else if (sends && event->duplicate_of != 0) {
         describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_ACKNOWLEDGEMENT) {
         explanation_add_rule(PROTOCOL_HOP, out);
@@ -408,12 +409,12 @@ static void explain_membership(const struct state *state, const struct event *ev
                                struct explanation *out) {
     const struct elect_config *elect = &state->elect;
     /* Each change raises the version; `state` has the version before the event. */
-    const bool changed = event->membership_version != state->version;
+    const bool changed = event->membership_version != state->membership_version;
     explanation_add_guard(
         out, changed,
         changed ? "the membership changes: version %u of the membership is %s"
                 : "the membership changes: version %u of the membership remains %s for now",
-        event->membership_version, compact_names(event->members).data);
+        event->membership_version, compact_node_names(event->members).data);
     if (elect->policy != QUORUM_ACTIVE)
         explanation_add_effect(out,
                                "the membership does not matter in this run, which has quorum %s",
@@ -427,14 +428,14 @@ static void explain_membership(const struct state *state, const struct event *ev
             out,
             "the removal of %s must wait: two changes are at least %s apart, so that any lease "
             "can expire in between",
-            compact_names(event->leaving).data,
+            compact_node_names(event->leaving).data,
             short_time(timers_membership_delay_us(&elect->timers)).data);
     if (!set_is_empty(event->joining))
         explanation_add_effect(
             out,
             "%s can join %s after being revived, when it is free to vote and has voted for "
             "the leader",
-            compact_names(event->joining).data,
+            compact_node_names(event->joining).data,
             short_time(timers_join_delay_us(&elect->timers)).data);
 
     (void)explanation_add_if_broken(state, RULE_MEMBERSHIP_DELAY, out);
@@ -458,7 +459,7 @@ static void explain_violation(const struct state *state, const struct event *eve
 }
 
 /* Returns true if the event's nodes exist.  Traces are untrusted. */
-static bool has_nodes(const struct state *state, const struct event *event) {
+static bool has_valid_nodes(const struct state *state, const struct event *event) {
     const uint8_t nodes = state->elect.nodes;
     switch (event->kind) {
     case EVENT_MEMBERSHIP:
@@ -486,10 +487,10 @@ static bool has_nodes(const struct state *state, const struct event *event) {
 static void explain_election(const struct state *state, const struct explanation_query *query,
                              struct explanation *out) {
     const struct event *event = query->event;
-    if (!has_nodes(state, event)) {
+    if (!has_valid_nodes(state, event)) {
         explanation_add(out, EXPLANATION_RULE,
                         "the trace names a node that this ring does not have, or none");
-        explanation_add_source(out, "ringleader list events");
+        explanation_add_reference(out, "ringleader list events");
         return;
     }
 
@@ -575,7 +576,7 @@ static void explain_election(const struct state *state, const struct explanation
         explanation_add_what_if(
             out, "beyond a drift of %d ppm, a lease may outlast the votes that it rests on",
             (int)state->elect.timers.drift_ppm);
-        explanation_add_source(out, "ringleader list statements: drift");
+        explanation_add_reference(out, "ringleader list statements: drift");
     }
 }
 
@@ -589,8 +590,8 @@ static void mark_details(struct explanation *out) {
 
     for (struct explanation_line *line = out->line; line < out->line + out->count; line++) {
         line->is_detail = line->kind == EXPLANATION_RULE || line->kind == EXPLANATION_WHEN ||
-                          line->kind == EXPLANATION_WHAT_IF || line->kind == EXPLANATION_SOURCE ||
-                          (line->is_minor && has_decisive);
+                          line->kind == EXPLANATION_WHAT_IF ||
+                          line->kind == EXPLANATION_REFERENCE || (line->is_minor && has_decisive);
     }
 }
 
@@ -601,31 +602,31 @@ static void describe_node_status(const struct state *state, uint8_t node, struct
     const struct state_node *self = &state->node[node];
     struct text text = text_local(EXPLANATION_TEXT_BYTES);
     if (!self->live)
-        text_add(&text, "is down");
+        text_append(&text, "is down");
     else if (self->paused)
-        text_add(&text, "is paused");
+        text_append(&text, "is paused");
     else if (state_is_leader(state, node, state->now_us))
-        text_add(&text, "leads");
+        text_append(&text, "leads");
     else if (self->role == ROLE_LEADER)
-        text_add(&text, "has the role leader, but no valid lease");
+        text_append(&text, "has the role leader, but no valid lease");
     else if (self->role != ROLE_FOLLOWER)
-        text_add(&text, "is a candidate");
+        text_append(&text, "is a candidate");
     else if (self->follows != NODE_NONE)
-        text_addf(&text, "last named %s as its leader", node_name(self->follows));
+        text_appendf(&text, "last named %s as its leader", node_name(self->follows));
     else
-        text_add(&text, "names no leader");
+        text_append(&text, "names no leader");
 
     if (self->live && self->term != TERM_NONE)
-        text_addf(&text, ", term %s", compact_term(self->term).data);
+        text_appendf(&text, ", term %s", compact_term(self->term).data);
     explanation_add_fact(out, "node", "%s %s", node_name(node), text.data);
 }
 
 /* Explains a recovery violation when the rules are unknown.  No event causes it, so this lists the
  * nodes that could have elected a leader, and the status of each node. */
 static void explain_recovery(const struct state *state, struct explanation *out) {
-    explanation_add_fact(out, "voters", "%s", compact_names(state_voters(state)).data);
+    explanation_add_fact(out, "voters", "%s", compact_node_names(state_voters(state)).data);
     explanation_add_fact(out, "network", "%s are running and connected",
-                         compact_names(state_connected(state)).data);
+                         compact_node_names(state_main_component(state)).data);
     for (uint8_t i = 0; i < state->elect.nodes; i++)
         describe_node_status(state, i, out);
 
@@ -638,7 +639,7 @@ static bool releases_messages(const struct cuts *before, const struct command *c
     struct cuts after = *before;
     (void)cuts_apply(&after, command);
 
-    for (uint8_t from = 0; from < after.nodes; from++) {
+    for (uint8_t from = 0; from < after.node_count; from++) {
         if (!set_is_empty(set_minus(before->held[from], after.blocked[from])))
             return true;
     }
@@ -712,7 +713,7 @@ void explanation_for_event(const struct state *before, const struct explanation_
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
         const bool related = violation || (out->rule >= 0 && rule_table[rule].number == out->rule);
-        if (related && rule_is_broken(before->elect.broken, rule) &&
+        if (related && rule_is_broken(before->elect.broken_rules, rule) &&
             !rule_is_broken(out->broken_rules, rule))
             explanation_add(out, EXPLANATION_NOTE,
                             "this run breaks a rule on purpose (--break %s): %s",

@@ -34,7 +34,7 @@ static const struct incident_step *find_fault(const struct incident *incident, i
 void last_election_update(struct last_election *self, const struct incident *incident,
                           const struct state *before) {
     const int at = find_election(incident, incident->count);
-    if (at < 0 || incident->steps[at].last_event != before->events)
+    if (at < 0 || incident->steps[at].last_event != before->event_count)
         return;
 
     const struct incident_step *lead = &incident->steps[at], *fault = find_fault(incident, at);
@@ -64,47 +64,47 @@ static void describe_fault(const struct incident_step *fault, struct text *out) 
     static const char *const past_tense[INCIDENT_CUSTOM] = {
         [INCIDENT_KILL] = "@ {was|were} killed",
         [INCIDENT_CRASH] = "@ crashed",
-        [INCIDENT_SHUTDOWN] = "@ {was|were} asked to shut down",
+        [INCIDENT_ASKED_TO_SHUT_DOWN] = "@ {was|were} asked to shut down",
         [INCIDENT_PAUSE] = "@ {was|were} paused",
         [INCIDENT_RESIGN] = "@ resigned",
         [INCIDENT_ASKED_TO_RESIGN] = "@ {was|were} asked to resign",
         [INCIDENT_UNPLUG] = "@ {was|were} unplugged",
     };
 
-    text_addf(out, "At %s, ", compact_timestamp(fault->t_us).data);
+    text_appendf(out, "At %s, ", compact_timestamp(fault->t_us).data);
     if (fault->kind == INCIDENT_PARTITION) {
-        text_add(out, "the network was partitioned into ");
+        text_append(out, "the network was partitioned into ");
         for (int i = 0; i < NODES_MAX && !set_is_empty(fault->side[i]); i++)
-            text_addf(out, "%s%s", i > 0 ? " | " : "", short_letters(fault->side[i]).data);
+            text_appendf(out, "%s%s", i > 0 ? " | " : "", short_letters(fault->side[i]).data);
     } else if (fault->kind < INCIDENT_CUSTOM && past_tense[fault->kind] != NULL) {
         sentence_expand(&(struct sentence){ fault, { DETAIL_BASIC, BY_NAME }, out },
                         past_tense[fault->kind]);
     } else {
-        text_add(out, "there was a fault: ");
+        text_append(out, "there was a fault: ");
         incident_step_describe(fault, INCIDENT_FULL, out);
     }
-    text_add_char(out, '.');
+    text_append_char(out, '.');
 }
 
 /* Appends why the winner won, by the rules of the built-in election. */
 static void describe_win(const struct last_election *election, struct text *out) {
     const uint8_t first = set_first(election->eligible);
     if (election->votes_expired)
-        text_addf(out, "The votes for %s expired. ", node_name(election->predecessor));
+        text_appendf(out, "The votes for %s expired. ", node_name(election->predecessor));
 
-    text_addf(out, "%s won because ", node_name(election->winner));
+    text_appendf(out, "%s won because ", node_name(election->winner));
     if (set_count(election->eligible) <= 1)
-        text_add(out, "it had no competitor.");
+        text_append(out, "it had no competitor.");
     else if (first == election->winner)
-        text_addf(out, "its name comes first among %s.", short_names(election->eligible).data);
+        text_appendf(out, "its name comes first among %s.", short_names(election->eligible).data);
     else
-        text_addf(out, "it completed an election before %s could.", node_name(first));
+        text_appendf(out, "it completed an election before %s could.", node_name(first));
 }
 
 void explanation_describe_failover(const struct view *view, uint8_t node, struct text *out) {
     const struct last_election *election = &view->last_election;
     if (!election->has_happened ||
-        failovers_due_us(&view->state->availability.failovers) != TIME_PAST) {
+        failovers_pending_since_us(&view->state->availability.failovers) != TIME_DISTANT_PAST) {
         const struct incident_step *fault = find_fault(&view->incident, view->incident.count);
         if (fault != NULL)
             describe_fault(fault, out);
@@ -121,9 +121,9 @@ void explanation_describe_failover(const struct view *view, uint8_t node, struct
     if (election->has_fault)
         describe_fault(&election->fault, out);
     if (view->header.subject->has_known_rules) {
-        text_add(out, election->has_fault ? " " : "");
+        text_append(out, election->has_fault ? " " : "");
         describe_win(election, out);
     } else if (election->has_fault) {
-        text_addf(out, " Then %s became the leader.", node_name(election->winner));
+        text_appendf(out, " Then %s became the leader.", node_name(election->winner));
     }
 }

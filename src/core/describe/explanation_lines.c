@@ -20,7 +20,7 @@ void explanation_add_labeled(struct explanation *out, enum explanation_kind kind
     struct text text = text_init(line->text, sizeof line->text);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
 }
 
@@ -29,18 +29,19 @@ void explanation_add_rule(enum protocol_rule rule, struct explanation *out) {
     explanation_add(out, EXPLANATION_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
                     protocol_table[rule].action);
     explanation_add(out, EXPLANATION_WHEN, "%s", protocol_table[rule].condition);
-    explanation_add_source(out, "ringleader list rules, rule %d; src/core/election/elect.c, %s()",
-                           out->rule, protocol_table[rule].function);
+    explanation_add_reference(out,
+                              "ringleader list rules, rule %d; src/core/election/elect.c, %s()",
+                              out->rule, protocol_table[rule].function);
 }
 
 bool explanation_add_if_broken(const struct state *state, enum rule rule, struct explanation *out) {
-    if (!rule_is_broken(state->elect.broken, rule))
+    if (!rule_is_broken(state->elect.broken_rules, rule))
         return false;
     if (!rule_is_broken(out->broken_rules, rule))
         explanation_add(out, EXPLANATION_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
                         rule_table[rule].change);
 
-    out->broken_rules = rule_break(out->broken_rules, rule);
+    out->broken_rules = rule_set_with(out->broken_rules, rule);
     return true;
 }
 
@@ -63,7 +64,7 @@ struct phrase phrase_format(const char *format, ...) {
 
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
     return phrase;
 }

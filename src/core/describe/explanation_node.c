@@ -26,22 +26,23 @@
 /* ---- the built-in election ------------------------------------------------------------------- */
 
 /* Adds the guard that the node is connected to a quorum, unless votes are not counted. */
-static void guard_reach(const struct state *state, uint8_t node, struct explanation *out) {
+static void add_reachability_guard(const struct state *state, uint8_t node,
+                                   struct explanation *out) {
     const struct node_set reach = set_intersect(state_component(state, node), state_voters(state));
     if (state->elect.policy == QUORUM_NONE)
         return;
     explanation_add_guard(out, state_reaches_quorum(state, node),
                           "a quorum in reach: it can reach %s nodes (%s), and a quorum is %u",
-                          compact_votes(state, reach).data, compact_names(reach).data,
+                          compact_votes(state, reach).data, compact_node_names(reach).data,
                           state_quorum_size(state));
 }
 
 /* Adds the guard that the node is bound by no vote. */
-static void guard_free(const struct state *state, uint8_t node, int64_t now_us,
-                       struct explanation *out) {
+static void add_free_to_vote_guard(const struct state *state, uint8_t node, int64_t now_us,
+                                   struct explanation *out) {
     const bool is_free = now_us >= state->node[node].vote_until_us;
     explanation_add_guard(out, is_free, "%s",
-                          decision_free_guard(state, node, now_us, is_free).data);
+                          decision_describe_free_guard(state, node, now_us, is_free).data);
 }
 
 /* Explains a node that is down or has not started: what it has stored, and what reviving it would
@@ -94,7 +95,7 @@ static void explain_paused(const struct state *state, uint8_t node, int64_t now_
         explanation_add_guard(out, leads, "a valid lease: %s",
                               leads ? "its lease stays valid during the pause"
                                     : "its lease has expired");
-    guard_free(state, node, now_us, out);
+    add_free_to_vote_guard(state, node, now_us, out);
     explanation_add_what_if(
         out,
         "`resume %s` (the key s) lets it continue. It checks its lease before it reads any message",
@@ -114,7 +115,7 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
                                 compact_ago(time_minus(now_us, node_state->lease_until_us)).data);
         explanation_add_guard(out, false, "a valid lease: its lease expired at %s",
                               compact_timestamp(node_state->lease_until_us).data);
-        guard_reach(state, node, out);
+        add_reachability_guard(state, node, out);
         explanation_add_effect(
             out, "it still calls itself leader, but it cannot write, for each write checks the "
                  "lease first. It will step down next");
@@ -126,16 +127,17 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
 
     explanation_add_summary(out, "%s leads in term %u for another %s, by the votes of %s",
                             node_name(node), node_state->lease_term, short_time(left_us).data,
-                            compact_names(node_state->votes).data);
+                            compact_node_names(node_state->votes).data);
     explanation_add_guard(out, true, "a valid lease: its lease is valid until %s",
                           compact_timestamp(node_state->lease_until_us).data);
-    explanation_add_guard(out, state_is_quorum(state, node_state->votes), "%s",
-                          decision_quorum_guard(state, MESSAGE_HEARTBEAT, node_state->votes).data);
-    guard_reach(state, node, out);
+    explanation_add_guard(
+        out, state_is_quorum(state, node_state->votes), "%s",
+        decision_describe_quorum_guard(state, MESSAGE_HEARTBEAT, node_state->votes).data);
+    add_reachability_guard(state, node, out);
     if (!set_is_empty(other_leaders))
         explanation_add_guard(out, false,
                               "the only leader: a lease is also held by %s, which is a split brain",
-                              compact_names(other_leaders).data);
+                              compact_node_names(other_leaders).data);
 
     explanation_add_what_if(out, "unless a quorum votes for it again within %s, it steps down",
                             short_time(left_us).data);
@@ -163,10 +165,10 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     explanation_add_guard(out, true, "a candidate: its pre-vote succeeded %s",
                           compact_ago(time_minus(now_us, node_state->changed_us)).data);
     explanation_add_guard(out, state_is_quorum(state, votes), "%s",
-                          decision_quorum_guard(state, MESSAGE_HEARTBEAT, votes).data);
+                          decision_describe_quorum_guard(state, MESSAGE_HEARTBEAT, votes).data);
     explanation_add_guard(out, false,
                           "elected: its request has not yet returned with enough votes");
-    guard_reach(state, node, out);
+    add_reachability_guard(state, node, out);
     explanation_add_what_if(out, "unless its request returns with a quorum, it gives up in %s",
                             short_time(time_minus(until_us, now_us)).data);
 }
@@ -180,16 +182,16 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
     const uint8_t best =
         set_first(set_intersect(state_component(state, node), state_running(state)));
     const bool can_win = state_reaches_quorum(state, node) ||
-                         rule_is_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
+                         rule_is_broken(state->elect.broken_rules, RULE_PRE_VOTE_QUORUM);
     explanation_add_summary(out, "%s does not lead yet: it started a pre-vote %s", node_name(node),
                             compact_ago(time_minus(now_us, node_state->pre_vote_us)).data);
-    guard_free(state, node, now_us, out);
-    guard_reach(state, node, out);
+    add_free_to_vote_guard(state, node, now_us, out);
+    add_reachability_guard(state, node, out);
     explanation_add_guard(
         out, false,
         "a successful pre-vote: its pre-vote has not succeeded yet; a round of the ring "
         "takes at most %s",
-        short_time(state->elect.timers.ring_us).data);
+        short_time(state->elect.timers.round_us).data);
     if (best < node)
         explanation_add_effect(
             out,
@@ -202,7 +204,7 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
         out, "%s %s tries again in %s%s",
         can_win ? "unless the pre-vote succeeds," : "the pre-vote cannot find a quorum, so",
         node_name(node), short_time(time_minus(state_next_pre_vote_us(state, node), now_us)).data,
-        state_pre_votes_directly(state, node) ? ", with direct messages" : "");
+        state_will_broadcast_pre_vote(state, node) ? ", with direct messages" : "");
 }
 
 /* Explains a follower by the first reason why it does not start an election: a vote for the leader,
@@ -241,7 +243,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
         reason =
             phrase_format("its vote for %s, from before it was killed, may be valid for another %s",
                           node_name(node_state->voted_for), left.data);
-    else if (node_state->last_attempt_us != TIME_PAST && pre_vote_in_us > 0)
+    else if (node_state->last_attempt_us != TIME_DISTANT_PAST && pre_vote_in_us > 0)
         reason = phrase_format("lets others try first; its own pre-vote starts in %s",
                                short_time(pre_vote_in_us).data);
     if (bound || !reach)
@@ -252,16 +254,16 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
 
     explanation_add_guard(out, true, "running: %s is neither down nor paused", name);
     out->line[out->count - 1].is_detail = true;
-    guard_free(state, node, now_us, out);
-    guard_reach(state, node, out);
+    add_free_to_vote_guard(state, node, now_us, out);
+    add_reachability_guard(state, node, out);
     /* A node that keeps trying is a follower between its pre-votes. */
     explanation_add_guard(out, false, "a candidate: %s",
-                          node_state->last_attempt_us != TIME_PAST
+                          node_state->last_attempt_us != TIME_DISTANT_PAST
                               ? "it has not won a pre-vote"
                               : "no pre-vote of its own is under way");
     /* With RULE_VOTE_TIMEOUT broken, a vote for another expires at once and cannot be renewed. */
     if (bound && leader != NODE_NONE && leader != node &&
-        !rule_is_broken(state->elect.broken, RULE_VOTE_TIMEOUT))
+        !rule_is_broken(state->elect.broken_rules, RULE_VOTE_TIMEOUT))
         explanation_add_effect(out, "each heartbeat of %s renews the vote for %s",
                                node_name(leader),
                                short_time(state->elect.timers.vote_timeout_us).data);
@@ -280,8 +282,8 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
         explanation_add_what_if(out, "it will keep trying, but it cannot win without a quorum");
 }
 
-static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t,
-                                           struct explanation *) = {
+static void (*const explain_by_status[STATUS_COUNT])(const struct state *, uint8_t, int64_t,
+                                                     struct explanation *) = {
     [STATUS_DOWN] = explain_down,           [STATUS_PAUSED] = explain_paused,
     [STATUS_LEADER] = explain_leader,       [STATUS_LEASE_EXPIRED] = explain_leader,
     [STATUS_CANDIDATE] = explain_candidate, [STATUS_PRE_CANDIDATE] = explain_pre_candidate,
@@ -297,13 +299,13 @@ static void add_voters(const struct state *state, uint8_t node, struct explanati
                           local_voters = state->voters.view[node].voters;
     const bool votes = set_has(voters, node), can_lead = set_has(state_electable(state), node);
     if (set_count(voters) < state->elect.nodes)
-        explanation_add_fact(out, "voters", "%s%s", compact_names(voters).data,
+        explanation_add_fact(out, "voters", "%s%s", compact_node_names(voters).data,
                              votes ? "" : text_temp("; %s has no vote", node_name(node)));
     if (votes && !can_lead)
         explanation_add_effect(out, "%s", "in its role it votes, but cannot lead");
     if (!set_is_empty(local_voters) && !set_equal(local_voters, voters))
         explanation_add_effect(out, "it counts the votes of %s, a list that the cluster %s",
-                               compact_names(local_voters).data,
+                               compact_node_names(local_voters).data,
                                set_has(state->voters.outdated, node) ? "does not use"
                                                                      : "has not agreed on");
 }
@@ -329,8 +331,9 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
         status = "leads";
         break;
     case STATUS_LEASE_EXPIRED:
-        status = state_denies_lease(node_state) ? "has the role of leader, but holds no lease"
-                                                : "no longer leads: its lease has expired";
+        status = state_reported_expired_lease(node_state)
+                     ? "has the role of leader, but holds no lease"
+                     : "no longer leads: its lease has expired";
         break;
     case STATUS_CANDIDATE:
         status = "is a candidate";
@@ -355,10 +358,10 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
                 .data);
     if (report->reason[0] != '\0')
         explanation_add_fact(out, "why", "%s", report->reason);
-    if (report->follows_us != TIME_PAST && node_state->live)
+    if (report->leader_changed_us != TIME_DISTANT_PAST && node_state->live)
         explanation_add_fact(out, "follows", "%s since %s",
                              node_state->follows == node ? "itself" : node_name(leader),
-                             compact_timestamp(report->follows_us).data);
+                             compact_timestamp(report->leader_changed_us).data);
     add_voters(state, node, out);
     if (node_faults_any(state, node))
         explanation_add_fact(out, "fault", "%s",
@@ -366,9 +369,9 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
     if (state->clock_offset_us[node] != 0)
         explanation_add_fact(out, "clock", "%s", short_offset(state->clock_offset_us[node]).data);
 
-    if (leader != NODE_NONE && (node_state->live || node_state->heartbeat_us != TIME_PAST))
+    if (leader != NODE_NONE && (node_state->live || node_state->heartbeat_us != TIME_DISTANT_PAST))
         explanation_add_fact(out, "heard", "%s",
-                             node_state->heartbeat_us == TIME_PAST
+                             node_state->heartbeat_us == TIME_DISTANT_PAST
                                  ? "never; another node told it"
                                  : compact_ago(time_minus(now_us, node_state->heartbeat_us)).data);
     /* TIME_NEVER: the program reports no lease. */
@@ -376,20 +379,20 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
         node_state->lease_until_us != TIME_NEVER)
         explanation_add_fact(out, "lease", "until %s",
                              compact_timestamp(node_state->lease_until_us).data);
-    if (report->last_alarm_us != TIME_PAST)
+    if (report->last_alarm_us != TIME_DISTANT_PAST)
         explanation_add_fact(out, "timer", "fired %s",
                              compact_ago(time_minus(now_us, report->last_alarm_us)).data);
-    if (report->stored_us != TIME_PAST)
+    if (report->stored_us != TIME_DISTANT_PAST)
         explanation_add_fact(out, "stored", "%s, %s", report->stored,
                              compact_ago(time_minus(now_us, report->stored_us)).data);
-    if (report->error_us != TIME_PAST)
+    if (report->error_us != TIME_DISTANT_PAST)
         explanation_add_fact(out, "error", "%s, %s", report->error,
                              compact_ago(time_minus(now_us, report->error_us)).data);
 }
 
 static void explain_election_node(const struct view *view, uint8_t node, int64_t now_us,
                                   struct explanation *out) {
-    explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);
+    explain_by_status[state_status(view->state, node, now_us)](view->state, node, now_us, out);
     explanation_sort(out);
 }
 

@@ -50,11 +50,11 @@ void incident_init(struct incident *self) {
     self->is_over = true;
 }
 
-struct incident incident_condense(const struct incident *self, int rows, int selected,
+struct incident incident_condense(const struct incident *self, int max_steps, int selected,
                                   int index[static INCIDENT_STEPS_MAX]) {
     bool is_retained[INCIDENT_STEPS_MAX];
-    incident_select_steps(self, rows, selected, is_retained);
-    const int split = incident_first_step(self, INCIDENT_SPLIT_BRAIN, 0);
+    incident_select_steps(self, max_steps, selected, is_retained);
+    const int split = incident_first_step_index(self, INCIDENT_SPLIT_BRAIN, 0);
     const bool hides_split = split >= 0 && !is_retained[split];
 
     struct incident condensed = *self;
@@ -81,11 +81,11 @@ struct incident incident_condense(const struct incident *self, int rows, int sel
 }
 
 /* Extends the node's last step of this kind to the current event, to cover a whole round. */
-static void extend(struct incident *self, const struct state *state, int kind, uint8_t node) {
+static void extend_step(struct incident *self, const struct state *state, int kind, uint8_t node) {
     for (int i = self->count - 1; i >= 0 && !self->is_over; i--) {
         if (self->steps[i].kind != kind || !set_has(self->steps[i].nodes, node))
             continue;
-        self->steps[i].last_event = state->events;
+        self->steps[i].last_event = state->event_count;
         return;
     }
 }
@@ -121,7 +121,7 @@ static void add_lease_expiry(struct incident *self, const struct state *state, u
 
 /* Adds a step if the dropped message is an active leader's heartbeat that has not reached a
  * majority, or will not.  A single loss may be harmless, so outside an incident it is only saved in
- * early_loss, until the next lease clears it. */
+ * pending_loss, until the next lease clears it. */
 static void on_heartbeat_drop(struct incident *self, const struct state *before,
                               const struct event *event) {
     const uint8_t leader = event->origin;
@@ -137,7 +137,7 @@ static void on_heartbeat_drop(struct incident *self, const struct state *before,
 
     const enum incident_step_kind kind =
         event->drop_reason == DROP_NO_QUORUM ? INCIDENT_NO_MAJORITY : INCIDENT_HEARTBEAT;
-    struct incident_step *existing = &self->early_loss;
+    struct incident_step *existing = &self->pending_loss;
     if (!self->is_over) {
         existing = incident_find_step(self, INCIDENT_HEARTBEAT, leader, true);
         existing = existing != NULL ? existing
@@ -147,24 +147,25 @@ static void on_heartbeat_drop(struct incident *self, const struct state *before,
     if (existing != NULL && existing->repeat_count > 0)
         incident_step_repeat(existing, before, event->t_us);
     else if (self->is_over)
-        self->early_loss = incident_step_make(before, kind, event->t_us, leader);
+        self->pending_loss = incident_step_make(before, kind, event->t_us, leader);
     else
         incident_add_step(self, before, kind, event->t_us, leader);
 }
 
 /* Returns true if the node's election attempts are worth reporting.  They are not if it has a
  * leader, or is in the minority while another side can elect one. */
-static bool attempts_matter(const struct incident *self, const struct state *state, uint8_t node,
-                            int64_t t_us) {
+static bool should_report_attempts(const struct incident *self, const struct state *state,
+                                   uint8_t node, int64_t t_us) {
     if (self->is_over || state_reaches_leader(state, node, t_us))
         return false;
-    return state_reaches_quorum(state, node) || !state_is_quorum(state, state_connected(state));
+    return state_reaches_quorum(state, node) ||
+           !state_is_quorum(state, state_main_component(state));
 }
 
 /* Adds a step for a pre-vote.  Consecutive pre-votes share a step, and retries are only counted. */
 static void on_pre_vote(struct incident *self, const struct state *before,
                         const struct event *event) {
-    if (!attempts_matter(self, before, event->node, event->t_us))
+    if (!should_report_attempts(self, before, event->node, event->t_us))
         return;
 
     struct incident_step *existing =
@@ -191,7 +192,7 @@ static void on_denial(struct incident *self, const struct state *before,
         is_drop ? event->message == MESSAGE_PRE_VOTE && event->drop_reason == DROP_VOTE_STILL_VALID
                 : event->message == MESSAGE_HEARTBEAT && reason_rejects_vote(event->reason) &&
                       before->node[candidate].role == ROLE_CANDIDATE;
-    if (!is_denied || !attempts_matter(self, before, candidate, event->t_us))
+    if (!is_denied || !should_report_attempts(self, before, candidate, event->t_us))
         return;
 
     struct incident_step step = incident_step_make(
@@ -217,7 +218,7 @@ static void on_denial(struct incident *self, const struct state *before,
 static void on_role(struct incident *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
     if (event->role == ROLE_CANDIDATE) {
-        extend(self, before, INCIDENT_PRE_VOTE, node);
+        extend_step(self, before, INCIDENT_PRE_VOTE, node);
         struct incident_step *request =
             incident_add_or_repeat(self, before, INCIDENT_REQUEST_VOTES, event->t_us, node);
         if (request->repeat_count == 1)
@@ -228,7 +229,7 @@ static void on_role(struct incident *self, const struct state *before, const str
         return;
 
     if (event->reason == REASON_CANDIDATE_TIMEOUT && !self->is_over) {
-        extend(self, before, INCIDENT_REQUEST_VOTES, node);
+        extend_step(self, before, INCIDENT_REQUEST_VOTES, node);
         incident_add_or_repeat(self, before, INCIDENT_GIVE_UP, event->t_us, node);
     } else if (event->reason == REASON_LEASE_EXPIRED) {
         /* The node's clock may expire the lease before the cluster's clock does. */
@@ -238,7 +239,7 @@ static void on_role(struct incident *self, const struct state *before, const str
         struct incident_step *expiry =
             self->is_over ? NULL : incident_find_step(self, INCIDENT_LEASE_EXPIRED, node, true);
         if (expiry != NULL)
-            expiry->last_event = before->events;
+            expiry->last_event = before->event_count;
     } else if (state_is_leader(before, node, event->t_us)) {
         incident_add_step(self, before, INCIDENT_STEP_DOWN, event->t_us, node);
     }
@@ -267,8 +268,8 @@ static void on_lease(struct incident *self, const struct state *before, const st
     struct incident_node *tracked = &self->node[node];
     const bool was_valid = state_is_leader(before, node, event->t_us);
     /* A lease shows that an earlier lost heartbeat was harmless. */
-    self->early_loss.repeat_count = 0;
-    tracked->lease_event = before->events;
+    self->pending_loss.repeat_count = 0;
+    tracked->lease_event = before->event_count;
     tracked->has_led &= before->node[node].has_led;
     /* A program may lead in a new term without changing its role in between. */
     if (before->subject->reports_roles)
@@ -280,12 +281,12 @@ static void on_lease(struct incident *self, const struct state *before, const st
         if (was_valid || !before->node[node].has_led)
             incident_add_step(self, before, INCIDENT_NO_LEASE, event->t_us, node);
     } else if (!tracked->has_led) {
-        extend(self, before, INCIDENT_REQUEST_VOTES, node);
+        extend_step(self, before, INCIDENT_REQUEST_VOTES, node);
         struct incident_step *lead =
             incident_add_step(self, before, INCIDENT_LEAD, event->t_us, node);
         lead->term = event->term;
-        lead->votes = state_votes(before, event->votes);
-        if (!before->has_many_leaders)
+        lead->votes = state_count_votes(before, event->votes);
+        if (!before->is_multi_primary)
             lead->competing_leader =
                 set_first(set_without(state_leaders(before, event->t_us), node));
         incident_programs_set_reason(self, before, event, lead);
@@ -297,8 +298,8 @@ static void on_lease(struct incident *self, const struct state *before, const st
 }
 
 /* Returns true if all nodes of a INCIDENT_FOLLOW step still follow its leader. */
-static bool still_follow(const struct incident_step *step, const struct state *state,
-                         int64_t t_us) {
+static bool all_still_follow(const struct incident_step *step, const struct state *state,
+                             int64_t t_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (set_has(step->nodes, i) && state_accepted_leader(state, i, t_us) != step->node)
             return false;
@@ -331,7 +332,7 @@ static void on_follow(struct incident *self, const struct state *before,
         incident_mergeable_step(self, before, INCIDENT_FOLLOW, event->t_us);
     if (existing != NULL)
         incident_step_repeat(existing, before, event->t_us);
-    else if (step != NULL && step->node == leader && still_follow(step, before, event->t_us))
+    else if (step != NULL && step->node == leader && all_still_follow(step, before, event->t_us))
         incident_step_merge(step, before, set_of(event->node), event->t_us);
     else
         incident_add_step(self, before, INCIDENT_FOLLOW, event->t_us, leader)->nodes =
@@ -354,14 +355,14 @@ static struct incident_step *add_damage(struct incident *self, const struct stat
     }
 
     /* Some violations are known only in hindsight. */
-    const int64_t t_us = kind == INCIDENT_VIOLATION ? event_violated_us(event) : event->t_us;
+    const int64_t t_us = kind == INCIDENT_VIOLATION ? event_violation_start_us(event) : event->t_us;
     struct incident_step *step =
         incident_insert_step(self, incident_step_make(before, kind, t_us, node));
     step->property = property;
     return step;
 }
 
-static bool names_all(const struct incident_step *step, int kind, struct node_set nodes) {
+static bool step_includes_nodes(const struct incident_step *step, int kind, struct node_set nodes) {
     return step->kind == kind && set_is_empty(set_minus(nodes, step->nodes));
 }
 
@@ -369,13 +370,13 @@ static bool names_all(const struct incident_step *step, int kind, struct node_se
  * leader. */
 static bool has_step_for(const struct incident *self, enum incident_step_kind kind,
                          struct node_set nodes) {
-    const struct incident_step *dropped = &self->dropped_leaders;
+    const struct incident_step *dropped = &self->dropped_conflict;
     const bool was_dropped =
-        !self->is_over && dropped->repeat_count > 0 && names_all(dropped, kind, nodes);
+        !self->is_over && dropped->repeat_count > 0 && step_includes_nodes(dropped, kind, nodes);
 
     for (int i = self->count - 1; i >= 0 && !self->is_over; i--) {
         const struct incident_step *step = &self->steps[i];
-        if (names_all(step, kind, nodes))
+        if (step_includes_nodes(step, kind, nodes))
             return true;
         /* Primaries are split by link faults, not by elections. */
         if (kind == INCIDENT_PRIMARIES_SPLIT &&
@@ -389,8 +390,8 @@ static bool has_step_for(const struct incident *self, enum incident_step_kind ki
 }
 
 /* Adds a step about several leaders, with their leases as evidence. */
-static void add_leading(struct incident *self, const struct state *state,
-                        enum incident_step_kind kind, struct node_set nodes, int64_t t_us) {
+static void add_leaders_step(struct incident *self, const struct state *state,
+                             enum incident_step_kind kind, struct node_set nodes, int64_t t_us) {
     struct incident_step *step = incident_add_step(self, state, kind, t_us, NODE_NONE);
     step->nodes = nodes;
     step->evidence_count = 0;
@@ -407,13 +408,13 @@ static void add_two_leaders(struct incident *self, const struct state *state,
     const struct node_set split =
         state->subject->is_polled ? SET_EMPTY : summary_split_brain_at(state, now_us);
     const enum incident_step_kind claim =
-        state->has_many_leaders ? INCIDENT_PRIMARIES_SPLIT : INCIDENT_TWO_LEADERS;
+        state->is_multi_primary ? INCIDENT_PRIMARIES_SPLIT : INCIDENT_TWO_LEADERS;
     const enum incident_step_kind kind = set_is_empty(split) ? claim : INCIDENT_SPLIT_BRAIN;
     const struct node_set nodes = set_is_empty(split) ? leaders : split;
     if (has_step_for(self, INCIDENT_SPLIT_BRAIN, nodes) || has_step_for(self, kind, nodes))
         return;
 
-    add_leading(self, state, kind, nodes, since_us);
+    add_leaders_step(self, state, kind, nodes, since_us);
 }
 
 /* Adds a violation as damage.  A single-leader violation is reported by naming the leaders instead;
@@ -475,7 +476,7 @@ static void add_no_quorum(struct incident *self, const struct state *state, int6
     if (now_us <= incident_last_cause_us(self, false) + state->elect.timers.hop_us)
         return;
 
-    const struct node_set largest = state_connected(state);
+    const struct node_set largest = state_main_component(state);
     if (!set_is_empty(largest) && state_is_quorum(state, largest))
         return;
 
@@ -488,9 +489,9 @@ static void add_no_quorum(struct incident *self, const struct state *state, int6
     }
 
     /* Date the step at the last change, not at the end of the wait. */
-    const int64_t since_us = time_max(self->change_us, self->steps[self->count - 1].t_us);
+    const int64_t since_us = time_max(self->quorum_change_us, self->steps[self->count - 1].t_us);
     set_sole_evidence(incident_add_step(self, state, kind, since_us, NODE_NONE),
-                      self->change_event);
+                      self->quorum_change_event);
 }
 
 /* Adds a step if the set of voters has changed. */
@@ -498,7 +499,7 @@ static void add_voters(struct incident *self, const struct state *state) {
     const struct node_set reported =
         set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
     /* Without a list, the voters follow from the roles, which have their own steps. */
-    if (set_is_empty(state->voters.list) || state->events == 0 ||
+    if (set_is_empty(state->voters.effective) || state->event_count == 0 ||
         set_equal(reported, state_voters(state)))
         return;
 
@@ -506,7 +507,7 @@ static void add_voters(struct incident *self, const struct state *state) {
     struct incident_step *step =
         incident_add_step(self, state, INCIDENT_VOTERS, state->now_us, NODE_NONE);
     step->voter_set = self->voters;
-    set_sole_evidence(step, state->events - 1);
+    set_sole_evidence(step, state->event_count - 1);
 }
 
 /* Returns true if a program leads steadily.  Its rules are unknown, so either all nodes must follow
@@ -519,7 +520,7 @@ static bool is_steady_program(struct incident *self, const struct state *state, 
     const struct state_node *node = &state->node[leader];
     const int64_t caused_us = incident_last_cause_us(self, false);
     const int64_t since_us = time_max(caused_us, state->availability.since_us);
-    const struct node_set awake = state_running(state), side = state_component(state, leader);
+    const struct node_set running = state_running(state), side = state_component(state, leader);
     if (node->paused || !set_is_empty(state_stuck_disks(state)) || !state_can_commit(state, leader))
         return false;
     if (node->lease_until_us != TIME_NEVER &&
@@ -544,8 +545,8 @@ static bool is_steady_program(struct incident *self, const struct state *state, 
     /* Agreement on the old leader means nothing until the nodes can have noticed the cause. */
     const bool has_noticed = incident_find_step(self, INCIDENT_LEAD, leader, true) != NULL ||
                              now_us >= time_plus(caused_us, state->elect.timers.vote_timeout_us);
-    return (has_noticed && set_equal(side, awake) &&
-            state_agreed_leader(state, awake, now_us) == leader) ||
+    return (has_noticed && set_equal(side, running) &&
+            state_agreed_leader(state, running, now_us) == leader) ||
            now_us >= time_plus(since_us, STEADY_HOPS * state->elect.timers.hop_us);
 }
 
@@ -586,23 +587,23 @@ static void end_incident(struct incident *self, const struct state *state, uint8
                          int64_t now_us) {
     const struct incident_step *last = &self->steps[self->count - 1];
     while (last > self->steps &&
-           (incident_step_has(last, IS_DAMAGE) || last->kind == INCIDENT_CUSTOM_ROLE))
+           (incident_step_has_flag(last, IS_DAMAGE) || last->kind == INCIDENT_CUSTOM_ROLE))
         last--;
 
     const bool names_leader = last->kind == INCIDENT_LEAD || last->kind == INCIDENT_NEW_LEASE ||
                               last->kind == INCIDENT_FOLLOW;
-    if (state->has_many_leaders) {
-        add_leading(self, state, INCIDENT_PRIMARIES, state->availability.leaders, now_us);
+    if (state->is_multi_primary) {
+        add_leaders_step(self, state, INCIDENT_PRIMARIES, state->availability.leaders, now_us);
     } else if (!names_leader || last->node != leader) {
         struct incident_step *step =
             incident_add_step(self, state, INCIDENT_STILL_LEAD, now_us, leader);
         step->term = state->node[leader].lease_term;
-        step->votes = state_votes(state, state->node[leader].votes);
+        step->votes = state_count_votes(state, state->node[leader].votes);
         set_sole_evidence(step, self->node[leader].lease_event);
     }
 
     self->is_over = true;
-    self->early_loss.repeat_count = 0;
+    self->pending_loss.repeat_count = 0;
 }
 
 /* Evaluates the state after the events of the instant `now_us`.  Adds a step if two nodes lead or
@@ -642,7 +643,7 @@ static void advance_time(struct incident *self, const struct state *state, int64
     int64_t t_us = state->now_us;
     evaluate_instant(self, state, t_us, may_have_more_events && t_us == now_us);
     for (;;) {
-        t_us = state_next_change(state, t_us);
+        t_us = state_next_change_us(state, t_us);
         if (t_us > now_us || t_us == TIME_NEVER)
             break;
 
@@ -663,7 +664,7 @@ static void advance_time(struct incident *self, const struct state *state, int64
         evaluate_instant(self, state, now_us, may_have_more_events);
 }
 
-void incident_on_time(struct incident *self, const struct state *state, int64_t now_us) {
+void incident_handle_time(struct incident *self, const struct state *state, int64_t now_us) {
     advance_time(self, state, now_us, false);
 }
 
@@ -676,12 +677,12 @@ static void record_event(struct incident *self, const struct state *before,
     if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_PAUSE || kind == EVENT_RESUME ||
         kind == EVENT_HANG || kind == EVENT_MEMBERSHIP ||
         (kind == EVENT_COMMAND && command_disturbs(&event->command))) {
-        self->change_event = before->events;
-        self->change_us = event->t_us;
+        self->quorum_change_event = before->event_count;
+        self->quorum_change_us = event->t_us;
     }
 
     if ((kind == EVENT_VOTE || kind == EVENT_START) && event->node < NODES_MAX)
-        self->node[event->node].vote_event = before->events;
+        self->node[event->node].vote_event = before->event_count;
 }
 
 /* Adds the step for an event that is specific to the built-in election. */
@@ -708,8 +709,8 @@ static void on_election_event(struct incident *self, const struct state *before,
         add_damage(self, before, event, INCIDENT_WRITE_REFUSED);
 }
 
-void incident_on_event(struct incident *self, const struct state *before,
-                       const struct event *event) {
+void incident_handle_event(struct incident *self, const struct state *before,
+                           const struct event *event) {
     const struct subject_describe *hooks = subject_describe_of(before->subject);
     const bool reports_roles = before->subject->reports_roles;
 
@@ -718,12 +719,12 @@ void incident_on_event(struct incident *self, const struct state *before,
         advance_time(self, before, event->t_us, true);
 
     record_event(self, before, event);
-    incident_causes_on_event(self, before, event);
+    incident_causes_handle_event(self, before, event);
     if (hooks->on_incident_event != NULL && hooks->on_incident_event(self, before, event))
         return;
 
     if (reports_roles)
-        incident_programs_on_event(self, before, event);
+        incident_programs_handle_event(self, before, event);
     else
         on_election_event(self, before, event);
 

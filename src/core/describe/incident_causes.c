@@ -38,10 +38,10 @@ struct incident_step *incident_causes_add_nodes(struct incident *self, struct in
 
     const uint8_t leader = set_first(set_intersect(nodes, state_leaders(before, t_us)));
     if (leader != NODE_NONE) {
-        step->affects_leader |= !incident_step_has(step, IS_REPAIR);
+        step->affects_leader |= !incident_step_has_flag(step, IS_REPAIR);
         /* A term makes the sentence call the node "the leader", which is wrong for one of many
          * primaries. */
-        if (!before->has_many_leaders)
+        if (!before->is_multi_primary)
             step->term = before->node[leader].lease_term;
     }
 
@@ -151,11 +151,11 @@ static void add_tell(struct incident *self, const struct state *before, const st
  * either direction. */
 static bool is_partition(const struct cuts *cuts, struct node_set side[static NODES_MAX]) {
     memset(side, 0, NODES_MAX * sizeof side[0]);
-    const uint8_t count = cuts_sides(cuts, side);
+    const uint8_t count = cuts_split_into_groups(cuts, side);
 
     for (uint8_t i = 0; i < count; i++) {
-        const struct node_set outside = set_minus(set_all(cuts->nodes), side[i]);
-        for (uint8_t node = 0; node < cuts->nodes; node++) {
+        const struct node_set outside = set_minus(set_all(cuts->node_count), side[i]);
+        for (uint8_t node = 0; node < cuts->node_count; node++) {
             if (set_has(side[i], node) && !set_is_empty(set_minus(outside, cuts->blocked[node])))
                 return false;
         }
@@ -165,7 +165,7 @@ static bool is_partition(const struct cuts *cuts, struct node_set side[static NO
 }
 
 /* Returns true if every link of this INCIDENT_CUT step connects two different sides. */
-static bool lies_between(const struct incident_step *cut, const struct node_set side[]) {
+static bool is_cut_between_sides(const struct incident_step *cut, const struct node_set side[]) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         for (uint8_t from = 0; from < cut->node_count; from++) {
             if (set_has(side[i], from) && !set_is_empty(set_intersect(cut->link[from], side[i])))
@@ -183,7 +183,7 @@ static void add_partition(struct incident *self, const struct state *before,
     /* The command `partition` undoes earlier cuts, so those must remain a separate step. */
     if (event->command.kind != COMMAND_PARTITION) {
         step = incident_mergeable_step(self, before, INCIDENT_CUT, event->t_us);
-        if (step == NULL || !lies_between(step, side))
+        if (step == NULL || !is_cut_between_sides(step, side))
             step = incident_mergeable_step(self, before, INCIDENT_PARTITION, event->t_us);
     }
 
@@ -213,13 +213,13 @@ struct incident_step *incident_causes_add_command(struct incident *self, struct 
 }
 
 /* A set of directed links. */
-struct directions {
+struct directed_links {
     struct node_set to[NODES_MAX]; /* indexed by sender */
 };
 
-static struct directions directions_minus(const struct node_set more[static NODES_MAX],
-                                          const struct node_set fewer[static NODES_MAX]) {
-    struct directions rest;
+static struct directed_links directed_links_minus(const struct node_set more[static NODES_MAX],
+                                                  const struct node_set fewer[static NODES_MAX]) {
+    struct directed_links rest;
     for (int from = 0; from < NODES_MAX; from++)
         rest.to[from] = set_minus(more[from], fewer[from]);
     return rest;
@@ -236,7 +236,7 @@ static bool has_any_link(const struct node_set link[static NODES_MAX]) {
 
 /* Returns the newest step of this kind that was added at `t_us`, or NULL.  The step qualifies only
  * if no message has arrived since, and only links have changed. */
-static struct incident_step *step_of_instant(struct incident *self, int kind, int64_t t_us) {
+static struct incident_step *find_step_at_instant(struct incident *self, int kind, int64_t t_us) {
     for (int i = self->count - 1; i >= 0 && !self->is_over; i--) {
         struct incident_step *step = &self->steps[i];
         if (step->first_us != t_us || step->first_event < self->arrival_event)
@@ -254,18 +254,18 @@ static struct incident_step *step_of_instant(struct incident *self, int kind, in
 
 /* Returns the step into which a link command may be merged, or NULL.  Commands that affect both
  * held and cut links alternate between the two steps. */
-static struct incident_step *joinable_links(struct incident *self, const struct state *before,
-                                            enum incident_step_kind kind, int64_t t_us) {
+static struct incident_step *mergeable_link_step(struct incident *self, const struct state *before,
+                                                 enum incident_step_kind kind, int64_t t_us) {
     if (incident_kind_is_hold(kind))
-        return step_of_instant(self, kind, t_us);
+        return find_step_at_instant(self, kind, t_us);
 
     struct incident_step *step = incident_mergeable_step(self, before, kind, t_us);
     if (step == NULL && !self->is_over && incident_kind_is_hold(self->steps[self->count - 1].kind))
-        return step_of_instant(self, kind, t_us);
+        return find_step_at_instant(self, kind, t_us);
     return step;
 }
 
-static void add_links_to_step(struct incident_step *step, const struct directions *links) {
+static void add_links_to_step(struct incident_step *step, const struct directed_links *links) {
     for (int from = 0; from < NODES_MAX; from++)
         step->link[from] = set_union(step->link[from], links->to[from]);
 }
@@ -273,12 +273,12 @@ static void add_links_to_step(struct incident_step *step, const struct direction
 /* Adds and returns a step with these links, or returns NULL if there are none. */
 static struct incident_step *add_links(struct incident *self, const struct state *before,
                                        enum incident_step_kind kind, int64_t t_us,
-                                       const struct directions *links) {
+                                       const struct directed_links *links) {
     if (!has_any_link(links->to))
         return NULL;
 
     struct incident_step *step = incident_causes_add_command(
-        self, joinable_links(self, before, kind, t_us), before, kind, t_us);
+        self, mergeable_link_step(self, before, kind, t_us), before, kind, t_us);
     add_links_to_step(step, links);
     return step;
 }
@@ -287,13 +287,13 @@ static struct incident_step *add_links(struct incident *self, const struct state
  * links remain, the step of `successor_kind` replaces it. */
 static void revert_repair(struct incident *self, enum incident_step_kind repair,
                           enum incident_step_kind successor_kind, int64_t t_us,
-                          const struct directions *links) {
-    struct incident_step *step = step_of_instant(self, repair, t_us);
-    struct incident_step *successor = step_of_instant(self, successor_kind, t_us);
+                          const struct directed_links *links) {
+    struct incident_step *step = find_step_at_instant(self, repair, t_us);
+    struct incident_step *successor = find_step_at_instant(self, successor_kind, t_us);
     if (step == NULL || successor == NULL)
         return;
 
-    const struct directions rest = directions_minus(step->link, links->to);
+    const struct directed_links rest = directed_links_minus(step->link, links->to);
     if (memcmp(rest.to, step->link, sizeof rest.to) == 0)
         return;
 
@@ -309,13 +309,13 @@ static void revert_repair(struct incident *self, enum incident_step_kind repair,
 
 /* Returns the links whose held messages a command discards.  Messages released in this instant are
  * still on their link. */
-static struct directions discarded_by(struct incident *self, const struct cuts *before,
-                                      const struct cuts *after, int64_t t_us) {
-    const struct incident_step *release = step_of_instant(self, INCIDENT_RELEASE, t_us);
-    struct directions lost = { 0 };
+static struct directed_links discarded_links(struct incident *self, const struct cuts *before,
+                                             const struct cuts *after, int64_t t_us) {
+    const struct incident_step *release = find_step_at_instant(self, INCIDENT_RELEASE, t_us);
+    struct directed_links lost = { 0 };
 
-    for (uint8_t from = 0; from < after->nodes; from++) {
-        for (uint8_t to = 0; to < after->nodes; to++) {
+    for (uint8_t from = 0; from < after->node_count; from++) {
+        for (uint8_t to = 0; to < after->node_count; to++) {
             const bool waited = cuts_is_held(before, from, to) ||
                                 (release != NULL && set_has(release->link[from], to));
             if (waited && after->generation[from][to] != before->generation[from][to])
@@ -328,9 +328,9 @@ static struct directions discarded_by(struct incident *self, const struct cuts *
 
 /* Adds steps for the links that a command holds, releases or discards. */
 static void add_holds(struct incident *self, const struct state *before, int64_t t_us,
-                      const struct cuts *after, const struct directions *lost) {
-    const struct directions held = directions_minus(after->held, before->cuts.held);
-    const struct directions released = directions_minus(before->cuts.held, after->blocked);
+                      const struct cuts *after, const struct directed_links *lost) {
+    const struct directed_links held = directed_links_minus(after->held, before->cuts.held);
+    const struct directed_links released = directed_links_minus(before->cuts.held, after->blocked);
 
     add_links(self, before, INCIDENT_RELEASE, t_us, &released);
     add_links(self, before, INCIDENT_DISCARD, t_us, lost);
@@ -342,8 +342,8 @@ static void add_holds(struct incident *self, const struct state *before, int64_t
 
     const uint8_t leader = state_leader(before, t_us);
     step->affects_leader |= leader != NODE_NONE &&
-                            state_is_majority(before, cuts_mutual(&before->cuts, leader)) &&
-                            !state_is_majority(before, cuts_mutual(after, leader));
+                            state_is_majority(before, cuts_two_way_peers(&before->cuts, leader)) &&
+                            !state_is_majority(before, cuts_two_way_peers(after, leader));
 
     revert_repair(self, INCIDENT_RELEASE, INCIDENT_HOLD, t_us, &held);
     revert_repair(self, INCIDENT_HEAL, INCIDENT_HOLD, t_us, &held);
@@ -352,8 +352,8 @@ static void add_holds(struct incident *self, const struct state *before, int64_t
 
 /* Adds a step saying that all links are healed; `healed` are the last ones. */
 static void add_heal(struct incident *self, const struct state *before, int64_t t_us,
-                     const struct directions *healed) {
-    struct incident_step *partial = joinable_links(self, before, INCIDENT_HEAL_SOME, t_us);
+                     const struct directed_links *healed) {
+    struct incident_step *partial = mergeable_link_step(self, before, INCIDENT_HEAL_SOME, t_us);
     struct incident_step *step =
         incident_causes_add_command(self, partial, before, INCIDENT_HEAL, t_us);
 
@@ -380,14 +380,14 @@ static bool makes_partition(enum command_kind kind, const struct cuts *old, cons
 static void add_cuts(struct incident *self, const struct state *before, const struct event *event,
                      const struct cuts *after) {
     const enum command_kind kind = event->command.kind;
-    const struct directions lost = discarded_by(self, &before->cuts, after, event->t_us);
+    const struct directed_links lost = discarded_links(self, &before->cuts, after, event->t_us);
     struct node_set side[NODES_MAX];
 
     /* Unplugged nodes and held links have their own steps, so exclude them here. */
     const struct cuts old = cuts_if_plugged(&before->cuts), new = cuts_if_plugged(after);
     const struct cuts old_cut = cuts_without_held(&old), new_cut = cuts_without_held(&new);
-    const struct directions healed = directions_minus(old_cut.blocked, new_cut.blocked);
-    const struct directions cut = directions_minus(new_cut.blocked, old_cut.blocked);
+    const struct directed_links healed = directed_links_minus(old_cut.blocked, new_cut.blocked);
+    const struct directed_links cut = directed_links_minus(new_cut.blocked, old_cut.blocked);
 
     if (kind == COMMAND_UNPLUG) {
         add_nodes(self, before, INCIDENT_UNPLUG, event->t_us,
@@ -403,7 +403,7 @@ static void add_cuts(struct incident *self, const struct state *before, const st
     } else if (makes_partition(kind, &old, &new, side)) {
         add_partition(self, before, event, side);
     } else {
-        const struct directions only_cut = directions_minus(cut.to, lost.to);
+        const struct directed_links only_cut = directed_links_minus(cut.to, lost.to);
         add_links(self, before, INCIDENT_CUT, event->t_us, &only_cut);
     }
 
@@ -489,7 +489,7 @@ static void on_command(struct incident *self, const struct state *before,
                   set_intersect(command->nodes, state_running(before)));
     }
 
-    if (command->kind == COMMAND_CUSTOM || state_reflects(before, command))
+    if (command->kind == COMMAND_CUSTOM || state_reflects_command(before, command))
         return;
 
     struct cuts after = before->cuts;
@@ -506,16 +506,16 @@ static void on_command(struct incident *self, const struct state *before,
     else if (command->kind == COMMAND_TELL)
         add_tell(self, before, event);
     else if (command->kind == COMMAND_SHUTDOWN)
-        add_nodes(self, before, INCIDENT_SHUTDOWN, event->t_us,
+        add_nodes(self, before, INCIDENT_ASKED_TO_SHUT_DOWN, event->t_us,
                   set_intersect(command->nodes, state_live(before)));
 }
 
-void incident_causes_on_event(struct incident *self, const struct state *before,
-                              const struct event *event) {
+void incident_causes_handle_event(struct incident *self, const struct state *before,
+                                  const struct event *event) {
     if (event->kind == EVENT_COMMAND)
         on_command(self, before, event);
     if (event->kind == EVENT_DELIVER || event->kind == EVENT_DROP)
-        self->arrival_event = before->events;
+        self->arrival_event = before->event_count;
     if (event->kind == EVENT_MEMBERSHIP)
         on_membership(self, before, event);
     if (event->node >= before->elect.nodes)
@@ -531,7 +531,7 @@ void incident_causes_on_event(struct incident *self, const struct state *before,
         break;
     case EVENT_ERROR:
         /* A program that has exited gets its step from the EVENT_STOP that follows. */
-        if (!event->has_exited)
+        if (!event->has_ended)
             add_nodes(self, before, INCIDENT_ERROR, event->t_us, node);
         break;
     case EVENT_HANG:

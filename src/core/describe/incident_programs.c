@@ -23,7 +23,7 @@
 
 /* Sets the reason for a role change: the program's own explanation, or else its last input.  A
  * timer counts only if `timer_counts`. */
-static void add_reason(struct incident_step *step, const struct incident *self,
+static void set_reason(struct incident_step *step, const struct incident *self,
                        const struct state *before, const struct event *event, bool timer_counts) {
     const struct incident_node *tracked = &self->node[event->node];
     if (event->explanation[0] != '\0') {
@@ -46,7 +46,7 @@ static void add_reason(struct incident_step *step, const struct incident *self,
 
 void incident_programs_set_reason(const struct incident *self, const struct state *before,
                                   const struct event *event, struct incident_step *step) {
-    add_reason(step, self, before, event, false);
+    set_reason(step, self, before, event, false);
 }
 
 static bool are_candidates(const struct incident_step *step, const struct state *state) {
@@ -102,7 +102,7 @@ static void on_candidate(struct incident *self, const struct state *before,
 
     struct incident_step single = incident_step_make(before, INCIDENT_CANDIDATE, event->t_us, node);
     single.term = event->term;
-    add_reason(&single, self, before, event, false);
+    set_reason(&single, self, before, event, false);
 
     struct incident_step *step =
         incident_mergeable_step(self, before, INCIDENT_CANDIDATE, event->t_us);
@@ -119,7 +119,7 @@ static void on_candidate(struct incident *self, const struct state *before,
     /* The node may send its requests just before or just after reporting its role. */
     const struct incident_node *tracked = &self->node[node];
     *attempts = (struct incident_election_attempts){ .count = 1,
-                                                     .first_event = before->events,
+                                                     .first_event = before->event_count,
                                                      .first_us = event->t_us,
                                                      .requested = tracked->output.to };
     text_copy(attempts->request, sizeof attempts->request,
@@ -138,7 +138,7 @@ static void on_step_down(struct incident *self, const struct state *before,
         return;
     }
 
-    add_reason(incident_add_step(self, before, INCIDENT_STEP_DOWN, event->t_us, event->node), self,
+    set_reason(incident_add_step(self, before, INCIDENT_STEP_DOWN, event->t_us, event->node), self,
                before, event, true);
 }
 
@@ -249,7 +249,7 @@ static void record_output(struct incident *self, const struct event *event) {
 static void record_input(struct incident_node *tracked, const struct state *before,
                          const struct event *event, uint8_t from) {
     tracked->input.kind = from == NODE_NONE ? BECAUSE_OF_TIMER : BECAUSE_OF_MESSAGE;
-    tracked->input.event = before->events;
+    tracked->input.event = before->event_count;
     tracked->input.t_us = event->t_us;
     tracked->input.from = from;
     tracked->output.to = SET_EMPTY;
@@ -266,8 +266,8 @@ static void on_deliver(struct incident *self, const struct state *before,
     record_input(&self->node[event->to], before, event, event->from);
 }
 
-void incident_programs_on_event(struct incident *self, const struct state *before,
-                                const struct event *event) {
+void incident_programs_handle_event(struct incident *self, const struct state *before,
+                                    const struct event *event) {
     const uint8_t nodes = before->elect.nodes;
     const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DELIVER) &&
                             before->subject->speaks_node_protocol && event->from < nodes &&

@@ -7,8 +7,8 @@
 
 /* Adds the steps for a reported role or voter list, and tracks vote requests.  `before` is the
  * state that precedes the event. */
-void incident_programs_on_event(struct incident *self, const struct state *before,
-                                const struct event *event);
+void incident_programs_handle_event(struct incident *self, const struct state *before,
+                                    const struct event *event);
 
 /* Sets the reason of `step` to the program's own explanation of `event`, or else to the message
  * that preceded the event, if any. */

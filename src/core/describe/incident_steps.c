@@ -19,7 +19,7 @@
 
 /* ---- ranking ---- */
 
-int incident_first_step(const struct incident *self, int kind, int from) {
+int incident_first_step_index(const struct incident *self, int kind, int from) {
     for (int i = from; i < self->count; i++) {
         if (self->steps[i].kind == kind)
             return i;
@@ -29,7 +29,7 @@ int incident_first_step(const struct incident *self, int kind, int from) {
 }
 
 static bool is_fault(const struct incident_step *step) {
-    return incident_step_is_cause(step) && !incident_step_has(step, IS_REPAIR);
+    return incident_step_is_cause(step) && !incident_step_has_flag(step, IS_REPAIR);
 }
 
 int incident_last_fault(const struct incident_step *steps, int count) {
@@ -46,7 +46,7 @@ int incident_main_fault(const struct incident_step *steps, int count) {
     for (int i = count - 1; i >= 0; i--) {
         const struct incident_step *step = &steps[i];
         const bool is_election = step->kind == INCIDENT_LEAD;
-        if (on_leader >= 0 && (is_election || incident_step_has(step, IS_REPAIR)))
+        if (on_leader >= 0 && (is_election || incident_step_has_flag(step, IS_REPAIR)))
             break;
         if (before_election >= 0 && is_election)
             break;
@@ -66,7 +66,7 @@ int incident_main_fault(const struct incident_step *steps, int count) {
 
 static int find_worst_damage(const struct incident *self) {
     for (int i = 0; i < self->count; i++) {
-        if (incident_step_has(&self->steps[i], IS_WORST_DAMAGE))
+        if (incident_step_has_flag(&self->steps[i], IS_WORST_DAMAGE))
             return i;
     }
 
@@ -80,8 +80,8 @@ void incident_select_steps(const struct incident *self, int count, int selected,
         last_cause--;
 
     const int damage = find_worst_damage(self);
-    const int split = incident_first_step(self, INCIDENT_SPLIT_BRAIN, 0);
-    const int violation = incident_first_step(self, INCIDENT_VIOLATION, 0);
+    const int split = incident_first_step_index(self, INCIDENT_SPLIT_BRAIN, 0);
+    const int violation = incident_first_step_index(self, INCIDENT_VIOLATION, 0);
 
     /* Damage is detected late.  If a split brain preceded it, the cause lies before that. */
     int failure = damage >= 0 ? damage : violation;
@@ -93,7 +93,7 @@ void incident_select_steps(const struct incident *self, int count, int selected,
 
     /* Each failure ranks below its fault.  The first new leader ranks above later ones, which
      * would otherwise read as the end of the failover. */
-    const int lead = incident_first_step(self, INCIDENT_LEAD, fault + 1);
+    const int lead = incident_first_step_index(self, INCIDENT_LEAD, fault + 1);
     const int last = self->count - 1;
     const int priority[] = { selected,
                              fault,
@@ -109,7 +109,7 @@ void incident_select_steps(const struct incident *self, int count, int selected,
                              last_cause,
                              last,
                              0,
-                             incident_first_step(self, INCIDENT_LEAD, 0) };
+                             incident_first_step_index(self, INCIDENT_LEAD, 0) };
     memset(is_retained, 0, INCIDENT_STEPS_MAX * sizeof is_retained[0]);
     for (size_t i = 0; i < COUNT_OF(priority) && count > 0; i++) {
         if (priority[i] < 0 || priority[i] >= self->count || is_retained[priority[i]])
@@ -189,11 +189,12 @@ struct incident_step *incident_mergeable_step(struct incident *self, const struc
 int64_t incident_last_cause_us(const struct incident *self, bool skips_repairs) {
     for (int i = self->count - 1; i >= 0; i--) {
         const struct incident_step *step = &self->steps[i];
-        if (incident_step_is_cause(step) && !(skips_repairs && incident_step_has(step, IS_REPAIR)))
+        if (incident_step_is_cause(step) &&
+            !(skips_repairs && incident_step_has_flag(step, IS_REPAIR)))
             return step->last_us;
     }
 
-    return TIME_PAST;
+    return TIME_DISTANT_PAST;
 }
 
 /* ---- one step ---- */
@@ -207,7 +208,7 @@ void incident_step_add_evidence(struct incident_step *step, uint64_t event) {
 void incident_step_set_text(struct incident_step *step, const char *text) {
     memset(step->text, 0, sizeof step->text);
     struct text quote = text_init(step->text, sizeof step->text);
-    text_add(&quote, text);
+    text_append(&quote, text);
     step->is_text_truncated = quote.truncated;
 }
 
@@ -217,15 +218,15 @@ struct incident_step incident_step_make(const struct state *state, int kind, int
     memset(&step, 0, sizeof step);
     step.kind = kind;
     if (kind >= INCIDENT_CUSTOM)
-        step.custom_info = &subject_describe_of(state->subject)->steps[kind - INCIDENT_CUSTOM];
+        step.custom_info = &subject_describe_of(state->subject)->step_kinds[kind - INCIDENT_CUSTOM];
 
     step.t_us = t_us;
     step.first_us = t_us;
     step.last_us = t_us;
-    step.first_event = state->events;
-    step.last_event = state->events;
+    step.first_event = state->event_count;
+    step.last_event = state->event_count;
     step.repeat_count = 1;
-    incident_step_add_evidence(&step, state->events);
+    incident_step_add_evidence(&step, state->event_count);
 
     step.node = node;
     step.nodes = node < NODES_MAX ? set_of(node) : SET_EMPTY;
@@ -235,7 +236,7 @@ struct incident_step incident_step_make(const struct state *state, int kind, int
     if (state->subject->has_known_quorum) {
         step.voter_count = set_count(state_voters(state));
         step.quorum_size = state_quorum_size(state);
-        step.needs_others = !state_is_quorum(state, step.nodes);
+        step.needs_other_votes = !state_is_quorum(state, step.nodes);
     }
 
     return step;
@@ -244,13 +245,13 @@ struct incident_step incident_step_make(const struct state *state, int kind, int
 void incident_step_repeat(struct incident_step *step, const struct state *state, int64_t t_us) {
     step->repeat_count++;
     step->last_us = t_us;
-    step->last_event = state->events;
+    step->last_event = state->event_count;
 }
 
 void incident_step_merge(struct incident_step *step, const struct state *state,
                          struct node_set nodes, int64_t t_us) {
     incident_step_repeat(step, state, t_us);
-    incident_step_add_evidence(step, state->events);
+    incident_step_add_evidence(step, state->event_count);
     step->nodes = set_union(step->nodes, nodes);
     step->t_us = t_us;
 }
@@ -279,7 +280,7 @@ void incident_remove_step(struct incident *self, const struct incident_step *ste
 }
 
 /* Drops the least important step, but never the first, which identifies the incident. */
-static void make_space(struct incident *self) {
+static void drop_least_important(struct incident *self) {
     bool is_retained[INCIDENT_STEPS_MAX];
     incident_select_steps(self, INCIDENT_STEPS_MAX - 1, 0, is_retained);
 
@@ -289,7 +290,7 @@ static void make_space(struct incident *self) {
 
     const struct incident_step *step = &self->steps[least];
     if (step->kind == INCIDENT_TWO_LEADERS || step->kind == INCIDENT_SPLIT_BRAIN)
-        self->dropped_leaders = *step;
+        self->dropped_conflict = *step;
     if (self->sink != NULL)
         self->sink->on_step_dropped(self->sink, step);
     incident_remove_step(self, step);
@@ -302,7 +303,7 @@ static void reset_election_attempts(struct incident *self) {
 
 struct incident_step *incident_insert_step(struct incident *self, struct incident_step step) {
     if (self->count == INCIDENT_STEPS_MAX)
-        make_space(self);
+        drop_least_important(self);
     if (starts_new_phase(&step))
         reset_election_attempts(self);
 
@@ -314,20 +315,21 @@ struct incident_step *incident_insert_step(struct incident *self, struct inciden
     return &self->steps[at];
 }
 
-/* Begins a new incident.  Unless `first` is a cause, a pending early_loss becomes the first
+/* Begins a new incident.  Unless `first` is a cause, a pending pending_loss becomes the first
  * step. */
 static void begin_incident(struct incident *self, const struct incident_step *first) {
-    const bool began_earlier = self->early_loss.repeat_count > 0 && !incident_step_is_cause(first);
+    const bool began_earlier =
+        self->pending_loss.repeat_count > 0 && !incident_step_is_cause(first);
     if (self->sink != NULL && self->count > 0)
         self->sink->on_incident_end(self->sink, self->steps, self->count);
 
     self->is_over = false;
     self->count = 0;
-    self->dropped_leaders.repeat_count = 0;
-    self->began_us = began_earlier ? self->early_loss.t_us : first->t_us;
+    self->dropped_conflict.repeat_count = 0;
+    self->began_us = began_earlier ? self->pending_loss.t_us : first->t_us;
     reset_election_attempts(self);
     if (began_earlier)
-        incident_insert_step(self, self->early_loss);
+        incident_insert_step(self, self->pending_loss);
 }
 
 struct incident_step *incident_add_step(struct incident *self, const struct state *state, int kind,

@@ -27,7 +27,7 @@ static const struct {
     [INCIDENT_START] = { "@ {starts|start}", NULL },
     [INCIDENT_KILL] = { "@ {is|are} killed", NULL },
     [INCIDENT_CRASH] = { "@ {crashes|crash}", NULL },
-    [INCIDENT_SHUTDOWN] = { "shutdown of @", "@ {is|are} asked to shut down" },
+    [INCIDENT_ASKED_TO_SHUT_DOWN] = { "shutdown of @", "@ {is|are} asked to shut down" },
     [INCIDENT_SHUT_DOWN] = { "@ {has|have} shut down", NULL },
     [INCIDENT_EXITED] = { "@ {has|have} ended", "@ ended by {itself|themselves}" },
     [INCIDENT_ERROR] = { "@ {misbehaves|misbehave}", "@ {breaks|break} the protocol" },
@@ -80,19 +80,19 @@ static const struct {
 static void add_nodes(const struct sentence *self, struct node_set nodes) {
     const uint8_t count = set_count(nodes);
     if (count == 1 || self->style.node_format == BY_NAME) {
-        text_add(self->out, short_names(nodes).data);
+        text_append(self->out, short_names(nodes).data);
     } else if (self->style.node_format == BY_LETTER) {
         for (struct node_set left = nodes; !set_is_empty(left);
              left = set_without(left, set_first(left)))
-            text_addf(self->out, "%s%s", set_equal(left, nodes) ? "" : ",",
-                      node_name(set_first(left)));
+            text_appendf(self->out, "%s%s", set_equal(left, nodes) ? "" : ",",
+                         node_name(set_first(left)));
     } else {
-        text_addf(self->out, self->style.node_format == BY_COUNT ? "%u nodes" : "%u", count);
+        text_appendf(self->out, self->style.node_format == BY_COUNT ? "%u nodes" : "%u", count);
     }
 }
 
 static void add_quotation(const struct sentence *self) {
-    text_addf(self->out, "%s%s", self->step->text, self->step->is_text_truncated ? "…" : "");
+    text_appendf(self->out, "%s%s", self->step->text, self->step->is_text_truncated ? "…" : "");
 }
 
 void sentence_expand(const struct sentence *self, const char *pattern) {
@@ -101,11 +101,11 @@ void sentence_expand(const struct sentence *self, const char *pattern) {
 
     for (const char *at = pattern; *at != '\0'; at++) {
         if (*at == '@' && count == step->node_count && step->kind != INCIDENT_SPLIT_BRAIN)
-            text_add(self->out, "all");
+            text_append(self->out, "all");
         else if (*at == '@' || *at == '#')
             add_nodes(self, *at == '@' ? step->nodes : step->voter_set);
         else if (*at == '$' || *at == '&')
-            text_add(self->out, node_name(*at == '$' ? step->node : step->other));
+            text_append(self->out, node_name(*at == '$' ? step->node : step->other));
         else if (*at == '*')
             term_describe(" ", step->term, self->out);
         else if (*at == '%')
@@ -113,7 +113,7 @@ void sentence_expand(const struct sentence *self, const char *pattern) {
         else if (*at == '|' || (*at == '{' && count != 1)) /* skip the other form */
             at = strchr(at, *at == '|' ? '}' : '|');
         else if (*at != '{' && *at != '}')
-            text_add_char(self->out, *at);
+            text_append_char(self->out, *at);
     }
 }
 
@@ -128,15 +128,15 @@ static void add_partition(const struct sentence *self) {
         count++;
 
     if (self->style.node_format >= BY_COUNT) {
-        text_addf(self->out, count == 2 ? "partition in two" : "%d-way partition", count);
+        text_appendf(self->out, count == 2 ? "partition in two" : "%d-way partition", count);
         return;
     }
 
-    text_add(self->out, sentence_is_brief(self) ? "partition " : "partition: ");
+    text_append(self->out, sentence_is_brief(self) ? "partition " : "partition: ");
     for (int i = 0; i < count; i++) {
         if (i > 0)
-            text_add(self->out, sentence_is_brief(self) ? "|" : " | ");
-        text_add(self->out, short_letters(side[i]).data);
+            text_append(self->out, sentence_is_brief(self) ? "|" : " | ");
+        text_append(self->out, short_letters(side[i]).data);
     }
 }
 
@@ -168,18 +168,18 @@ static struct links links_of(const struct incident_step *step) {
 /* Appends "A-B, A>C and B>C", where an arrow gives the direction, or "3 links". */
 static void add_links(const struct sentence *self, const struct links *links) {
     if (self->style.node_format >= BY_COUNT) {
-        text_addf(self->out, "%d link%s", links->count, plural((uint64_t)links->count));
+        text_appendf(self->out, "%d link%s", links->count, plural((uint64_t)links->count));
         return;
     }
 
     for (int i = 0; i < links->count; i++) {
         const struct link *link = &links->link[i];
         if (self->style.node_format == BY_NAME)
-            text_add_separator(self->out, i, links->count, " and ");
+            text_append_separator(self->out, i, links->count, " and ");
         else
-            text_add(self->out, i > 0 ? "," : "");
-        text_addf(self->out, "%s%s%s", node_name(link->from), link->is_one_way ? ">" : "-",
-                  node_name(link->to));
+            text_append(self->out, i > 0 ? "," : "");
+        text_appendf(self->out, "%s%s%s", node_name(link->from), link->is_one_way ? ">" : "-",
+                     node_name(link->to));
     }
 }
 
@@ -195,22 +195,22 @@ static void add_cuts(const struct sentence *self) {
     const bool is_counted = self->style.node_format >= BY_COUNT;
 
     if (is_cut && links.one_way == links.count && is_counted) {
-        text_addf(self->out, "%d one-way cut%s", links.count, plural((uint64_t)links.count));
+        text_appendf(self->out, "%d one-way cut%s", links.count, plural((uint64_t)links.count));
     } else if (is_cut && links.one_way == links.count) {
-        text_addf(self->out, "one-way cut%s: ", plural((uint64_t)links.count));
+        text_appendf(self->out, "one-way cut%s: ", plural((uint64_t)links.count));
         add_links(self, &links);
     } else {
         if (!is_counted)
-            text_addf(self->out, "link%s ", plural((uint64_t)links.count));
+            text_appendf(self->out, "link%s ", plural((uint64_t)links.count));
         add_links(self, &links);
         if (self->style.node_format != BY_NUMBER)
-            text_add(self->out, links.count == 1 ? " is" : " are");
-        text_add(self->out, is_cut ? " cut" : " healed");
+            text_append(self->out, links.count == 1 ? " is" : " are");
+        text_append(self->out, is_cut ? " cut" : " healed");
     }
 }
 
 /* Returns true if the step's links are exactly those from `node`, to it, or both. */
-static bool has_just_links_of(const struct incident_step *step, uint8_t node, bool outbound,
+static bool has_only_links_of(const struct incident_step *step, uint8_t node, bool outbound,
                               bool inbound) {
     for (uint8_t from = 0; from < step->node_count; from++) {
         struct node_set expected = inbound ? set_of(node) : SET_EMPTY;
@@ -224,15 +224,15 @@ static bool has_just_links_of(const struct incident_step *step, uint8_t node, bo
 }
 
 /* Writes "to and from C", "from C" or "to C".  Returns false if the step has other links. */
-static bool add_links_of_node(const struct sentence *self, struct text *out) {
+static bool append_links_of_node(const struct sentence *self, struct text *out) {
     for (uint8_t node = 0; node < self->step->node_count; node++) {
         const char *both = sentence_is_brief(self) ? "to/from" : "to and from";
-        const char *direction = has_just_links_of(self->step, node, true, true)    ? both
-                                : has_just_links_of(self->step, node, true, false) ? "from"
-                                : has_just_links_of(self->step, node, false, true) ? "to"
+        const char *direction = has_only_links_of(self->step, node, true, true)    ? both
+                                : has_only_links_of(self->step, node, true, false) ? "from"
+                                : has_only_links_of(self->step, node, false, true) ? "to"
                                                                                    : NULL;
         if (direction != NULL) {
-            text_addf(out, "%s %s", direction, node_name(node));
+            text_appendf(out, "%s %s", direction, node_name(node));
             return true;
         }
     }
@@ -242,7 +242,7 @@ static bool add_links_of_node(const struct sentence *self, struct text *out) {
 
 /* Appends "from B and D to A", "between A and B" or "between C and each of A and B".  Returns false
  * if none of these forms matches the step's links exactly. */
-static bool add_ends(const struct incident_step *step, struct text *out) {
+static bool append_endpoints(const struct incident_step *step, struct text *out) {
     struct node_set senders = SET_EMPTY, receivers = SET_EMPTY;
     for (uint8_t from = 0; from < step->node_count; from++) {
         senders = set_is_empty(step->link[from]) ? senders : set_with(senders, from);
@@ -253,7 +253,7 @@ static bool add_ends(const struct incident_step *step, struct text *out) {
     for (uint8_t from = 0; from < step->node_count; from++)
         is_one_way &= !set_has(senders, from) || set_equal(step->link[from], receivers);
     if (is_one_way) {
-        text_addf(out, "from %s to %s", short_names(senders).data, short_names(receivers).data);
+        text_appendf(out, "from %s to %s", short_names(senders).data, short_names(receivers).data);
         return true;
     }
 
@@ -265,8 +265,8 @@ static bool add_ends(const struct incident_step *step, struct text *out) {
         if (!is_star)
             continue;
 
-        text_addf(out, "between %s and %s%s", node_name(hub),
-                  set_count(others) > 1 ? "each of " : "", short_names(others).data);
+        text_appendf(out, "between %s and %s%s", node_name(hub),
+                     set_count(others) > 1 ? "each of " : "", short_names(others).data);
         return true;
     }
 
@@ -275,15 +275,15 @@ static bool add_ends(const struct incident_step *step, struct text *out) {
 
 /* Appends the route of the affected messages: "to and from C", "from B to A", "between A and B" or
  * "on A-B and C>D".  Returns true if that covers all messages from or to one node. */
-static bool add_route(const struct sentence *self, struct text *out) {
+static bool append_route(const struct sentence *self, struct text *out) {
     const struct links links = links_of(self->step);
     const bool is_counted = self->style.node_format >= BY_COUNT;
 
-    if (links.count > 1 && !is_counted && add_links_of_node(self, out))
+    if (links.count > 1 && !is_counted && append_links_of_node(self, out))
         return true;
 
-    if (self->style.node_format != BY_NAME || !add_ends(self->step, out)) {
-        text_add(out, sentence_is_brief(self) ? "" : "on ");
+    if (self->style.node_format != BY_NAME || !append_endpoints(self->step, out)) {
+        text_append(out, sentence_is_brief(self) ? "" : "on ");
         add_links(&(struct sentence){ self->step, self->style, out }, &links);
     }
 
@@ -295,24 +295,24 @@ static void add_hold(const struct sentence *self) {
     const enum incident_step_kind kind = self->step->kind;
     const bool is_full = self->style.detail_level >= DETAIL_EXTENDED;
     struct text route = text_local(INCIDENT_SENTENCE_BYTES);
-    const bool is_all = add_route(self, &route);
+    const bool is_all = append_route(self, &route);
 
     if (sentence_is_brief(self)) {
         const char *verb = kind == INCIDENT_HOLD      ? "held"
                            : kind == INCIDENT_RELEASE ? "released"
                                                       : "lost";
-        text_addf(self->out, "%s: %s", verb, route.data);
+        text_appendf(self->out, "%s: %s", verb, route.data);
     } else if (kind == INCIDENT_HOLD) {
-        text_addf(self->out, "%smessages %s are held%s", is_full && is_all ? "all " : "",
-                  route.data, is_full ? " back" : "");
+        text_appendf(self->out, "%smessages %s are held%s", is_full && is_all ? "all " : "",
+                     route.data, is_full ? " back" : "");
     } else if (kind == INCIDENT_RELEASE) {
-        text_addf(self->out,
-                  is_full ? "the held messages %s can arrive now" : "messages %s are released",
-                  route.data);
+        text_appendf(self->out,
+                     is_full ? "the held messages %s can arrive now" : "messages %s are released",
+                     route.data);
     } else {
-        text_addf(self->out,
-                  is_full ? "a cut loses the held messages %s" : "held messages %s are lost",
-                  route.data);
+        text_appendf(self->out,
+                     is_full ? "a cut loses the held messages %s" : "held messages %s are lost",
+                     route.data);
     }
 }
 
@@ -325,21 +325,21 @@ static void add_link_fault(const struct sentence *self) {
         links.one_way == 0 && 2 * links.count == step->node_count * (step->node_count - 1);
 
     if (!is_everywhere && self->style.node_format == BY_NUMBER) {
-        text_addf(self->out, step->amount == 0 ? "less %s" : "some %s", command->word);
+        text_appendf(self->out, step->amount == 0 ? "less %s" : "some %s", command->keyword);
         return;
     }
 
     if (step->amount == 0)
-        text_addf(self->out, "no more %s", command->word);
+        text_appendf(self->out, "no more %s", command->keyword);
     else if (command->shape == SHAPE_DURATION)
-        text_addf(self->out, "%s %s", command->word, short_time(step->amount).data);
+        text_appendf(self->out, "%s %s", command->keyword, short_time(step->amount).data);
     else
-        text_addf(self->out, "%s %s%%", command->word,
-                  short_decimal(step->amount, PPM_PER_ONE / 100).data);
+        text_appendf(self->out, "%s %s%%", command->keyword,
+                     short_decimal(step->amount, PPM_PER_ONE / 100).data);
 
     if (is_everywhere)
         return;
-    text_add(self->out, sentence_is_brief(self) ? " " : " on ");
+    text_append(self->out, sentence_is_brief(self) ? " " : " on ");
     add_links(self, &links);
 }
 
@@ -357,10 +357,10 @@ static void add_drift(const struct sentence *self) {
     const struct short_text percent = short_decimal(ppm < 0 ? -ppm : ppm, PPM_PER_ONE / 100);
     if (sentence_is_brief(self)) {
         sentence_expand(self, "drift @ ");
-        text_addf(self->out, "%s%s%%", ppm < 0 ? "-" : "+", percent.data);
+        text_appendf(self->out, "%s%s%%", ppm < 0 ? "-" : "+", percent.data);
     } else {
         sentence_expand(self, "{@'s clock runs|the clocks of @ run} ");
-        text_addf(self->out, "%s%% %s", percent.data, ppm < 0 ? "slow" : "fast");
+        text_appendf(self->out, "%s%% %s", percent.data, ppm < 0 ? "slow" : "fast");
     }
 }
 
@@ -370,12 +370,12 @@ static void add_clock(const struct sentence *self) {
     const struct short_text step = short_offset(step_us);
     if (sentence_is_brief(self)) {
         sentence_expand(self, "clock @ ");
-        text_add(self->out, step_us != 0 ? step.data : "resync");
+        text_append(self->out, step_us != 0 ? step.data : "resync");
     } else if (step_us == 0) {
         sentence_expand(self, "{@'s clock jumps|the clocks of @ jump} to the true time");
     } else {
         sentence_expand(self, "{@'s clock jumps|the clocks of @ jump} ");
-        text_addf(self->out, "%s by %s", step_us < 0 ? "back" : "forward", step.data + 1);
+        text_appendf(self->out, "%s by %s", step_us < 0 ? "back" : "forward", step.data + 1);
     }
 }
 
@@ -405,10 +405,10 @@ static void add_tell(const struct sentence *self) {
     if (sentence_is_full(self) && !step->is_text_truncated)
         add_quotation(self);
     else
-        text_addf(self->out, "%s", type.length > 0 ? type.data : "something");
+        text_appendf(self->out, "%s", type.length > 0 ? type.data : "something");
 }
 
-static const char *ordinal_ending(uint32_t number) {
+static const char *ordinal_suffix(uint32_t number) {
     static const char *const endings[] = { "th", "st", "nd", "rd" };
     const bool is_teen = number % 100 / 10 == 1;
     return endings[is_teen || number % 10 > 3 ? 0 : number % 10];
@@ -420,7 +420,7 @@ static void add_main_clause(const struct sentence *self) {
 
     /* "pre-vote by 8" would read like the name of a node. */
     if (self->style.node_format == BY_NUMBER && step->kind == INCIDENT_PRE_VOTE) {
-        text_addf(self->out, "%u pre-votes", set_count(step->nodes));
+        text_appendf(self->out, "%u pre-votes", set_count(step->nodes));
         return;
     }
 
@@ -453,12 +453,13 @@ static void add_main_clause(const struct sentence *self) {
         add_tell(self);
         break;
     case INCIDENT_REQUEST_VOTES:
-        sentence_expand(self, step->needs_others ? "$ requests votes" : "$ announces itself");
+        sentence_expand(self, step->needs_other_votes ? "$ requests votes" : "$ announces itself");
         break;
     case INCIDENT_CANDIDATE_AGAIN:
-        text_addf(self->out,
-                  sentence_is_brief(self) ? "%s's %u%s try" : "%s is a candidate for the %u%s time",
-                  node_name(step->node), step->repeat_count, ordinal_ending(step->repeat_count));
+        text_appendf(self->out,
+                     sentence_is_brief(self) ? "%s's %u%s try"
+                                             : "%s is a candidate for the %u%s time",
+                     node_name(step->node), step->repeat_count, ordinal_suffix(step->repeat_count));
         break;
     case INCIDENT_SECOND_LEADER:
         sentence_expand(self, step->reason == BECAUSE_BOTH_COMMIT ? "$ leads: split brain"
@@ -466,11 +467,11 @@ static void add_main_clause(const struct sentence *self) {
         break;
     case INCIDENT_VIOLATION:
         if (step->reason == BECAUSE_OVERLAP_EXCEEDED)
-            text_add(self->out, "overlap too long");
+            text_append(self->out, "overlap too long");
         else if (step->property == PROPERTY_ELECTION_SAFETY && !sentence_is_brief(self))
-            text_add(self->out, "two nodes have led in one term");
+            text_append(self->out, "two nodes have led in one term");
         else
-            text_add(self->out, property_info(step->property)->violation_label);
+            text_append(self->out, property_info(step->property)->violation_label);
         break;
     default:
         sentence_expand(self, sentence_is_brief(self) || full == NULL ? brief : full);
@@ -487,7 +488,7 @@ static void add_detail(const struct sentence *self) {
     switch (step->kind) {
     case INCIDENT_KILL:
     case INCIDENT_CRASH:
-    case INCIDENT_SHUTDOWN:
+    case INCIDENT_ASKED_TO_SHUT_DOWN:
     case INCIDENT_UNPLUG:
     case INCIDENT_PAUSE:
         /* The step has a term only if the node led.  With several nodes, "it" would be unclear. */
@@ -496,20 +497,20 @@ static void add_detail(const struct sentence *self) {
         break;
     case INCIDENT_TELL:
         if (step->repeat_count > 1)
-            text_addf(out, " %" PRIu32 " times", step->repeat_count);
+            text_appendf(out, " %" PRIu32 " times", step->repeat_count);
         break;
     case INCIDENT_DISK:
         if (step->disk_us > 0 && step->disk_us != INCIDENT_DISK_HANGS)
-            text_addf(out, ": %s", short_time(step->disk_us).data);
+            text_appendf(out, ": %s", short_time(step->disk_us).data);
         break;
     case INCIDENT_NO_QUORUM:
-        text_addf(out, ": it takes %u of %u votes", step->quorum_size, step->voter_count);
+        text_appendf(out, ": it takes %u of %u votes", step->quorum_size, step->voter_count);
         break;
     case INCIDENT_REQUEST_VOTES:
-        if (step->needs_others)
-            text_addf(out, ": it needs %u of %u", step->quorum_size, step->voter_count);
+        if (step->needs_other_votes)
+            text_appendf(out, ": it needs %u of %u", step->quorum_size, step->voter_count);
         else
-            text_add(out, " as the leader");
+            text_append(out, " as the leader");
         break;
     case INCIDENT_CANDIDATE:
         if (step->term != TERM_NONE)
@@ -517,10 +518,10 @@ static void add_detail(const struct sentence *self) {
         break;
     case INCIDENT_LEAD:
     case INCIDENT_STILL_LEAD:
-        if (step->needs_others)
-            text_addf(out, " with %u of %u votes", step->votes, step->voter_count);
+        if (step->needs_other_votes)
+            text_appendf(out, " with %u of %u votes", step->votes, step->voter_count);
         else if (step->voter_count == 1)
-            text_add(out, " as the only voter");
+            text_append(out, " as the only voter");
         break;
     default:
         break;
@@ -531,18 +532,18 @@ static void add_detail(const struct sentence *self) {
 static void add_election_attempts(const struct sentence *self) {
     const struct incident_step *step = self->step;
     struct text *out = self->out;
-    text_addf(out, " since %s", compact_timestamp(step->first_us).data);
+    text_appendf(out, " since %s", compact_timestamp(step->first_us).data);
     if (step->term != TERM_NONE)
         sentence_expand(self, ", now in*");
 
     if (!set_is_empty(step->unresponsive)) {
-        text_addf(out, "; %s got ", short_names(step->unresponsive).data);
+        text_appendf(out, "; %s got ", short_names(step->unresponsive).data);
         sentence_expand(self, "its \"%\" and sent no vote or other answer");
     }
 
     if (!set_is_empty(step->unreached)) {
         sentence_expand(self, "; its \"%\" has not reached ");
-        text_add(out, short_names(step->unreached).data);
+        text_append(out, short_names(step->unreached).data);
     }
 }
 
@@ -553,8 +554,8 @@ static void explain_arrow(const struct sentence *self) {
         if (!link->is_one_way)
             continue;
 
-        text_addf(self->out, " (from %s to %s%s)", node_name(link->from), node_name(link->to),
-                  links.one_way > 1 ? ", and so on" : "");
+        text_appendf(self->out, " (from %s to %s%s)", node_name(link->from), node_name(link->to),
+                     links.one_way > 1 ? ", and so on" : "");
         return;
     }
 }
@@ -565,7 +566,7 @@ static void add_reason(const struct sentence *self) {
     if (step->kind == INCIDENT_CANDIDATE_AGAIN)
         add_election_attempts(self);
     if (step->kind == INCIDENT_TWO_LEADERS || step->kind == INCIDENT_SPLIT_BRAIN)
-        text_add(self->out, " at the same time");
+        text_append(self->out, " at the same time");
     if (step->kind == INCIDENT_CUT)
         explain_arrow(self);
 
@@ -574,7 +575,7 @@ static void add_reason(const struct sentence *self) {
         sentence_expand(self, " after \"%\" from &");
         break;
     case BECAUSE_OF_TIMER:
-        text_add(self->out, " when its timer fires");
+        text_append(self->out, " when its timer fires");
         break;
     case BECAUSE_REPORTED:
         sentence_expand(self, "; it says \"%\"");
@@ -588,7 +589,7 @@ static void add_reason(const struct sentence *self) {
         sentence_expand(self, ": $'s term is not high enough");
         break;
     case BECAUSE_OVERLAP_EXCEEDED:
-        text_add(self->out, ": several nodes have led concurrently for longer than is allowed");
+        text_append(self->out, ": several nodes have led concurrently for longer than is allowed");
         break;
     case BECAUSE_BOTH_COMMIT:
     case BECAUSE_UNKNOWN:
@@ -598,16 +599,16 @@ static void add_reason(const struct sentence *self) {
 
 /* ---- a sentence ---- */
 
-static void add_custom(const struct sentence *self, const struct incident_step_info *row) {
-    if (row->describe != NULL)
-        row->describe(self);
+static void add_custom(const struct sentence *self, const struct incident_step_info *info) {
+    if (info->describe != NULL)
+        info->describe(self);
     else
         sentence_expand(self,
-                        sentence_is_brief(self) || row->full == NULL ? row->brief : row->full);
+                        sentence_is_brief(self) || info->full == NULL ? info->brief : info->full);
 }
 
-static void add_sentence(const struct incident_step *step, struct sentence_style style,
-                         struct text *out) {
+static void append_sentence(const struct incident_step *step, struct sentence_style style,
+                            struct text *out) {
     const struct sentence self = { step, style, out };
     if (step->custom_info != NULL) {
         add_custom(&self, step->custom_info);
@@ -631,13 +632,14 @@ void incident_step_describe(const struct incident_step *step, enum incident_text
         { DETAIL_BRIEF, BY_NUMBER },
     };
     if (length == INCIDENT_FULL) {
-        add_sentence(step, (struct sentence_style){ DETAIL_FULL, BY_NAME }, out);
+        append_sentence(step, (struct sentence_style){ DETAIL_FULL, BY_NAME }, out);
         return;
     }
 
     const int brief_cols = step->kind == INCIDENT_SECOND_LEADER ? SECOND_LEADER_COLS : BRIEF_COLS;
     const int cols = length == INCIDENT_BRIEF ? brief_cols : SHORT_COLS;
-    const bool is_quotation = incident_step_has(step, IS_QUOTATION) && length == INCIDENT_SHORT;
+    const bool is_quotation =
+        incident_step_has_flag(step, IS_QUOTATION) && length == INCIDENT_SHORT;
     struct text attempt = text_local(INCIDENT_SENTENCE_BYTES);
 
     for (size_t i = 0; i < COUNT_OF(styles); i++) {
@@ -645,13 +647,13 @@ void incident_step_describe(const struct incident_step *step, enum incident_text
             continue;
 
         attempt = text_init(attempt.data, attempt.capacity);
-        add_sentence(step, styles[i], &attempt);
+        append_sentence(step, styles[i], &attempt);
         if (text_columns(attempt.data) <= cols) {
-            text_add(out, attempt.data);
+            text_append(out, attempt.data);
             return;
         }
     }
 
-    text_add_n(out, attempt.data, text_fit(attempt.data, cols - 1));
-    text_add(out, "…");
+    text_append_n(out, attempt.data, text_fitting_length(attempt.data, cols - 1));
+    text_append(out, "…");
 }

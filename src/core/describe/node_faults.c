@@ -9,29 +9,30 @@
 #include "core/describe/explanation_lines.h"
 #include "core/trace/state.h"
 
-void node_faults_add(struct text *out, const char *fault) {
-    text_addf(out, "%s%s", out->length > 0 ? ", " : "", fault);
+void node_faults_append(struct text *out, const char *fault) {
+    text_appendf(out, "%s%s", out->length > 0 ? ", " : "", fault);
 }
 
-static void add_all(const struct state *state, uint8_t node, bool is_brief, struct text *out) {
+static void describe_all_faults(const struct state *state, uint8_t node, bool is_brief,
+                                struct text *out) {
     const struct subject_describe *hooks = subject_describe_of(state->subject);
     if (set_has(state->cuts.unplugged, node))
-        node_faults_add(out, "unplugged");
-    if (hooks->node_faults != NULL)
-        hooks->node_faults(state, node, is_brief, out);
+        node_faults_append(out, "unplugged");
+    if (hooks->describe_node_faults != NULL)
+        hooks->describe_node_faults(state, node, is_brief, out);
     if (set_has(state->hung_disks, node))
-        node_faults_add(out, is_brief ? "disk hangs" : "its disk hangs");
+        node_faults_append(out, is_brief ? "disk hangs" : "its disk hangs");
     if (set_has(state->full_disks, node))
-        node_faults_add(out, is_brief ? "disk full" : "its disk is full");
+        node_faults_append(out, is_brief ? "disk full" : "its disk is full");
 }
 
 struct phrase node_faults_describe(const struct state *state, uint8_t node, int cols) {
     struct phrase result;
     struct text text = text_init(result.data, sizeof result.data);
-    add_all(state, node, false, &text);
+    describe_all_faults(state, node, false, &text);
     if (text_columns(result.data) > cols) {
         text = text_init(result.data, sizeof result.data);
-        add_all(state, node, true, &text);
+        describe_all_faults(state, node, true, &text);
     }
 
     return result;

@@ -29,18 +29,18 @@ static const char *verb(struct node_set nodes, const char *one, const char *many
 }
 
 /* " term 3", or nothing for a program that reports none. */
-static struct phrase of_term(uint32_t term) {
+static struct phrase term_suffix(uint32_t term) {
     return term == TERM_NONE ? NO_PHRASE : phrase_format(" term %s", compact_term(term).data);
 }
 
 /* Lists the nodes with the terms of their leases: "A (term 1) and B (term 2)". */
-static struct phrase with_lease_terms(const struct state *state, struct node_set set) {
+static struct phrase format_lease_terms(const struct state *state, struct node_set set) {
     struct text list = text_local(EXPLANATION_TEXT_BYTES);
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
         if (!set_has(set, node))
             continue;
-        text_add_separator(&list, index++, set_count(set), " and ");
-        text_addf(&list, "%s (term %u)", node_name(node), state->node[node].lease_term);
+        text_append_separator(&list, index++, set_count(set), " and ");
+        text_appendf(&list, "%s (term %u)", node_name(node), state->node[node].lease_term);
     }
 
     return phrase_format("%s", list.data);
@@ -48,10 +48,10 @@ static struct phrase with_lease_terms(const struct state *state, struct node_set
 
 /* Returns the awake nodes that do not acknowledge the leader; none if no program reports whom it
  * follows. */
-static struct node_set not_acknowledging(const struct state *state, uint8_t leader,
-                                         int64_t now_us) {
-    struct node_set set = set_intersect(state_running(state),
-                                        state_must_know_leader(state, set_all(state->elect.nodes)));
+static struct node_set non_acknowledging_nodes(const struct state *state, uint8_t leader,
+                                               int64_t now_us) {
+    struct node_set set = set_intersect(
+        state_running(state), state_nodes_needing_leader(state, set_all(state->elect.nodes)));
     bool reported = !state->subject->reports_roles;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (state_accepted_leader(state, node, now_us) == leader)
@@ -75,8 +75,8 @@ static struct node_set pair_in_one_term(const struct state *state, struct node_s
 }
 
 /* Returns the nodes with this status, except those known to be unable to reach a quorum. */
-static struct node_set with_status(const struct state *state, enum node_status status,
-                                   int64_t now_us) {
+static struct node_set nodes_with_status(const struct state *state, enum node_status status,
+                                         int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         /* A node whose component is no quorum will never lead. */
@@ -91,8 +91,8 @@ static struct node_set with_status(const struct state *state, enum node_status s
 
 struct node_set situation_leaders(const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
-    const struct node_set awake = set_intersect(leaders, state_running(state));
-    return set_is_empty(awake) || !state->subject->reports_roles ? leaders : awake;
+    const struct node_set running = set_intersect(leaders, state_running(state));
+    return set_is_empty(running) || !state->subject->reports_roles ? leaders : running;
 }
 
 bool situation_has_only_stale_leaders(const struct state *state, struct node_set leaders) {
@@ -106,7 +106,7 @@ bool situation_has_only_stale_leaders(const struct state *state, struct node_set
     return set_is_empty(pair_in_one_term(state, leaders));
 }
 
-bool situation_has_started(const struct state *state) {
+bool situation_any_node_started(const struct state *state) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (state->node[node].started)
             return true;
@@ -115,7 +115,7 @@ bool situation_has_started(const struct state *state) {
     return false;
 }
 
-struct node_set situation_joining(const struct state *state) {
+struct node_set situation_joining_nodes(const struct state *state) {
     if (!state->subject->has_known_quorum)
         return SET_EMPTY; /* learners are not waiting to join */
     return set_minus(state_live(state), state_voters(state));
@@ -129,9 +129,9 @@ static enum advice advice_for_quorum(const struct state *state) {
     const uint8_t needed = state->subject->has_known_quorum
                                ? state_quorum_size(state)
                                : (uint8_t)(set_count(state_voters(state)) / 2 + 1);
-    if (state_votes(state, state_running(state)) >= needed)
+    if (state_count_votes(state, state_running(state)) >= needed)
         return ADVICE_HEAL;
-    return state_votes(state, state_live(state)) >= needed ? ADVICE_RESUME : ADVICE_REVIVE;
+    return state_count_votes(state, state_live(state)) >= needed ? ADVICE_RESUME : ADVICE_REVIVE;
 }
 
 /* Returns true if a vote is binding for longer than the lease that it grants.  Only the run's
@@ -144,15 +144,15 @@ static bool votes_outlast_leases(const struct state *state) {
     }
 
     /* Votes must count, no rule may be broken, and the timers must satisfy all inequalities. */
-    return elect->policy != QUORUM_NONE && elect->broken.bits == 0 &&
+    return elect->policy != QUORUM_NONE && elect->broken_rules.bits == 0 &&
            timers_first_violation(&elect->timers) == INEQUALITY_COUNT;
 }
 
 /* Describes several lease holders in the built-in election.  If fencing has already rejected a
  * write, reports that and offers no advice. */
-static struct phrase split_brain(const struct state *state, struct node_set leaders,
-                                 struct situation *out) {
-    const struct phrase names = with_lease_terms(state, leaders);
+static struct phrase describe_split_brain(const struct state *state, struct node_set leaders,
+                                          struct situation *out) {
+    const struct phrase names = format_lease_terms(state, leaders);
     out->severity = SITUATION_BAD;
     out->advice = ADVICE_EXPLAIN;
     if (state->elect.policy == QUORUM_NONE &&
@@ -187,19 +187,19 @@ static const char *both_or_all(struct node_set leaders) {
     return set_count(leaders) > 2 ? "all" : "both";
 }
 
-struct phrase situation_of_competing_leaders(const struct state *state, struct node_set leaders,
-                                             const char *action) {
+struct phrase situation_describe_competing_leaders(const struct state *state,
+                                                   struct node_set leaders, const char *action) {
     const uint8_t newest = newest_leader(state, leaders);
     const bool are_partitioned =
         !set_has(state_component(state, newest), set_first(set_without(leaders, newest)));
-    return phrase_format("%s %s %s%s", compact_names(leaders).data, both_or_all(leaders), action,
-                         are_partitioned ? ", and cannot reach each other" : "");
+    return phrase_format("%s %s %s%s", compact_node_names(leaders).data, both_or_all(leaders),
+                         action, are_partitioned ? ", and cannot reach each other" : "");
 }
 
 /* Describes several leaders among polled nodes.  Roles alone do not show whether the old leader
  * causes damage. */
-static struct phrase competing_polled_leaders(const struct state *state, struct node_set leaders,
-                                              struct situation *out) {
+static struct phrase describe_polled_leaders(const struct state *state, struct node_set leaders,
+                                             struct situation *out) {
     const uint8_t newest = newest_leader(state, leaders);
     const struct node_set old = set_without(leaders, newest);
     const bool are_stale = situation_has_only_stale_leaders(state, leaders);
@@ -208,11 +208,11 @@ static struct phrase competing_polled_leaders(const struct state *state, struct 
 
     /* The terms differ here, so the others have not heard of `newest` yet. */
     if (are_stale)
-        return phrase_format("%s %s not heard yet that %s leads%s", compact_names(old).data,
+        return phrase_format("%s %s not heard yet that %s leads%s", compact_node_names(old).data,
                              verb(old, "has", "have"), node_name(newest),
-                             of_term(state->node[newest].term).data);
+                             term_suffix(state->node[newest].term).data);
 
-    return situation_of_competing_leaders(state, leaders, "claim to lead");
+    return situation_describe_competing_leaders(state, leaders, "claim to lead");
 }
 
 static const char *voters_noun(const struct state *state) {
@@ -221,45 +221,46 @@ static const char *voters_noun(const struct state *state) {
 
 /* Describes several leaders among programs.  This is only a warning if the old leaders are merely
  * stale and at most one leader can commit. */
-static struct phrase competing_program_leaders(const struct state *state, struct node_set leaders,
-                                               struct situation *out) {
+static struct phrase describe_program_leaders(const struct state *state, struct node_set leaders,
+                                              struct situation *out) {
     const uint8_t newest = newest_leader(state, leaders);
     const struct state_node *node_state = &state->node[newest];
-    const struct node_set old = set_without(leaders, newest), able = state->availability.serving;
+    const struct node_set old = set_without(leaders, newest),
+                          can_commit = state->availability.serving;
     const bool are_stale = situation_has_only_stale_leaders(state, leaders);
-    out->severity = are_stale && !leaders_are_several(able) ? SITUATION_WARN : SITUATION_BAD;
+    out->severity = are_stale && !leaders_are_several(can_commit) ? SITUATION_WARN : SITUATION_BAD;
     out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_EXPLAIN;
 
     /* Report the two leaders that share a term; any others may just be stale. */
     const struct node_set pair = pair_in_one_term(state, leaders);
     if (set_count(leaders) > 2 && node_state->term != TERM_NONE && !set_is_empty(pair))
-        return phrase_format("%s both lead%s", compact_names(pair).data,
-                             of_term(state->node[set_first(pair)].term).data);
+        return phrase_format("%s both lead%s", compact_node_names(pair).data,
+                             term_suffix(state->node[set_first(pair)].term).data);
 
     const char *terms =
         node_state->term == TERM_NONE ? "they have no terms" : "they are in the same term";
     /* The leaders have leases, or no terms that distinguish them. */
     if (!are_stale && !set_is_empty(set_minus(leaders, state_running(state))))
-        return phrase_format("%s %s claim to lead", compact_names(leaders).data,
+        return phrase_format("%s %s claim to lead", compact_node_names(leaders).data,
                              both_or_all(leaders));
     if (!are_stale)
         return phrase_format(
-            "%s can %s commit: %s", compact_names(leaders).data, both_or_all(leaders),
+            "%s can %s commit: %s", compact_node_names(leaders).data, both_or_all(leaders),
             node_state->lease_until_us != TIME_NEVER ? "they all hold leases" : terms);
-    if (!set_is_empty(set_intersect(old, able)))
+    if (!set_is_empty(set_intersect(old, can_commit)))
         return phrase_format("the old leader %s can still commit: %s",
-                             compact_names(set_intersect(old, able)).data,
+                             compact_node_names(set_intersect(old, can_commit)).data,
                              state->minority_elects ? "here a leader needs no majority"
                                                     : "a majority still backs the old term");
     if (set_count(old) > 1)
         return phrase_format("%s still claim to lead, but reach too few %s to commit",
-                             compact_names(old).data, voters_noun(state));
+                             compact_node_names(old).data, voters_noun(state));
 
-    const struct node_set backers = state_supporters(state, set_first(old));
-    const struct node_set counted = voters_counted_by(&state->voters, set_first(old), backers);
-    return phrase_format("%s still claims to lead, but cannot commit with %u of %u %s",
-                         compact_names(old).data, set_count(set_intersect(backers, counted)),
-                         set_count(counted), voters_noun(state));
+    const struct node_set supporters = state_supporters(state, set_first(old));
+    const struct node_set counted = voters_counted_by(&state->voters, set_first(old), supporters);
+    return phrase_format(
+        "%s still claims to lead, but cannot commit with %u of %u %s", compact_node_names(old).data,
+        set_count(set_intersect(supporters, counted)), set_count(counted), voters_noun(state));
 }
 
 /* Returns the awake nodes that have no path to the leader. */
@@ -268,26 +269,26 @@ static struct node_set partitioned_from(const struct state *state, uint8_t leade
 }
 
 /* Describes nodes that reach the leader but do not acknowledge it. */
-static struct phrase not_following(const struct state *state, struct node_set nodes, uint8_t leader,
-                                   struct situation *out) {
+static struct phrase describe_not_following(const struct state *state, struct node_set nodes,
+                                            uint8_t leader, struct situation *out) {
     if (cuts_any(&state->cuts))
         out->advice = ADVICE_HEAL;
-    return phrase_format("%s %s not follow %s yet", compact_names(nodes).data,
+    return phrase_format("%s %s not follow %s yet", compact_node_names(nodes).data,
                          verb(nodes, "does", "do"), node_name(leader));
 }
 
 /* "all 5 nodes", "both nodes" or "the 3 running nodes" */
-static struct phrase all_awake(const struct state *state) {
-    const uint8_t awake = set_count(state_running(state));
+static struct phrase describe_running_nodes(const struct state *state) {
+    const uint8_t running = set_count(state_running(state));
     /* With two nodes both are awake: the callers handle a single awake node first. */
     if (state->elect.nodes == 2)
         return phrase_format("both nodes");
-    return phrase_format(awake == state->elect.nodes ? "all %u nodes" : "the %u running nodes",
-                         awake);
+    return phrase_format(running == state->elect.nodes ? "all %u nodes" : "the %u running nodes",
+                         running);
 }
 
 /* Describes the nodes that are down or paused.  Empty if all nodes run. */
-static struct phrase absent_nodes(const struct state *state, struct situation *out) {
+static struct phrase describe_absent_nodes(const struct state *state, struct situation *out) {
     const struct node_set down = state_down(state);
     const struct node_set absent =
         set_is_empty(down) ? set_minus(state_live(state), state_running(state)) : down;
@@ -295,14 +296,14 @@ static struct phrase absent_nodes(const struct state *state, struct situation *o
         return NO_PHRASE;
 
     out->advice = set_is_empty(down) ? ADVICE_RESUME : ADVICE_REVIVE;
-    return phrase_format("%s %s %s", compact_names(absent).data, verb(absent, "is", "are"),
+    return phrase_format("%s %s %s", compact_node_names(absent).data, verb(absent, "is", "are"),
                          set_is_empty(down) ? "paused" : "down");
 }
 
 /* Describes what prevents the built-in election's sole leader from working.  Empty if nothing
  * does. */
-static struct phrase lease_problem(const struct state *state, uint8_t leader, int64_t now_us,
-                                   struct situation *out) {
+static struct phrase describe_lease_problem(const struct state *state, uint8_t leader,
+                                            int64_t now_us, struct situation *out) {
     const struct state_node *node_state = &state->node[leader];
     const char *name = node_name(leader);
     if (node_state->paused) {
@@ -315,7 +316,7 @@ static struct phrase lease_problem(const struct state *state, uint8_t leader, in
         return NO_PHRASE;
     /* The leader reaches no quorum, so its lease will expire.  If that is safe, say why the others
      * must wait; otherwise say what the leader is missing. */
-    if (state_quorum_is_pending(state) && set_has(state_connected(state), leader))
+    if (state_quorum_is_pending(state) && set_has(state_main_component(state), leader))
         return phrase_format("%s cannot renew its lease until the membership has been updated",
                              name);
     if (votes_outlast_leases(state))
@@ -331,8 +332,8 @@ static struct phrase lease_problem(const struct state *state, uint8_t leader, in
 /* Describes the built-in election with one lease holder.  Reports the first that applies: an
  * expired claimant, a lease problem, partitioned or non-following nodes, a reduced membership;
  * otherwise that all is well. */
-static struct phrase one_holds_lease(const struct state *state, uint8_t leader, int64_t now_us,
-                                     struct situation *out) {
+static struct phrase describe_lease_holder(const struct state *state, uint8_t leader,
+                                           int64_t now_us, struct situation *out) {
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
@@ -344,11 +345,11 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
         if (same)
             out->severity = SITUATION_BAD;
         return phrase_format("%s still claims to lead%s, but its lease has expired: %s",
-                             node_name(old), of_term(state->node[old].term).data,
+                             node_name(old), term_suffix(state->node[old].term).data,
                              same ? "the term has two leaders" : "it cannot act");
     }
 
-    const struct phrase problem = lease_problem(state, leader, now_us, out);
+    const struct phrase problem = describe_lease_problem(state, leader, now_us, out);
     if (!phrase_is_empty(&problem)) {
         out->severity = SITUATION_WARN;
         return problem;
@@ -357,7 +358,7 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
     const struct node_set partitioned = partitioned_from(state, leader);
     if (!set_is_empty(partitioned)) {
         const struct phrase cut =
-            phrase_format("%s %s partitioned from %s", compact_names(partitioned).data,
+            phrase_format("%s %s partitioned from %s", compact_node_names(partitioned).data,
                           verb(partitioned, "is", "are"), name);
         out->advice = ADVICE_HEAL;
         if (counts_votes)
@@ -368,15 +369,15 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
                              verb(partitioned, "itself", "their own leader"));
     }
 
-    const struct node_set joining = situation_joining(state);
+    const struct node_set joining = situation_joining_nodes(state);
     if (counts_votes && !set_is_empty(joining))
         return phrase_format("%s %s still joining, so %s not count yet",
-                             compact_names(joining).data, verb(joining, "is", "are"),
+                             compact_node_names(joining).data, verb(joining, "is", "are"),
                              verb(joining, "its vote does", "their votes do"));
 
-    const struct node_set others = not_acknowledging(state, leader, now_us);
+    const struct node_set others = non_acknowledging_nodes(state, leader, now_us);
     if (!set_is_empty(others))
-        return not_following(state, others, leader, out);
+        return describe_not_following(state, others, leader, out);
 
     /* Under `quorum active`, half of all nodes or fewer can have a leader, which looks like a bug.
      */
@@ -386,13 +387,13 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
             "%s leads because only live nodes count; --quorum majority would need %u of %u", name,
             state->elect.nodes / 2 + 1, state->elect.nodes);
 
-    const struct phrase absent = absent_nodes(state, out);
+    const struct phrase absent = describe_absent_nodes(state, out);
     if (!phrase_is_empty(&absent))
         return phrase_format("%s, and %s leads without %s", absent.data, name,
                              set_count(state_running(state)) + 1 == state->elect.nodes ? "it"
                                                                                        : "them");
 
-    const struct phrase names = all_awake(state);
+    const struct phrase names = describe_running_nodes(state);
     if (!counts_votes)
         return phrase_format("%s agree, and each heartbeat (♥) tells them that %s leads",
                              names.data, name);
@@ -402,8 +403,8 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
 }
 
 /* Describes what prevents the sole leading program from working.  Empty if nothing does. */
-static struct phrase program_problem(const struct state *state, uint8_t leader,
-                                     struct situation *out) {
+static struct phrase describe_program_problem(const struct state *state, uint8_t leader,
+                                              struct situation *out) {
     const char *name = node_name(leader);
     if (set_has(state_stuck_disks(state), leader)) {
         out->advice = ADVICE_FIX_DISK;
@@ -428,10 +429,10 @@ static struct phrase program_problem(const struct state *state, uint8_t leader,
 
 /* Describes a single leading program or member: its own problem, else partitioned or non-following
  * nodes, else that all agree. */
-static struct phrase one_program_leads(const struct state *state, uint8_t leader, int64_t now_us,
-                                       struct situation *out) {
+static struct phrase describe_program_leader(const struct state *state, uint8_t leader,
+                                             int64_t now_us, struct situation *out) {
     const char *name = node_name(leader);
-    const struct phrase problem = program_problem(state, leader, out);
+    const struct phrase problem = describe_program_problem(state, leader, out);
     if (!phrase_is_empty(&problem)) {
         out->severity = SITUATION_WARN;
         return problem;
@@ -440,36 +441,36 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     const struct node_set partitioned = partitioned_from(state, leader);
     if (!set_is_empty(partitioned)) {
         out->advice = ADVICE_HEAL;
-        return phrase_format("%s %s partitioned from %s", compact_names(partitioned).data,
+        return phrase_format("%s %s partitioned from %s", compact_node_names(partitioned).data,
                              verb(partitioned, "is", "are"), name);
     }
 
-    const struct node_set others = not_acknowledging(state, leader, now_us);
+    const struct node_set others = non_acknowledging_nodes(state, leader, now_us);
     if (!set_is_empty(others))
-        return not_following(state, others, leader, out);
+        return describe_not_following(state, others, leader, out);
 
-    const struct node_set awake = state_running(state);
-    if (set_count(awake) == 1)
+    const struct node_set running = state_running(state);
+    if (set_count(running) == 1)
         return phrase_format("%s leads alone", name);
     /* Not every program reports whom it follows, so agreement may be unknown. */
-    if (state_agreed_leader(state, awake, now_us) != leader ||
+    if (state_agreed_leader(state, running, now_us) != leader ||
         !set_is_empty(state_non_reporting(state, now_us)))
         return phrase_format("%s says that it leads", name);
 
-    const struct node_set relevant = state_must_know_leader(state, awake);
+    const struct node_set relevant = state_nodes_needing_leader(state, running);
     if (set_equal(relevant, set_of(leader)))
         return phrase_format("%s says that it leads", name);
-    if (!set_equal(relevant, awake))
-        return phrase_format("%s agree that %s leads", compact_names(relevant).data, name);
+    if (!set_equal(relevant, running))
+        return phrase_format("%s agree that %s leads", compact_node_names(relevant).data, name);
 
-    return phrase_format("%s agree that %s leads", all_awake(state).data, name);
+    return phrase_format("%s agree that %s leads", describe_running_nodes(state).data, name);
 }
 
 /* Describes programs or members without a leader: the candidates, or else the followers of a former
  * leader. */
-static struct phrase no_program_leads(const struct state *state, int64_t now_us,
-                                      struct situation *out) {
-    const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
+static struct phrase describe_no_program_leader(const struct state *state, int64_t now_us,
+                                                struct situation *out) {
+    const struct node_set candidates = nodes_with_status(state, STATUS_CANDIDATE, now_us);
     /* If both apply, healing takes precedence. */
     if (!set_is_empty(state_stuck_disks(state)))
         out->advice = ADVICE_FIX_DISK;
@@ -477,7 +478,7 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
         out->advice = ADVICE_HEAL;
 
     /* If not every node votes, the panels do not make a missing majority obvious. */
-    const struct node_set connected = state_connected(state);
+    const struct node_set connected = state_main_component(state);
     if (set_count(state_voters(state)) < state->elect.nodes && state_is_ready(state) &&
         !state_is_majority(state, connected)) {
         out->severity = SITUATION_WARN;
@@ -487,16 +488,16 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
     }
 
     if (set_count(candidates) > 1)
-        return phrase_format("%s are candidates", compact_names(candidates).data);
+        return phrase_format("%s are candidates", compact_node_names(candidates).data);
     if (!set_is_empty(candidates))
-        return phrase_format("%s is a candidate%s%s", compact_names(candidates).data,
+        return phrase_format("%s is a candidate%s%s", compact_node_names(candidates).data,
                              state->node[set_first(candidates)].term == TERM_NONE ? "" : " in",
-                             of_term(state->node[set_first(candidates)].term).data);
+                             term_suffix(state->node[set_first(candidates)].term).data);
 
-    const uint8_t lapsed = set_first(state_expired_leaders(state, now_us));
-    if (lapsed != NODE_NONE)
+    const uint8_t expired = set_first(state_expired_leaders(state, now_us));
+    if (expired != NODE_NONE)
         return phrase_format("%s still claims to lead, but its lease has expired",
-                             node_name(lapsed));
+                             node_name(expired));
 
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
         struct node_set followers = set_without(state_running(state), leader);
@@ -508,7 +509,7 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
         if (set_is_empty(followers))
             continue;
 
-        return phrase_format("%s still %s %s, which %s", compact_names(followers).data,
+        return phrase_format("%s still %s %s, which %s", compact_node_names(followers).data,
                              verb(followers, "follows", "follow"), node_name(leader),
                              state->node[leader].live ? "does not lead" : "is down");
     }
@@ -519,8 +520,8 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
 
 /* Describes followers that wait for a vote to expire, or for their turn to send a pre-vote.  Names
  * the node whose turn comes first. */
-static struct phrase all_waiting(const struct state *state, struct node_set waiting,
-                                 int64_t now_us) {
+static struct phrase describe_waiting_nodes(const struct state *state, struct node_set waiting,
+                                            int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t voted_for = state->node[first].voted_for;
     bool bound = voted_for < state->elect.nodes; /* all are bound by a vote for the same node */
@@ -542,9 +543,9 @@ static struct phrase all_waiting(const struct state *state, struct node_set wait
             node_name(voted_for));
     if (bound) {
         return phrase_format("%s cannot vote again until %s for %s %s in %s",
-                             compact_names(waiting).data, verb(waiting, "its vote", "their votes"),
-                             node_name(voted_for), verb(waiting, "expires", "expire"),
-                             compact_duration(free_us).data);
+                             compact_node_names(waiting).data,
+                             verb(waiting, "its vote", "their votes"), node_name(voted_for),
+                             verb(waiting, "expires", "expire"), compact_duration(free_us).data);
     }
 
     if (pre_vote_in_us <= 0)
@@ -560,11 +561,12 @@ static struct phrase all_waiting(const struct state *state, struct node_set wait
 
 /* Describes the built-in election without a leader: the missing quorum, or the election's
  * progress. */
-static struct phrase nobody_holds_lease(const struct state *state, int64_t now_us,
-                                        struct situation *out) {
-    const struct node_set voters = state_voters(state), connected = state_connected(state);
-    const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
-    if (state->elect.policy != QUORUM_NONE && together < needed) {
+static struct phrase describe_no_lease_holder(const struct state *state, int64_t now_us,
+                                              struct situation *out) {
+    const struct node_set voters = state_voters(state), connected = state_main_component(state);
+    const uint8_t reachable_votes = state_count_votes(state, connected),
+                  needed = state_quorum_size(state);
+    if (state->elect.policy != QUORUM_NONE && reachable_votes < needed) {
         out->severity = SITUATION_WARN;
         if (state_quorum_is_pending(state))
             return phrase_format(
@@ -575,13 +577,13 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
             return phrase_format("the membership is empty until a revived node has joined");
 
         return phrase_format("no quorum: only %s votes %s reachable, and %u are needed",
-                             compact_votes(state, connected).data, together == 1 ? "is" : "are",
-                             needed);
+                             compact_votes(state, connected).data,
+                             reachable_votes == 1 ? "is" : "are", needed);
     }
 
-    const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
-    const struct node_set pre_candidates = with_status(state, STATUS_PRE_CANDIDATE, now_us);
-    const struct node_set waiting = with_status(state, STATUS_FOLLOWER, now_us);
+    const struct node_set candidates = nodes_with_status(state, STATUS_CANDIDATE, now_us);
+    const struct node_set pre_candidates = nodes_with_status(state, STATUS_PRE_CANDIDATE, now_us);
+    const struct node_set waiting = nodes_with_status(state, STATUS_FOLLOWER, now_us);
     /* Check for a resignation in flight. */
     bool releasing = false;
     for (int i = 0; i < state->in_flight_count; i++)
@@ -590,7 +592,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
 
     if (set_count(candidates) > 1)
         return phrase_format("%s request votes, and each node can vote for only one of them",
-                             compact_names(candidates).data);
+                             compact_node_names(candidates).data);
     if (!set_is_empty(candidates)) {
         const uint8_t node = set_first(candidates);
         const char *name = node_name(node);
@@ -600,7 +602,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
         if (state->elect.policy == QUORUM_NONE)
             return phrase_format("%s will lead when its announcement (◉) has gone round the ring",
                                  name);
-        if (state_votes(state, state_votes_for(state, node)) >= needed)
+        if (state_count_votes(state, state_votes_for(state, node)) >= needed)
             return phrase_format(
                 "%s has a quorum, and will lead when its request (◉) has gone round the ring",
                 name);
@@ -616,23 +618,24 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     if (!set_is_empty(pre_candidates))
         return phrase_format(
             "the pre-vote (◇) of %s checks that it can win before it requests votes",
-            compact_names(pre_candidates).data);
+            compact_node_names(pre_candidates).data);
     if (releasing)
         return phrase_format(
             "the leader has resigned and releases (○) its votes, so no node has to wait");
     if (set_is_empty(waiting))
         return phrase_format("no running node can start an election");
 
-    return all_waiting(state, waiting, now_us);
+    return describe_waiting_nodes(state, waiting, now_us);
 }
 
 /* ---- entry points ---- */
 
-struct phrase situation_by_roles(const struct state *state, int64_t now_us, struct situation *out) {
+struct phrase situation_describe_by_roles(const struct state *state, int64_t now_us,
+                                          struct situation *out) {
     const bool has_rules = state->subject->has_known_rules;
     const struct node_set leaders = situation_leaders(state, now_us);
 
-    if (!situation_has_started(state))
+    if (!situation_any_node_started(state))
         return phrase_format("the nodes are starting");
     if (set_is_empty(state_live(state))) {
         out->severity = SITUATION_WARN;
@@ -643,26 +646,27 @@ struct phrase situation_by_roles(const struct state *state, int64_t now_us, stru
     if (!state_is_ready(state))
         return phrase_format(
             "starting: the cluster is ready when every node answers and %s one leads",
-            state->has_many_leaders ? "at least" : "exactly");
+            state->is_multi_primary ? "at least" : "exactly");
 
     if (set_is_empty(leaders))
-        return has_rules ? nobody_holds_lease(state, now_us, out)
-                         : no_program_leads(state, now_us, out);
+        return has_rules ? describe_no_lease_holder(state, now_us, out)
+                         : describe_no_program_leader(state, now_us, out);
     if (!state_leaders_conflict(state, leaders))
-        return has_rules ? one_holds_lease(state, set_first(leaders), now_us, out)
-                         : one_program_leads(state, set_first(leaders), now_us, out);
+        return has_rules ? describe_lease_holder(state, set_first(leaders), now_us, out)
+                         : describe_program_leader(state, set_first(leaders), now_us, out);
     if (has_rules)
-        return split_brain(state, leaders, out);
+        return describe_split_brain(state, leaders, out);
 
-    return state->subject->is_polled ? competing_polled_leaders(state, leaders, out)
-                                     : competing_program_leaders(state, leaders, out);
+    return state->subject->is_polled ? describe_polled_leaders(state, leaders, out)
+                                     : describe_program_leaders(state, leaders, out);
 }
 
 void situation_summarize(const struct state *state, int64_t now_us, struct situation *out) {
     const struct subject_describe *hooks = subject_describe_of(state->subject);
     *out = (struct situation){ .severity = SITUATION_OK, .advice = ADVICE_NONE };
 
-    const struct phrase text = hooks->situation != NULL ? hooks->situation(state, now_us, out)
-                                                        : situation_by_roles(state, now_us, out);
+    const struct phrase text = hooks->describe_situation != NULL
+                                   ? hooks->describe_situation(state, now_us, out)
+                                   : situation_describe_by_roles(state, now_us, out);
     text_copy(out->text, sizeof out->text, text.data);
 }

@@ -24,25 +24,25 @@
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
     memset(self, 0, sizeof *self);
     self->header = *header;
-    self->nodes = header->elect.nodes;
+    self->node_count = header->elect.nodes;
     self->state = state;
-    self->error_us = TIME_PAST;
+    self->error_us = TIME_DISTANT_PAST;
     incident_init(&self->incident);
     for (int i = 0; i < PROPERTY_COUNT; i++)
-        self->property[i].first_us = TIME_PAST;
+        self->property[i].first_us = TIME_DISTANT_PAST;
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         struct view_report *report = &self->reported[i];
-        report->follows_us = TIME_PAST;
-        report->last_alarm_us = TIME_PAST;
-        report->stored_us = TIME_PAST;
-        report->error_us = TIME_PAST;
+        report->leader_changed_us = TIME_DISTANT_PAST;
+        report->last_alarm_us = TIME_DISTANT_PAST;
+        report->stored_us = TIME_DISTANT_PAST;
+        report->error_us = TIME_DISTANT_PAST;
         self->ring_position[i] = i;
     }
 
     /* An untrusted trace may name nodes that do not exist. */
-    for (uint8_t i = 0; i < self->nodes; i++) {
-        if (header->ring[i] < self->nodes)
+    for (uint8_t i = 0; i < self->node_count; i++) {
+        if (header->ring[i] < self->node_count)
             self->ring_position[header->ring[i]] = i;
     }
 }
@@ -62,7 +62,7 @@ const struct view_line *view_log_at(const struct view *self, int age) {
  * not; a first vote, a new leader or an ignored message is. */
 static bool is_notable(const struct view *self, const struct event *event) {
     const struct state_node *node =
-        event->node < self->nodes ? &self->state->node[event->node] : NULL;
+        event->node < self->node_count ? &self->state->node[event->node] : NULL;
     const struct event *last = self->log_total > 0 ? &view_log_at(self, 0)->event : event;
 
     switch (event->kind) {
@@ -90,7 +90,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
         return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->drop_reason].arrived;
     case EVENT_SEND:
         /* Log only the direct requests that a node falls back to when the ring fails. */
-        return event->direct && event->from == event->origin && event->copy_of == 0;
+        return event->direct && event->from == event->origin && event->duplicate_of == 0;
     case EVENT_DELIVER:
     case EVENT_BUSY:
         return false;
@@ -104,7 +104,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
 /* Returns true if this event of a program is logged: a change, such as a new role, leader or lease,
  * or a message that is not routine. */
 static bool is_notable_for_program(const struct view *self, const struct event *event) {
-    if (event->node >= self->nodes)
+    if (event->node >= self->node_count)
         return (event_info_of(event)->traits & IS_ROUTINE) == 0;
 
     const struct state_node *node = &self->state->node[event->node];
@@ -116,14 +116,15 @@ static bool is_notable_for_program(const struct view *self, const struct event *
         /* TIME_NEVER means leading without a lease, which the role already shows.  Renewals are not
          * logged, but giving up a lease and regaining one are. */
         return event->lease_until_us != TIME_NEVER &&
-               (!node->has_led || state_denies_lease(node) || event->lease_until_us <= event->t_us);
+               (!node->has_led || state_reported_expired_lease(node) ||
+                event->lease_until_us <= event->t_us);
     case EVENT_FOLLOW:
         /* Following itself is implied by the role, and following nobody is not shown. */
-        return event->leader != event->node && event->leader < self->nodes &&
+        return event->leader != event->node && event->leader < self->node_count &&
                event->leader != node->follows;
     case EVENT_SEND:
-        return event->copy_of == 0 && !event->routine &&
-               !view_is_routine(self, event->from, event->message_type, event->t_us);
+        return event->duplicate_of == 0 && !event->routine &&
+               !view_is_routine_message(self, event->from, event->message_type, event->t_us);
     case EVENT_VOTERS:
         /* Do not log a node that merely adopts the others' list of voters. */
         return !set_is_empty(event->voters) &&
@@ -138,7 +139,7 @@ static bool is_notable_for_program(const struct view *self, const struct event *
 
 /* Returns true if the event repeats this log line.  Repetitions by programs may differ in their
  * terms. */
-static bool repeats(const struct view_line *line, const struct event *event, bool is_program) {
+static bool repeats_line(const struct view_line *line, const struct event *event, bool is_program) {
     const struct event *logged = &line->event;
     if (event_info_of(logged) != event_info_of(event) || logged->node != event->node)
         return false;
@@ -186,10 +187,10 @@ static void log_event(struct view *self, const struct event *event) {
 
         /* For programs, stop at a line that changes the situation: an event without a node, such as
          * a command, or a new leader. */
-        if (is_program &&
-            (old->node >= self->nodes || (old->kind == EVENT_ROLE && old->role == ROLE_LEADER)))
+        if (is_program && (old->node >= self->node_count ||
+                           (old->kind == EVENT_ROLE && old->role == ROLE_LEADER)))
             break;
-        if (!repeats(line, event, is_program))
+        if (!repeats_line(line, event, is_program))
             continue;
 
         /* Within one instant, messages and all events of a program count only once; a program's
@@ -217,8 +218,9 @@ enum { MESSAGE_WEIGHT = 4096 }; /* of one new message; large, so that it can dec
 /* Counts a message type in an exponential moving average.  A new type replaces the rarest one. */
 static void count_message_type(struct view *self, const char *name) {
     enum { DECAY = 64 };
-    struct view_message_type *found = NULL, *least = self->type;
-    for (struct view_message_type *type = self->type; type < self->type + VIEW_TYPES_MAX; type++) {
+    struct view_message_type *found = NULL, *least = self->message_types;
+    for (struct view_message_type *type = self->message_types;
+         type < self->message_types + VIEW_TYPES_MAX; type++) {
         type->weight -= type->weight / DECAY;
         if (type->name[0] != '\0' && text_equal(type->name, name))
             found = type;
@@ -235,17 +237,18 @@ static void count_message_type(struct view *self, const char *name) {
     found->weight += MESSAGE_WEIGHT;
 }
 
-bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us) {
+bool view_is_routine_message(const struct view *self, uint8_t from, const char *type,
+                             int64_t sent_us) {
     enum { MESSAGES_MIN = 24, SHARE = 3 };
     uint32_t weight = 0, all = 0;
     for (int i = 0; i < VIEW_TYPES_MAX; i++) {
-        all += self->type[i].weight;
-        if (text_equal(self->type[i].name, type))
-            weight = self->type[i].weight;
+        all += self->message_types[i].weight;
+        if (text_equal(self->message_types[i].name, type))
+            weight = self->message_types[i].weight;
     }
 
-    return from < self->nodes && all >= MESSAGES_MIN * MESSAGE_WEIGHT && weight >= all / SHARE &&
-           sent_us > self->state->node[from].changed_us;
+    return from < self->node_count && all >= MESSAGES_MIN * MESSAGE_WEIGHT &&
+           weight >= all / SHARE && sent_us > self->state->node[from].changed_us;
 }
 
 /* A program starts each incarnation as a follower, and the trace records only changes. */
@@ -263,12 +266,12 @@ static void record_report(struct view *self, const struct event *event) {
         report->role[0] = '\0';
         report->reason[0] = '\0';
         report->role_since_us = event->t_us;
-        report->follows_us = TIME_PAST;
-        report->last_alarm_us = TIME_PAST;
-        report->error_us = TIME_PAST;
+        report->leader_changed_us = TIME_DISTANT_PAST;
+        report->last_alarm_us = TIME_DISTANT_PAST;
+        report->error_us = TIME_DISTANT_PAST;
         if (self->state->node[event->node].is_wiped) {
             report->stored[0] = '\0';
-            report->stored_us = TIME_PAST;
+            report->stored_us = TIME_DISTANT_PAST;
         }
         break;
     case EVENT_ROLE:
@@ -279,13 +282,13 @@ static void record_report(struct view *self, const struct event *event) {
         break;
     case EVENT_FOLLOW:
         if (self->state->node[event->node].follows != event->leader)
-            report->follows_us = event->t_us;
+            report->leader_changed_us = event->t_us;
         if (event->explanation[0] != '\0')
             text_copy(report->reason, sizeof report->reason, event->explanation);
         break;
     case EVENT_LEASE: /* a node that leads follows nobody */
         if (self->state->node[event->node].follows != NODE_NONE)
-            report->follows_us = event->t_us;
+            report->leader_changed_us = event->t_us;
         break;
     case EVENT_ALARM:
         report->last_alarm_us = event->t_us;
@@ -307,8 +310,8 @@ static void record_report(struct view *self, const struct event *event) {
 
 bool view_has_message_in_flight(const struct view *self, int64_t now_us) {
     for (int i = 0; i < self->state->in_flight_count; i++) {
-        const struct state_message *flight = &self->state->in_flight[i];
-        if (flight->message != MESSAGE_ACKNOWLEDGEMENT && flight->due_us > now_us)
+        const struct state_message *in_flight = &self->state->in_flight[i];
+        if (in_flight->message != MESSAGE_ACKNOWLEDGEMENT && in_flight->due_us > now_us)
             return true;
     }
     return false;
@@ -320,14 +323,14 @@ bool view_has_message_in_flight(const struct view *self, int64_t now_us) {
 static void record_arrival(struct view *self, const struct event *event) {
     const enum drop_reason reason = event->drop_reason;
     /* last_delivered may be another message, and has id 0 until the first delivery. */
-    const struct state_message *flight = state_message(self->state, event->id);
-    if (flight == NULL)
-        flight = &self->last_delivered;
-    if (flight->id != event->id || event->id == 0)
+    const struct state_message *in_flight = state_find_message(self->state, event->id);
+    if (in_flight == NULL)
+        in_flight = &self->last_delivered;
+    if (in_flight->id != event->id || event->id == 0)
         return;
 
     if (event->kind == EVENT_DELIVER) {
-        self->last_delivered = *flight;
+        self->last_delivered = *in_flight;
     } else if (event->message != MESSAGE_ACKNOWLEDGEMENT && reason != DROP_SUPERSEDED &&
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
@@ -335,7 +338,7 @@ static void record_arrival(struct view *self, const struct event *event) {
             /* Evict the oldest entry. */
             memmove(self->drops, self->drops + 1,
                     (size_t)--self->drop_count * sizeof self->drops[0]);
-        self->drops[self->drop_count++] = (struct view_drop){ *flight, reason };
+        self->drops[self->drop_count++] = (struct view_drop){ *in_flight, reason };
     }
 }
 
@@ -353,8 +356,10 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
         return enough && is_valid && set_has(side, event->node) ? event->node : NODE_NONE;
     }
 
-    const uint8_t able = set_first(set_intersect(before->availability.serving, side));
-    return able != NODE_NONE && before->node[able].lease_until_us == TIME_NEVER ? able : NODE_NONE;
+    const uint8_t committer = set_first(set_intersect(before->availability.serving, side));
+    return committer != NODE_NONE && before->node[committer].lease_until_us == TIME_NEVER
+               ? committer
+               : NODE_NONE;
 }
 
 /* Advances the simulated clients; see struct side_clients. */
@@ -388,7 +393,7 @@ static void update_clients(struct side_clients *self, const struct state *before
     if (!cuts_apply(&cuts, &event->command))
         return;
 
-    self->is_partitioned = cuts_sides(&cuts, side) > 1;
+    self->is_partitioned = cuts_split_into_groups(&cuts, side) > 1;
     if (!self->is_partitioned)
         return;
     /* The same two sides keep their clients.  Of more than two, only the first two have any. */
@@ -401,14 +406,14 @@ static void update_clients(struct side_clients *self, const struct state *before
     }
 }
 
-void view_on_event(struct view *self, const struct event *event) {
+void view_handle_event(struct view *self, const struct event *event) {
     const struct subject *subject = self->header.subject;
     log_event(self, event);
-    incident_on_event(&self->incident, self->state, event);
+    incident_handle_event(&self->incident, self->state, event);
     last_election_update(&self->last_election, &self->incident, self->state);
     if (!subject->runs_in_real_time)
         update_clients(&self->clients, self->state, event);
-    if (subject->reports_roles && event->node < self->nodes)
+    if (subject->reports_roles && event->node < self->node_count)
         record_report(self, event);
     if (subject_describe_of(subject)->on_view_event != NULL)
         subject_describe_of(subject)->on_view_event(self, event);
@@ -424,11 +429,11 @@ void view_on_event(struct view *self, const struct event *event) {
         /* An expected violation is not counted, but may still be recorded as the first. */
         struct view_property *property = &self->property[event->property];
         property->unexpected += !event->expected;
-        self->violations += !event->expected;
-        if (property->first_us != TIME_PAST)
+        self->unexpected_violations += !event->expected;
+        if (property->first_us != TIME_DISTANT_PAST)
             return;
 
         text_copy(property->detail, sizeof property->detail, event->detail);
-        property->first_us = event_violated_us(event);
+        property->first_us = event_violation_start_us(event);
     }
 }

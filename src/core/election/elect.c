@@ -13,8 +13,8 @@
  * The other timers are the heartbeat interval H, the pre-vote interval E and the hop timeout TH.
  * All times are on the node's local clock.  Rule numbers match `ringleader list rules`.
  *
- * To read the real protocol, treat every broken(step, RULE_...) as false: `--break` uses these to
- * disable one safeguard.  Under QUORUM_NONE, the textbook ring, votes are not counted.
+ * To read the real protocol, treat every is_broken(step, RULE_...) as false: `--break` uses these
+ * to disable one safeguard.  Under QUORUM_NONE, the textbook ring, votes are not counted.
  */
 #include "core/election/elect.h"
 
@@ -41,8 +41,8 @@ struct step_context {
 };
 
 /* Returns true if `--break` has disabled this safeguard. */
-static bool broken(const struct step_context *step, enum rule rule) {
-    return rule_is_broken(step->config->broken, rule);
+static bool is_broken(const struct step_context *step, enum rule rule) {
+    return rule_is_broken(step->config->broken_rules, rule);
 }
 
 static bool can_vote(const struct step_context *step) {
@@ -56,7 +56,8 @@ static bool is_quorum(const struct step_context *step, struct node_set votes) {
 
 /* Returns true if nodes may bypass the ring (rule 8). */
 static bool can_broadcast(const struct elect_config *config) {
-    return config->policy != QUORUM_NONE && !rule_is_broken(config->broken, RULE_DIRECT_MESSAGES);
+    return config->policy != QUORUM_NONE &&
+           !rule_is_broken(config->broken_rules, RULE_DIRECT_MESSAGES);
 }
 
 /* Returns true if another node was granted a lease in our term or a later one.  Only the policy
@@ -64,7 +65,7 @@ static bool can_broadcast(const struct elect_config *config) {
  * still renew our own lease if its term is the highest granted. */
 static bool term_is_taken(const struct step_context *step) {
     const uint32_t granted = step->membership.granted_term;
-    return step->config->policy == QUORUM_ACTIVE && !broken(step, RULE_GRANTED_TERM) &&
+    return step->config->policy == QUORUM_ACTIVE && !is_broken(step, RULE_GRANTED_TERM) &&
            step->self->hard_state.term <= granted && step->self->lease_term != granted;
 }
 
@@ -114,7 +115,7 @@ static void emit_vote(const struct step_context *step, enum effect_kind kind, en
 
 static int64_t vote_expiry_us(const struct step_context *step) {
     const struct timers *timers = &step->config->timers;
-    if (broken(step, RULE_LEASE_WITHIN_VOTES))
+    if (is_broken(step, RULE_LEASE_WITHIN_VOTES))
         return step->now_us + timers->lease_us / 2;
     return step->now_us + timers->vote_timeout_us;
 }
@@ -126,10 +127,10 @@ static void become_follower(const struct step_context *step, enum reason reason)
         return;
 
     self->role = ROLE_FOLLOWER;
-    self->lease_until_us = TIME_PAST;
+    self->lease_until_us = TIME_DISTANT_PAST;
     self->lease_term = 0;
-    self->candidate_since_us = TIME_PAST;
-    self->next_heartbeat_us = TIME_PAST;
+    self->candidate_since_us = TIME_DISTANT_PAST;
+    self->next_heartbeat_us = TIME_DISTANT_PAST;
     self->collected_votes = SET_EMPTY;
     emit_role(step, reason);
 }
@@ -142,7 +143,7 @@ static void become_follower(const struct step_context *step, enum reason reason)
 static uint8_t next_target(const struct step_context *step, uint8_t after, uint8_t origin) {
     const uint8_t id = step->self->id;
     /* Without skipping, only the direct neighbour is ever tried. */
-    if (broken(step, RULE_HOP_SKIP))
+    if (is_broken(step, RULE_HOP_SKIP))
         return after == id ? step->config->next[id] : NODE_NONE;
     if (after == origin && after != id)
         return NODE_NONE; /* the origin itself timed out */
@@ -159,7 +160,7 @@ static uint8_t next_target(const struct step_context *step, uint8_t after, uint8
 
 int64_t elect_hop_timeout_us(const struct elect *self, const struct timers *timers) {
     int64_t wait_us = timers->hop_timeout_us;
-    for (int i = 0; i < self->backoff; i++)
+    for (int i = 0; i < self->backoff_exponent; i++)
         wait_us *= 2;
     return wait_us;
 }
@@ -229,8 +230,8 @@ static bool forward(const struct step_context *step, struct message message) {
 
         /* An unresponsive node never resets the backoff.  If every message were superseded before
          * its timeout, that node would never be skipped, and only rule 8 could bypass it. */
-        if (self->backoff > 0 && !can_broadcast(step->config))
-            self->backoff--;
+        if (self->backoff_exponent > 0 && !can_broadcast(step->config))
+            self->backoff_exponent--;
     }
 
     return send_to_next(step, message, self->id);
@@ -245,9 +246,9 @@ void elect_handle_ack(struct elect *self, const struct timers *timers, const str
     /* A late acknowledgement means that links are slower than the timers assume.  Double the
      * timeout, up to about H, or every message would be sent twice. */
     if (rtt_us <= timers->hop_timeout_us)
-        self->backoff = 0;
+        self->backoff_exponent = 0;
     else if (rtt_us > wait_us && wait_us < timers->heartbeat_us)
-        self->backoff++;
+        self->backoff_exponent++;
 
     for (int i = 0; i < self->pending_hop_count; i++) {
         if (self->pending_hops[i].message.hop != ack->hop)
@@ -324,7 +325,7 @@ static void on_own_pre_vote(const struct step_context *step, struct message mess
         emit_drop(step, message, DROP_VOTED_MEANWHILE);
     } else if (set_is_empty(self->collected_votes)) {
         emit_drop(step, message, DROP_YIELDED);
-    } else if (!broken(step, RULE_PRE_VOTE_QUORUM) && !is_quorum(step, message.votes)) {
+    } else if (!is_broken(step, RULE_PRE_VOTE_QUORUM) && !is_quorum(step, message.votes)) {
         /* Direct replies accumulate, so this one is not dropped. */
         if (!message.direct)
             emit_drop(step, message, DROP_NO_QUORUM);
@@ -365,7 +366,7 @@ static void grant_lease(const struct step_context *step, int64_t lease_us, struc
 static void on_own_heartbeat(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const int64_t lease_start_us =
-        broken(step, RULE_LEASE_FROM_SEND) ? step->now_us : message.sent_us;
+        is_broken(step, RULE_LEASE_FROM_SEND) ? step->now_us : message.sent_us;
     const int64_t lease_us = lease_start_us + step->config->timers.lease_us;
     enum reason reason = REASON_TERM_NEEDED;
     if (self->role == ROLE_FOLLOWER) {
@@ -374,7 +375,8 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
     }
 
     /* Our latest heartbeat was sent H before the next one is due. */
-    const bool in_my_term = message.term == self->hard_state.term || broken(step, RULE_REPLY_TERM);
+    const bool in_my_term =
+        message.term == self->hard_state.term || is_broken(step, RULE_REPLY_TERM);
     const bool is_latest = in_my_term && message.sent_us + step->config->timers.heartbeat_us ==
                                              self->next_heartbeat_us;
 
@@ -387,7 +389,7 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
     /* Count the votes.  Unless collected_votes is cleared, rule 5 broadcasts the next heartbeat. */
     if (is_latest)
         collect_votes(step, &message);
-    const bool has_quorum = is_quorum(step, message.votes) || broken(step, RULE_REPLY_QUORUM);
+    const bool has_quorum = is_quorum(step, message.votes) || is_broken(step, RULE_REPLY_QUORUM);
     if (!message.direct &&
         ((is_latest && has_quorum) || message.needed_term > self->hard_state.term)) {
         self->collected_votes = SET_EMPTY; /* the ring works */
@@ -417,7 +419,7 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
         persist(step, message.needed_term, self->id);
         emit_role(step, reason);
         /* Heartbeats in flight are now stale, and other nodes may soon start a pre-vote. */
-        if (!broken(step, RULE_TERM_AT_ONCE))
+        if (!is_broken(step, RULE_TERM_AT_ONCE))
             self->next_heartbeat_us = step->now_us;
     }
 }
@@ -435,12 +437,12 @@ static void on_own_message(const struct step_context *step, struct message messa
 /* Returns true if the next pre-vote is broadcast: an earlier one since the last vote produced no
  * leader, so the ring may be broken. */
 static bool is_retry(const struct elect *self, const struct elect_config *config) {
-    return self->last_pre_vote_us != TIME_PAST && can_broadcast(config);
+    return self->last_pre_vote_us != TIME_DISTANT_PAST && can_broadcast(config);
 }
 
 /* Returns this node's pre-vote delay, staggered so that the highest-priority node wins when all
  * start together.  A broadcast pre-vote is decided within TH, so retries are TH apart. */
-static int64_t slot_us(const struct elect *self, const struct elect_config *config) {
+static int64_t pre_vote_stagger_us(const struct elect *self, const struct elect_config *config) {
     const struct timers *timers = &config->timers;
     return self->id * (is_retry(self, config) ? timers->hop_timeout_us : timers->stagger_us);
 }
@@ -450,15 +452,16 @@ static void yield_to_candidate(const struct step_context *step, struct message m
     struct elect *self = step->self;
 
     /* In the textbook ring no node yields. */
-    if (step->config->policy == QUORUM_NONE || broken(step, RULE_GIVE_WAY))
+    if (step->config->policy == QUORUM_NONE || is_broken(step, RULE_GIVE_WAY))
         return;
 
     int64_t pre_vote_us = step->now_us;
     /* On a broadcast retry, wait only TH, or a higher-priority node that keeps failing would block
-     * us forever.  This cancels the delay that elect_pre_vote_deadline() adds. */
-    if (message.direct && self->last_pre_vote_us != TIME_PAST) {
+     * us forever.  This cancels the delay that elect_pre_vote_deadline_us() adds. */
+    if (message.direct && self->last_pre_vote_us != TIME_DISTANT_PAST) {
         pre_vote_us += step->config->timers.hop_timeout_us -
-                       step->config->timers.pre_vote_interval_us - slot_us(self, step->config);
+                       step->config->timers.pre_vote_interval_us -
+                       pre_vote_stagger_us(self, step->config);
     }
 
     self->collected_votes = SET_EMPTY;
@@ -492,9 +495,9 @@ static void on_pre_vote(const struct step_context *step, struct message message)
         elect_pre_vote_grace_us(step->config, self->id, self->role, message.origin, message.direct);
     const bool can_vote_in_time = elect_can_vote(self, step->now_us + grace_us);
 
-    if (!can_vote_in_time && !broken(step, RULE_LEADER_STICKINESS)) {
+    if (!can_vote_in_time && !is_broken(step, RULE_LEADER_STICKINESS)) {
         emit_drop(step, message, DROP_VOTE_STILL_VALID);
-    } else if (!has_priority && !broken(step, RULE_EXTINCTION)) {
+    } else if (!has_priority && !is_broken(step, RULE_EXTINCTION)) {
         emit_drop(step, message, DROP_LOWER_PRIORITY);
     } else {
         if (has_priority)
@@ -521,12 +524,12 @@ static enum reason decide_vote(const struct step_context *step, struct message m
     if (can_vote(step) && message.term > current.term)
         return REASON_NEW_VOTE;
     /* From here on, only a broken rule can grant the vote. */
-    if (broken(step, RULE_TERM_ORDER) && (is_same_candidate || can_vote(step)))
+    if (is_broken(step, RULE_TERM_ORDER) && (is_same_candidate || can_vote(step)))
         return REASON_ANY_TERM;
     if (!can_vote(step))
         return REASON_VOTE_STILL_VALID;
 
-    const bool is_second = broken(step, RULE_VOTE_ONCE) && message.term == current.term;
+    const bool is_second = is_broken(step, RULE_VOTE_ONCE) && message.term == current.term;
     return is_second ? REASON_SECOND_VOTE : REASON_LOW_TERM;
 }
 
@@ -544,13 +547,13 @@ static void vote_for(const struct step_context *step, struct message message) {
         persist(step, vote.term, vote.voted_for);
     }
 
-    if (!broken(step, RULE_VOTE_TIMEOUT))
+    if (!is_broken(step, RULE_VOTE_TIMEOUT))
         self->vote_until_us = vote_expiry_us(step);
     become_follower(step, REASON_VOTED_FOR_ANOTHER);
 
     self->is_following = true;
     self->resigned = false;
-    self->last_pre_vote_us = TIME_PAST;
+    self->last_pre_vote_us = TIME_DISTANT_PAST;
     self->collected_votes = SET_EMPTY;
 
     emit_vote(step, EFFECT_VOTE, message.reason);
@@ -564,15 +567,15 @@ static void on_heartbeat(const struct step_context *step, struct message message
     struct elect *self = step->self;
     /* Without quorums there can be two leaders; the lower-priority one steps down. */
     if (step->config->policy == QUORUM_NONE && message.origin < self->id) {
-        become_follower(step, REASON_BETTER_LEADER);
+        become_follower(step, REASON_HIGHER_PRIORITY_LEADER);
     }
 
     message.reason = decide_vote(step, message);
     if (!reason_rejects_vote(message.reason)) {
         vote_for(step, message);
         message.votes = set_with(message.votes, self->id);
-    } else if ((can_vote(step) || broken(step, RULE_HIGHER_TERM_WHEN_FREE)) &&
-               !broken(step, RULE_HIGHER_TERM)) {
+    } else if ((can_vote(step) || is_broken(step, RULE_HIGHER_TERM_WHEN_FREE)) &&
+               !is_broken(step, RULE_HIGHER_TERM)) {
         /* Only the term prevents our vote, so report the term that we need. */
         const uint32_t needed_term = next_term(self->hard_state.term);
         if (message.needed_term < needed_term)
@@ -592,10 +595,10 @@ static void on_heartbeat(const struct step_context *step, struct message message
 static void step_down(const struct step_context *step, enum reason reason) {
     struct elect *self = step->self;
     become_follower(step, reason);
-    if (broken(step, RULE_RELEASE))
+    if (is_broken(step, RULE_RELEASE))
         return;
     if (!can_vote(step))
-        /* elect_pre_vote_deadline() adds E back. */
+        /* elect_pre_vote_deadline_us() adds E back. */
         self->last_pre_vote_us = self->vote_until_us - step->config->timers.pre_vote_interval_us;
 
     self->vote_until_us = step->now_us;
@@ -614,7 +617,7 @@ static void on_resign(const struct step_context *step) {
                                      .term = self->hard_state.term };
 
     step_down(step, REASON_RESIGNED);
-    self->resigned = !broken(step, RULE_RESIGNED_GOES_LAST);
+    self->resigned = !is_broken(step, RULE_RESIGNED_GOES_LAST);
     (void)forward(step, message); /* true only if there is no other node */
 }
 
@@ -626,7 +629,7 @@ static void on_resignation(const struct step_context *step, struct message messa
     const bool is_covered = self->hard_state.term <= message.term && message.term < UINT32_MAX;
     message.reason = REASON_NO_VOTE_TO_RELEASE;
     if (!can_vote(step) && self->hard_state.voted_for == message.origin &&
-        (is_covered || broken(step, RULE_RELEASE_TERM))) {
+        (is_covered || is_broken(step, RULE_RELEASE_TERM))) {
         message.reason = REASON_RELEASED;
         /* Backdate by one slot, so that the node with the second-highest priority starts its
          * pre-vote immediately. */
@@ -714,7 +717,7 @@ static void rule_6_step_down(const struct step_context *step) {
     const struct elect *self = step->self;
     if (self->role == ROLE_LEADER && step->now_us >= self->lease_until_us) {
         step_down(step, REASON_LEASE_EXPIRED);
-    } else if (self->role == ROLE_CANDIDATE && !broken(step, RULE_CANDIDATE_TIMEOUT) &&
+    } else if (self->role == ROLE_CANDIDATE && !is_broken(step, RULE_CANDIDATE_TIMEOUT) &&
                step->now_us >= self->candidate_since_us + step->config->timers.lease_us) {
         step_down(step, REASON_CANDIDATE_TIMEOUT);
     }
@@ -727,7 +730,7 @@ static void rule_5_heartbeat(const struct step_context *step) {
         return;
 
     self->next_heartbeat_us = step->now_us + step->config->timers.heartbeat_us;
-    if (!broken(step, RULE_OWN_VOTE_TIMEOUT))
+    if (!is_broken(step, RULE_OWN_VOTE_TIMEOUT))
         self->vote_until_us = vote_expiry_us(step);
     emit_vote(step, EFFECT_VOTE, REASON_HEARTBEAT);
 
@@ -752,22 +755,23 @@ static void rule_5_heartbeat(const struct step_context *step) {
         on_own_heartbeat(step, message);
 }
 
-int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_config *config) {
+int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct elect_config *config) {
     const struct timers *timers = &config->timers;
     int64_t deadline_us = self->vote_until_us;
-    if (self->last_pre_vote_us != TIME_PAST &&
+    if (self->last_pre_vote_us != TIME_DISTANT_PAST &&
         self->last_pre_vote_us + timers->pre_vote_interval_us > deadline_us) {
         deadline_us = self->last_pre_vote_us + timers->pre_vote_interval_us;
     }
 
-    return deadline_us + slot_us(self, config);
+    return deadline_us + pre_vote_stagger_us(self, config);
 }
 
 /* Rule 1: a follower whose vote has expired starts a pre-vote, on the ring or, on a retry, by
  * broadcast. */
 static void rule_1_pre_vote(const struct step_context *step) {
     struct elect *self = step->self;
-    if (self->role != ROLE_FOLLOWER || step->now_us < elect_pre_vote_deadline(self, step->config))
+    if (self->role != ROLE_FOLLOWER ||
+        step->now_us < elect_pre_vote_deadline_us(self, step->config))
         return;
 
     const bool use_broadcast = is_retry(self, step->config);
@@ -803,21 +807,21 @@ void elect_start(struct elect *self, const struct elect_config *config, uint8_t 
     REQUIRE(id < config->nodes);
 
     out->count = 0;
-    const bool storage_lost = rule_is_broken(config->broken, RULE_STABLE_STORAGE);
+    const bool storage_lost = rule_is_broken(config->broken_rules, RULE_STABLE_STORAGE);
 
     /* A node that has ever voted must honour a vote that it may have cast just before the crash. */
     const bool must_wait = hard_state.voted_for != NODE_NONE &&
-                           !rule_is_broken(config->broken, RULE_WAIT_AFTER_REVIVE);
+                           !rule_is_broken(config->broken_rules, RULE_WAIT_AFTER_REVIVE);
     *self = (struct elect){
         .id = id,
         .role = ROLE_FOLLOWER,
         .hard_state =
             storage_lost ? (struct hard_state){ .term = 0, .voted_for = NODE_NONE } : hard_state,
         .vote_until_us = must_wait ? now_us + config->timers.vote_timeout_us : now_us,
-        .lease_until_us = TIME_PAST,
-        .last_pre_vote_us = TIME_PAST,
-        .candidate_since_us = TIME_PAST,
-        .next_heartbeat_us = TIME_PAST,
+        .lease_until_us = TIME_DISTANT_PAST,
+        .last_pre_vote_us = TIME_DISTANT_PAST,
+        .candidate_since_us = TIME_DISTANT_PAST,
+        .next_heartbeat_us = TIME_DISTANT_PAST,
         .last_hop = hop_start,
     };
     if (!storage_lost)
@@ -860,14 +864,14 @@ void elect_step(struct elect *self, const struct elect_config *config, const str
 
 /* ---- deadlines and invariants --------------------------------------------------- */
 
-int64_t elect_role_deadline(const struct elect *self, const struct elect_config *config) {
+int64_t elect_role_deadline_us(const struct elect *self, const struct elect_config *config) {
     switch (self->role) {
     case ROLE_FOLLOWER:
-        return elect_pre_vote_deadline(self, config);
+        return elect_pre_vote_deadline_us(self, config);
     case ROLE_LEADER:
         return time_min(self->next_heartbeat_us, self->lease_until_us);
     case ROLE_CANDIDATE:
-        if (rule_is_broken(config->broken, RULE_CANDIDATE_TIMEOUT))
+        if (rule_is_broken(config->broken_rules, RULE_CANDIDATE_TIMEOUT))
             return self->next_heartbeat_us;
         return time_min(self->next_heartbeat_us,
                         self->candidate_since_us + config->timers.lease_us);
@@ -878,8 +882,8 @@ int64_t elect_role_deadline(const struct elect *self, const struct elect_config 
     UNREACHABLE();
 }
 
-int64_t elect_deadline(const struct elect *self, const struct elect_config *config) {
-    int64_t deadline_us = elect_role_deadline(self, config);
+int64_t elect_deadline_us(const struct elect *self, const struct elect_config *config) {
+    int64_t deadline_us = elect_role_deadline_us(self, config);
     for (int i = 0; i < self->pending_hop_count; i++) {
         deadline_us = time_min(self->pending_hops[i].deadline_us, deadline_us);
     }
@@ -890,9 +894,9 @@ void elect_check_invariants(const struct elect *self, const struct elect_config 
     ENSURE(self->id < config->nodes && self->pending_hop_count <= PENDING_HOPS_MAX);
 
     const bool leading = self->role != ROLE_FOLLOWER;
-    ENSURE(leading == (self->next_heartbeat_us != TIME_PAST));
-    ENSURE(leading == (self->candidate_since_us != TIME_PAST));
-    ENSURE((self->role == ROLE_LEADER) == (self->lease_until_us != TIME_PAST));
+    ENSURE(leading == (self->next_heartbeat_us != TIME_DISTANT_PAST));
+    ENSURE(leading == (self->candidate_since_us != TIME_DISTANT_PAST));
+    ENSURE((self->role == ROLE_LEADER) == (self->lease_until_us != TIME_DISTANT_PAST));
     ENSURE(!leading || self->hard_state.voted_for == self->id);
     ENSURE(set_is_empty(self->collected_votes) || set_has(self->collected_votes, self->id));
     ENSURE(!leading || !self->is_following);
@@ -901,7 +905,7 @@ void elect_check_invariants(const struct elect *self, const struct elect_config 
         ENSURE(self->lease_term <= self->hard_state.term);
 
     /* --set unsafe may make votes shorter than leases. */
-    ENSURE(self->lease_until_us <= self->vote_until_us || config->broken.bits != 0 ||
+    ENSURE(self->lease_until_us <= self->vote_until_us || config->broken_rules.bits != 0 ||
            !timers_satisfy(&config->timers, INEQUALITY_VOTE_COVERS_LEASE));
 }
 

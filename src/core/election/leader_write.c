@@ -6,7 +6,7 @@
 #include "core/election/elect.h"
 
 void leader_write_init(struct write_schedule *self) {
-    *self = (struct write_schedule){ .next_us = TIME_PAST };
+    *self = (struct write_schedule){ .next_us = TIME_DISTANT_PAST };
 }
 
 bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
@@ -21,18 +21,18 @@ bool leader_write_step(struct write_schedule *self, const struct elect_config *c
 
     self->count++;
     self->next_us = now_us + config->timers.leader_write_us;
-    *out = (struct leader_write){ .node = elect->id, .term = self->term, .count = self->count };
+    *out = (struct leader_write){ .node = elect->id, .term = self->term, .number = self->count };
     return true;
 }
 
-int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
-                              int64_t now_us) {
+int64_t leader_write_deadline_us(const struct write_schedule *self, const struct elect *elect,
+                                 int64_t now_us) {
     if (!elect_is_leader(elect, now_us))
         return TIME_NEVER;
     return self->next_us;
 }
 
-bool fence_accepts(struct fence *self, uint32_t term) {
+bool fence_try_write(struct fence *self, uint32_t term) {
     if (term < self->highest_token)
         return false;
 

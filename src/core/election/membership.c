@@ -15,10 +15,10 @@ void membership_init(struct membership_manager *self, uint8_t nodes, const struc
                      struct rule_set broken) {
     const bool use_delays = !rule_is_broken(broken, RULE_MEMBERSHIP_DELAY);
     *self = (struct membership_manager){
-        .nodes = nodes,
+        .node_count = nodes,
         .members = set_all(nodes),
         .version = 1,
-        .changed_us = TIME_PAST,
+        .changed_us = TIME_DISTANT_PAST,
         .change_delay_us = use_delays ? timers_membership_delay_us(timers) : 0,
         .join_delay_us = use_delays ? timers_join_delay_us(timers) : 0,
     };
@@ -50,17 +50,18 @@ static void queue_change(struct membership_manager *self, struct membership_chan
     self->pending[self->pending_count++] = change;
 }
 
-void membership_on_kill(struct membership_manager *self, uint8_t node, int64_t now_us) {
+void membership_handle_kill(struct membership_manager *self, uint8_t node, int64_t now_us) {
     queue_change(self, (struct membership_change){ node, .is_join = false, .ready_us = now_us });
 }
 
-void membership_on_revive(struct membership_manager *self, uint8_t node, int64_t now_us) {
+void membership_handle_revive(struct membership_manager *self, uint8_t node, int64_t now_us) {
     queue_change(self, (struct membership_change){ node, .is_join = true,
                                                    .ready_us = now_us + self->join_delay_us });
 }
 
 static int64_t earliest_change_us(const struct membership_manager *self) {
-    return self->changed_us == TIME_PAST ? TIME_PAST : self->changed_us + self->change_delay_us;
+    return self->changed_us == TIME_DISTANT_PAST ? TIME_DISTANT_PAST
+                                                 : self->changed_us + self->change_delay_us;
 }
 
 bool membership_advance(struct membership_manager *self, int64_t now_us) {
@@ -115,8 +116,8 @@ struct node_set membership_leaving(const struct membership_manager *self) {
 struct membership membership_snapshot(const struct membership_manager *self) {
     return (struct membership){
         .members = self->members,
-        .absent =
-            set_minus(set_minus(set_all(self->nodes), self->members), membership_joining(self)),
+        .absent = set_minus(set_minus(set_all(self->node_count), self->members),
+                            membership_joining(self)),
         .granted_term = self->granted_term,
     };
 }

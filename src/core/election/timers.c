@@ -8,7 +8,7 @@
 #include "core/election/quorum.h"
 
 /* Returns value * num / den, rounded up, without overflowing the product. */
-static int64_t scale_up(int64_t value, int64_t num, int64_t den) {
+static int64_t scale_rounding_up(int64_t value, int64_t num, int64_t den) {
     return value / den * num + (value % den * num + den - 1) / den;
 }
 
@@ -32,19 +32,20 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
     /* A round takes one hop per node, plus one timeout per failed node that the quorum
      * tolerates. */
     const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
-    timers.ring_us = nodes * timers.hop_us + skipped * timers.hop_timeout_us;
+    timers.round_us = nodes * timers.hop_us + skipped * timers.hop_timeout_us;
 
     /* A lease must survive one lost heartbeat, and a vote on a fast clock must outlast a lease on a
      * slow clock.  H and E must cover one round; 2R leaves a margin. */
     if (timers.heartbeat_us == 0)
-        timers.heartbeat_us = time_max(2 * timers.ring_us, 100 * US_PER_MS);
+        timers.heartbeat_us = time_max(2 * timers.round_us, 100 * US_PER_MS);
     if (timers.lease_us == 0)
-        timers.lease_us = 2 * timers.heartbeat_us + timers.ring_us;
+        timers.lease_us = 2 * timers.heartbeat_us + timers.round_us;
     if (timers.vote_timeout_us == 0)
-        timers.vote_timeout_us = scale_up(timers.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
+        timers.vote_timeout_us =
+            scale_rounding_up(timers.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
 
     if (timers.pre_vote_interval_us == 0)
-        timers.pre_vote_interval_us = 2 * timers.ring_us;
+        timers.pre_vote_interval_us = 2 * timers.round_us;
     /* Not configurable. */
     timers.stagger_us = 2 * US_PER_MS;
     timers.leader_write_us = timers.heartbeat_us;
@@ -56,15 +57,15 @@ bool timers_satisfy(const struct timers *self, enum timer_inequality inequality)
     switch (inequality) {
     case INEQUALITY_VOTE_COVERS_LEASE:
         return self->vote_timeout_us >=
-               scale_up(self->lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
+               scale_rounding_up(self->lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
     case INEQUALITY_TIMEOUT_COVERS_HOP:
         return self->hop_timeout_us > 2 * self->hop_us;
     case INEQUALITY_LEASE_COVERS_HEARTBEAT:
-        return self->lease_us > self->heartbeat_us + self->ring_us;
+        return self->lease_us > self->heartbeat_us + self->round_us;
     case INEQUALITY_PRE_VOTE_COVERS_RING:
-        return self->pre_vote_interval_us > self->ring_us;
+        return self->pre_vote_interval_us > self->round_us;
     case INEQUALITY_HEARTBEAT_COVERS_RING:
-        return self->heartbeat_us >= self->ring_us;
+        return self->heartbeat_us >= self->round_us;
     case INEQUALITY_COUNT:
         break;
     }
@@ -80,7 +81,7 @@ enum timer_inequality timers_first_violation(const struct timers *self) {
 }
 
 bool timers_tolerate_lost_heartbeat(const struct timers *self) {
-    return self->lease_us >= 2 * self->heartbeat_us + self->ring_us;
+    return self->lease_us >= 2 * self->heartbeat_us + self->round_us;
 }
 
 int64_t timers_duration_us(const struct timers *self, struct duration duration) {
@@ -94,7 +95,7 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
         [DURATION_LEASE] = self->lease_us,
         [DURATION_VOTE_TIMEOUT] = self->vote_timeout_us,
         [DURATION_PRE_VOTE_INTERVAL] = self->pre_vote_interval_us,
-        [DURATION_RING] = self->ring_us,
+        [DURATION_RING] = self->round_us,
     };
     REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
 
@@ -103,8 +104,8 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }
 
-void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
-                    struct text *out) {
+void timers_describe_inequality(const struct timers *self, enum timer_inequality inequality,
+                                int64_t tick_us, struct text *out) {
 #define X(symbol, formula, description) description,
     static const char *const descriptions[] = { TIMER_INEQUALITIES(X) };
 #undef X
@@ -117,31 +118,31 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
         { { "hop-timeout", self->hop_timeout_us }, { "hop", self->hop_us } },
         { { "lease", self->lease_us },
           { "heartbeat", self->heartbeat_us },
-          { "round", self->ring_us } },
-        { { "pre-vote-interval", self->pre_vote_interval_us }, { "round", self->ring_us } },
-        { { "heartbeat", self->heartbeat_us }, { "round", self->ring_us } },
+          { "round", self->round_us } },
+        { { "pre-vote-interval", self->pre_vote_interval_us }, { "round", self->round_us } },
+        { { "heartbeat", self->heartbeat_us }, { "round", self->round_us } },
     };
 
-    text_addf(out, "%s:", descriptions[inequality]);
+    text_appendf(out, "%s:", descriptions[inequality]);
     for (const struct timer_value *value = shown[inequality]; value->name != NULL; value++) {
-        text_addf(out, "%s %s ", value > shown[inequality] ? "," : "", value->name);
+        text_appendf(out, "%s %s ", value > shown[inequality] ? "," : "", value->name);
         if (tick_us == 0) {
-            text_add(out, short_duration(value->us).data);
+            text_append(out, short_duration(value->us).data);
             continue;
         }
 
         /* Ticks are the model checker's time steps.  Print one decimal. */
         const int64_t tenths = value->us * 10 / tick_us;
-        text_addf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
+        text_appendf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
     }
 
     if (inequality == INEQUALITY_VOTE_COVERS_LEASE)
-        text_addf(out, ", drift %d ppm", (int)self->drift_ppm);
+        text_appendf(out, ", drift %d ppm", (int)self->drift_ppm);
 }
 
 int64_t timers_recovery_us(const struct timers *self) {
-    const int64_t elect_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
-    const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
+    const int64_t elect_again_us = self->pre_vote_interval_us + 4 * self->round_us;
+    const int64_t raise_term_us = 2 * (self->heartbeat_us + self->round_us);
     return self->lease_us + self->vote_timeout_us + time_max(elect_again_us, raise_term_us);
 }
 
@@ -150,17 +151,17 @@ int64_t timers_partial_partition_recovery_us(const struct timers *self) {
 }
 
 int64_t timers_crash_recovery_us(const struct timers *self) {
-    return self->vote_timeout_us + self->pre_vote_interval_us + 3 * self->ring_us;
+    return self->vote_timeout_us + self->pre_vote_interval_us + 3 * self->round_us;
 }
 
 int64_t timers_handover_us(const struct timers *self) {
-    return 3 * self->ring_us;
+    return 3 * self->round_us;
 }
 
 int64_t timers_join_delay_us(const struct timers *self) {
-    return self->vote_timeout_us + self->heartbeat_us + self->ring_us;
+    return self->vote_timeout_us + self->heartbeat_us + self->round_us;
 }
 
 int64_t timers_membership_delay_us(const struct timers *self) {
-    return scale_up(self->lease_us, PPM_PER_ONE, PPM_PER_ONE - self->drift_ppm);
+    return scale_rounding_up(self->lease_us, PPM_PER_ONE, PPM_PER_ONE - self->drift_ppm);
 }

@@ -62,9 +62,9 @@ static void change_membership(struct network *self, uint8_t node) {
     update_membership_silently(self);
     const struct membership_manager before = self->membership;
     if (self->node[node].alive)
-        membership_on_revive(&self->membership, node, self->now_us);
+        membership_handle_revive(&self->membership, node, self->now_us);
     else
-        membership_on_kill(&self->membership, node, self->now_us);
+        membership_handle_kill(&self->membership, node, self->now_us);
 
     network_update_membership(self);
     /* An applied change has already had its event; a queued change still needs one. */
@@ -107,8 +107,8 @@ static void emit_effect(struct network *self, uint8_t node, const struct effect 
 
 /* Runs one step of a node and performs its effects in order.  `frame` is NULL except for
  * INPUT_MESSAGE. */
-static void step(struct network *self, uint8_t node, enum input_kind kind,
-                 const struct frame *frame) {
+static void run_step(struct network *self, uint8_t node, enum input_kind kind,
+                     const struct frame *frame) {
     struct network_node *state = &self->node[node];
     struct attempts attempts;
     struct effects effects;
@@ -163,20 +163,20 @@ static void step(struct network *self, uint8_t node, enum input_kind kind,
         state->pending_hop_ids[i] =
             find_attempt(&attempts, state->elect.pending_hops[i].message.hop).id;
     /* The invariants need not hold if a rule is broken. */
-    if (self->config.broken.bits == 0)
+    if (self->config.broken_rules.bits == 0)
         elect_check_invariants(&state->elect, &self->config);
 }
 
 static void on_frame(struct network *self, uint8_t node, const struct frame *frame) {
-    step(self, node, INPUT_MESSAGE, frame);
+    run_step(self, node, INPUT_MESSAGE, frame);
 }
 
 static void on_time(struct network *self, uint8_t node) {
-    step(self, node, INPUT_TIME, NULL);
+    run_step(self, node, INPUT_TIME, NULL);
 }
 
 static int64_t next_local_us(const struct network *self, uint8_t node) {
-    return elect_deadline(&self->node[node].elect, &self->config);
+    return elect_deadline_us(&self->node[node].elect, &self->config);
 }
 
 /* ---- leader writes ---- */
@@ -191,7 +191,7 @@ static void send_write(struct network *self, const struct leader_write *write) {
                                 .due_us = self->now_us + self->config.timers.hop_us };
 }
 
-void network_leader_write(struct network *self, uint8_t node) {
+void network_run_leader_write(struct network *self, uint8_t node) {
     struct network_node *state = &self->node[node];
     struct leader_write write;
     struct event event;
@@ -219,16 +219,17 @@ int64_t network_next_leader_write_us(const struct network *self, uint8_t node) {
     if (!state->alive || state->elect.role != ROLE_LEADER)
         return TIME_NEVER;
 
-    const int64_t due_us =
-        leader_write_deadline(&state->write_schedule, &state->elect, network_local_us(self, node));
-    return due_us == TIME_PAST ? self->now_us : node_clock_cluster(&state->clock, due_us);
+    const int64_t due_us = leader_write_deadline_us(&state->write_schedule, &state->elect,
+                                                    network_local_us(self, node));
+    return due_us == TIME_DISTANT_PAST ? self->now_us
+                                       : node_clock_to_cluster(&state->clock, due_us);
 }
 
 void network_deliver_write(struct network *self) {
     REQUIRE(self->write_count > 0);
 
     const struct leader_write write = self->write[0].write;
-    const bool accepted = fence_accepts(&self->fence, write.term);
+    const bool accepted = fence_try_write(&self->fence, write.term);
     struct event event;
     self->write_count--;
     memmove(&self->write[0], &self->write[1], self->write_count * sizeof self->write[0]);
@@ -306,7 +307,7 @@ static void on_command(struct network *self, uint8_t node, const struct command 
     }
 
     if (command->kind == COMMAND_RESIGN && network_is_running(self, node))
-        step(self, node, INPUT_RESIGN, NULL);
+        run_step(self, node, INPUT_RESIGN, NULL);
     if (command->kind == COMMAND_DRIFT)
         reemit_deadlines(self, node);
 }
@@ -316,7 +317,7 @@ const struct node_kind elect_node_kind = {
     .stop = on_stop,
     .receive = on_frame,
     .on_timer = on_time,
-    .next_local_us = next_local_us,
-    .command = on_command,
+    .next_timer_local_us = next_local_us,
+    .handle_command = on_command,
     .has_leader_write = true,
 };

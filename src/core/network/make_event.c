@@ -25,7 +25,7 @@ void make_event_start(struct event *out, int64_t t_us, const struct elect *elect
     make_event(out, t_us, EVENT_START, elect->id);
     out->term = elect->hard_state.term;
     out->voted_for = elect->hard_state.voted_for;
-    out->vote_until_us = node_clock_cluster(clock, elect->vote_until_us);
+    out->vote_until_us = node_clock_to_cluster(clock, elect->vote_until_us);
     out->revived = kind == START_REVIVED;
 }
 
@@ -64,7 +64,7 @@ void make_event_send(struct event *out, int64_t t_us, const struct message *mess
     out->hop = message->hop;
     out->votes = message->votes;
     if (message->kind == MESSAGE_HEARTBEAT)
-        out->sent_us = node_clock_cluster(origin, message->sent_us);
+        out->sent_us = node_clock_to_cluster(origin, message->sent_us);
 }
 
 void make_event_deliver(struct event *out, int64_t t_us, const struct message *message,
@@ -81,7 +81,7 @@ void make_event_drop(struct event *out, int64_t t_us, const struct message *mess
 void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write) {
     make_event(out, t_us, EVENT_LEADER_WRITE, write->node);
     out->term = write->term;
-    out->write_number = write->count;
+    out->write_number = write->number;
 }
 
 void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
@@ -120,11 +120,11 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
     }
 
     if (effect->kind == EFFECT_VOTE)
-        out->vote_until_us = node_clock_cluster(clock, effect->until_us);
+        out->vote_until_us = node_clock_to_cluster(clock, effect->until_us);
     if (effect->kind == EFFECT_ROLE)
         out->role = effect->role;
     if (effect->kind == EFFECT_LEASE) {
-        out->lease_until_us = node_clock_cluster(clock, effect->until_us);
+        out->lease_until_us = node_clock_to_cluster(clock, effect->until_us);
         out->votes = effect->votes;
     }
 

@@ -31,7 +31,7 @@ void network_init(struct network *self, const struct elect_config *config) {
     memset(self, 0, sizeof *self);
     self->config = *config;
     self->kind = &elect_node_kind;
-    membership_init(&self->membership, config->nodes, &config->timers, config->broken);
+    membership_init(&self->membership, config->nodes, &config->timers, config->broken_rules);
     cuts_init(&self->cuts, config->nodes);
 
     for (uint8_t i = 0; i < config->nodes; i++) {
@@ -41,7 +41,7 @@ void network_init(struct network *self, const struct elect_config *config) {
 }
 
 void network_emit(struct network *self, const struct event *event) {
-    self->events++;
+    self->event_count++;
     if (self->sink != NULL)
         self->sink->put(self->sink, event);
 }
@@ -56,7 +56,8 @@ void network_emit_node(struct network *self, enum event_kind kind, uint8_t node)
 
 /* Emits a frame's event with the body's type and, for EVENT_SEND, its size and a prefix of its
  * content. */
-static void emit_with_body(struct network *self, struct event *event, const struct body *body) {
+static void emit_with_body(struct network *self, struct event *event,
+                           const struct frame_body *body) {
     if (body->unreported)
         return;
 
@@ -69,16 +70,17 @@ static void emit_with_body(struct network *self, struct event *event, const stru
         event->packets = body->packets;
         event->bytes = body->bytes;
         if (body->detail != NULL)
-            text_add(&text, body->detail);
+            text_append(&text, body->detail);
         else
-            text_add_n(&text, body->json, body->length);
+            text_append_n(&text, body->json, body->length);
     }
 
     network_emit(self, event);
 }
 
 /* The frames of the built-in election have no body. */
-static inline void emit_frame(struct network *self, struct event *event, const struct body *body) {
+static inline void emit_frame(struct network *self, struct event *event,
+                              const struct frame_body *body) {
     if (body == NULL)
         network_emit(self, event);
     else
@@ -98,21 +100,21 @@ void network_drop(struct network *self, const struct frame *frame, uint8_t node,
 static void send_frame(struct network *self, struct frame *frame, uint64_t copy_of, bool lost) {
     const struct message *message = &frame->message;
     struct event event;
-    frame->id = ++self->last_id;
+    frame->id = ++self->last_message_id;
     make_event_send(&event, self->now_us, message, (struct envelope){ frame->id, frame->to },
                     &self->node[message->origin].clock);
     event.reordered = frame->reordered;
-    event.copy_of = copy_of;
+    event.duplicate_of = copy_of;
     emit_frame(self, &event, frame->body);
     if (lost || !self->transport(self, frame))
         network_drop(self, frame, message->from, lost ? DROP_LOSS : DROP_FULL);
 }
 
 uint64_t network_send(struct network *self, uint8_t to, const struct message *message,
-                      const struct body *body) {
+                      const struct frame_body *body) {
     struct network_link *link = &self->link[message->from][to];
     const int64_t hop_us = self->config.timers.hop_us;
-    const uint64_t first = self->last_id + 1;
+    const uint64_t first = self->last_message_id + 1;
     struct frame frame = { .message = *message, .to = to, .body = body };
     if (rng_chance_ppm(self->rng, link->loss_ppm)) {
         send_frame(self, &frame, 0, true);
@@ -155,7 +157,7 @@ uint64_t network_duplicate(struct network *self, const struct frame *frame) {
 bool network_receive(struct network *self, const struct frame *frame) {
     const uint8_t from = frame->message.from, to = frame->to;
     /* A frame from a node to itself crosses no link. */
-    const bool cut = from != to && (!cuts_reach(&self->cuts, from, to) ||
+    const bool cut = from != to && (!cuts_can_reach(&self->cuts, from, to) ||
                                     self->cuts.generation[from][to] != frame->generation);
     struct event event;
     if (!self->node[to].alive || cut) {
@@ -180,7 +182,7 @@ int64_t network_next_timer_us(const struct network *self, uint8_t node) {
     const struct network_node *state = &self->node[node];
     if (!state->alive)
         return TIME_NEVER;
-    return node_clock_cluster(&state->clock, self->kind->next_local_us(self, node));
+    return node_clock_to_cluster(&state->clock, self->kind->next_timer_local_us(self, node));
 }
 
 void network_start(struct network *self, uint8_t node) {
@@ -276,8 +278,8 @@ void network_command(struct network *self, const struct command *command) {
     network_emit(self, &event);
     if (self->kind->before_command != NULL)
         self->kind->before_command(self, command);
-    if (command->kind == COMMAND_CUSTOM && self->kind->custom_command != NULL)
-        self->kind->custom_command(self, command);
+    if (command->kind == COMMAND_CUSTOM && self->kind->handle_custom_command != NULL)
+        self->kind->handle_custom_command(self, command);
     if (network_set_links(self, command)) {
         if (self->kind->links_changed != NULL)
             self->kind->links_changed(self, command);
@@ -289,7 +291,7 @@ void network_command(struct network *self, const struct command *command) {
             continue;
 
         switch (command->kind) {
-        case COMMAND_PAUSE: /* network_leader_write() handles `before-write` */
+        case COMMAND_PAUSE: /* network_run_leader_write() handles `before-write` */
             if (!command->before_write || !self->kind->has_leader_write)
                 set_paused(self, node, true);
             break;
@@ -309,11 +311,11 @@ void network_command(struct network *self, const struct command *command) {
             break;
         }
 
-        self->kind->command(self, node, command);
+        self->kind->handle_command(self, node, command);
     }
 }
 
-void network_note(struct network *self, enum note_kind kind, const char *text) {
+void network_emit_note(struct network *self, enum note_kind kind, const char *text) {
     const struct command note = command_note(kind, text);
     network_command(self, &note);
 }

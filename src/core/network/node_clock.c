@@ -10,30 +10,32 @@ static int64_t divide_down(int64_t value, int64_t by) {
 
 /* Returns the drift over the sub-second part of elapsed_us, in millionths of a microsecond.
  * Handling whole seconds separately avoids overflow for 290 years. */
-static int64_t gain(const struct node_clock *self, int64_t elapsed_us) {
-    return elapsed_us % PPM_PER_ONE * self->ppm + self->fraction;
+static int64_t subsecond_drift(const struct node_clock *self, int64_t elapsed_us) {
+    return elapsed_us % PPM_PER_ONE * self->drift_ppm + self->fraction;
 }
 
-int64_t node_clock_local(const struct node_clock *self, int64_t cluster_us) {
-    /* The clock gains `ppm` microseconds per whole second, plus gain() for the remainder. */
-    if (cluster_us == TIME_PAST || cluster_us == TIME_NEVER)
+int64_t node_clock_to_local(const struct node_clock *self, int64_t cluster_us) {
+    /* The clock gains `ppm` microseconds per whole second, plus subsecond_drift() for the
+     * remainder. */
+    if (cluster_us == TIME_DISTANT_PAST || cluster_us == TIME_NEVER)
         return cluster_us;
 
     const int64_t elapsed_us = cluster_us - self->cluster_us;
-    if (self->ppm == 0)
+    if (self->drift_ppm == 0)
         return self->local_us + elapsed_us;
 
-    return self->local_us + elapsed_us + elapsed_us / PPM_PER_ONE * self->ppm +
-           divide_down(gain(self, elapsed_us), PPM_PER_ONE);
+    return self->local_us + elapsed_us + elapsed_us / PPM_PER_ONE * self->drift_ppm +
+           divide_down(subsecond_drift(self, elapsed_us), PPM_PER_ONE);
 }
 
-int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
+int64_t node_clock_to_cluster(const struct node_clock *self, int64_t local_us) {
     /* Find the smallest t with t * rate + fraction >= local_elapsed_us * 10^6, without overflow. */
-    if (local_us == TIME_PAST || local_us == TIME_NEVER)
+    if (local_us == TIME_DISTANT_PAST || local_us == TIME_NEVER)
         return local_us;
 
-    const int64_t local_elapsed_us = local_us - self->local_us, rate = PPM_PER_ONE + self->ppm;
-    if (self->ppm == 0)
+    const int64_t local_elapsed_us = local_us - self->local_us,
+                  rate = PPM_PER_ONE + self->drift_ppm;
+    if (self->drift_ppm == 0)
         return self->cluster_us + local_elapsed_us;
 
     /* (local_elapsed_us * 10^6 - fraction) / rate, rounded up; -divide_down(-x) rounds x up. */
@@ -42,10 +44,10 @@ int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
 }
 
 void node_clock_set_rate(struct node_clock *self, int64_t cluster_now_us, int32_t ppm) {
-    const int64_t gained = gain(self, cluster_now_us - self->cluster_us);
-    self->local_us = node_clock_local(self, cluster_now_us);
+    const int64_t gained = subsecond_drift(self, cluster_now_us - self->cluster_us);
+    self->local_us = node_clock_to_local(self, cluster_now_us);
     /* local_us includes the whole microseconds of `gained`; store the remainder. */
     self->fraction = (uint32_t)(gained - divide_down(gained, PPM_PER_ONE) * PPM_PER_ONE);
     self->cluster_us = cluster_now_us;
-    self->ppm = ppm;
+    self->drift_ppm = ppm;
 }

@@ -18,17 +18,17 @@
 
 /* Returns the nodes that have to agree. */
 static struct node_set relevant_nodes(const struct state *state, struct node_set among) {
-    return set_intersect(state_must_know_leader(state, among), state_running(state));
+    return set_intersect(state_nodes_needing_leader(state, among), state_running(state));
 }
 
 struct node_set agreement_reachable_from(const struct state *state, uint8_t leader) {
-    const struct node_set awake = state_running(state);
-    struct node_set reached = set_intersect(awake, set_of(leader)), before = SET_EMPTY;
+    const struct node_set running = state_running(state);
+    struct node_set reached = set_intersect(running, set_of(leader)), before = SET_EMPTY;
     while (!set_equal(reached, before)) {
         before = reached;
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (set_has(before, node))
-                reached = set_union(reached, set_minus(awake, state->cuts.blocked[node]));
+                reached = set_union(reached, set_minus(running, state->cuts.blocked[node]));
         }
     }
 
@@ -69,8 +69,8 @@ int64_t agreement_rejoined_us(const struct state *state, uint8_t node) {
 }
 
 /* Returns the silent nodes in `relevant` that were revived too recently to be assumed to agree. */
-static struct node_set rejoining(const struct state *state, struct node_set relevant,
-                                 int64_t now_us) {
+static struct node_set rejoining_nodes(const struct state *state, struct node_set relevant,
+                                       int64_t now_us) {
     struct node_set found = set_intersect(relevant, state_non_reporting(state, now_us));
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (agreement_rejoined_us(state, node) <= now_us)
@@ -83,7 +83,7 @@ static struct node_set rejoining(const struct state *state, struct node_set rele
 bool agreement_holds(const struct state *state, struct node_set among, int64_t now_us,
                      int64_t *recheck_us) {
     const struct node_set relevant = relevant_nodes(state, among),
-                          late = rejoining(state, relevant, now_us);
+                          late = rejoining_nodes(state, relevant, now_us);
     const uint8_t leader = state_leader(state, now_us),
                   named = state_agreed_leader(state, among, now_us);
 
@@ -99,8 +99,8 @@ bool agreement_holds(const struct state *state, struct node_set among, int64_t n
            set_is_empty(in_non_follower_role(state, relevant, now_us));
 }
 
-void agreement_add_caveat(const struct state *state, struct node_set among, int64_t now_us,
-                          struct text *out) {
+void agreement_append_caveat(const struct state *state, struct node_set among, int64_t now_us,
+                             struct text *out) {
     const struct node_set relevant = relevant_nodes(state, among);
     const struct node_set silent = set_intersect(relevant, state_non_reporting(state, now_us));
     if (set_is_empty(silent))
@@ -108,51 +108,51 @@ void agreement_add_caveat(const struct state *state, struct node_set among, int6
 
     /* List the nodes, unless all followers are silent. */
     if (set_equal(silent, set_minus(relevant, state_leaders(state, now_us))))
-        text_add(out, " (no node reports whom it follows)");
+        text_append(out, " (no node reports whom it follows)");
     else
-        text_addf(out, " (not checked, as they do not report whom they follow: %s)",
-                  short_set(silent).data);
+        text_appendf(out, " (not checked, as they do not report whom they follow: %s)",
+                     short_set(silent).data);
 }
 
 /* Returns the nodes in `relevant` that are not silent and do not follow `leader`. */
-static struct node_set dissenting(const struct state *state, struct node_set relevant,
-                                  uint8_t leader, int64_t now_us) {
+static struct node_set dissenting_nodes(const struct state *state, struct node_set relevant,
+                                        uint8_t leader, int64_t now_us) {
     struct node_set found = set_minus(relevant, state_non_reporting(state, now_us));
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (state_leads_with(state, state_accepted_leader(state, node, now_us), leader))
+        if (state_is_same_leader_group(state, state_accepted_leader(state, node, now_us), leader))
             found = set_without(found, node);
     }
 
     return found;
 }
 
-void agreement_add_reasons(const struct state *state, struct node_set among, int64_t now_us,
-                           struct text *out) {
+void agreement_append_reasons(const struct state *state, struct node_set among, int64_t now_us,
+                              struct text *out) {
     const struct node_set relevant = relevant_nodes(state, among);
     const uint8_t leader = state_leader(state, now_us);
     if (set_is_empty(relevant))
-        text_add(out, "; none of the relevant nodes is running");
+        text_append(out, "; none of the relevant nodes is running");
     if (leader == NODE_NONE || state->node[leader].paused)
         return;
 
-    const struct node_set dissenters = dissenting(state, relevant, leader, now_us);
+    const struct node_set dissenters = dissenting_nodes(state, relevant, leader, now_us);
     const struct node_set unreachable =
         set_minus(set_minus(relevant, dissenters), agreement_reachable_from(state, leader));
     const struct node_set wrong_role = in_non_follower_role(state, relevant, now_us);
-    const struct node_set late = set_minus(rejoining(state, relevant, now_us), wrong_role);
+    const struct node_set late = set_minus(rejoining_nodes(state, relevant, now_us), wrong_role);
     if (!set_is_empty(dissenters))
-        text_addf(out, "; not acknowledged by %s", short_set(dissenters).data);
+        text_appendf(out, "; not acknowledged by %s", short_set(dissenters).data);
     if (!set_is_empty(unreachable))
-        text_addf(out, "; it cannot reach %s", short_set(unreachable).data);
+        text_appendf(out, "; it cannot reach %s", short_set(unreachable).data);
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(wrong_role, node))
-            text_addf(out, "; %s is %s", node_name(node), state->node[node].role_name);
+            text_appendf(out, "; %s is %s", node_name(node), state->node[node].role_name);
     }
 
     if (!set_is_empty(late)) {
         const uint8_t node = set_first(late);
-        text_addf(
+        text_appendf(
             out, "; %s names no leader, and is assumed to agree only %s after its revival",
             node_name(node),
             short_time(agreement_rejoined_us(state, node) - state->node[node].revived_us).data);
@@ -167,13 +167,14 @@ struct node_set agreement_dissenting_non_voters(const struct state *state, struc
     if (leader == NODE_NONE)
         return SET_EMPTY;
 
-    return set_union(dissenting(state, non_voters, leader, now_us),
+    return set_union(dissenting_nodes(state, non_voters, leader, now_us),
                      set_minus(non_voters, agreement_reachable_from(state, leader)));
 }
 
-void agreement_add_dissenting_non_voters(const struct state *state, struct node_set among,
-                                         struct node_set named, int64_t now_us, struct text *out) {
+void agreement_append_dissenting_non_voters(const struct state *state, struct node_set among,
+                                            struct node_set named, int64_t now_us,
+                                            struct text *out) {
     const struct node_set dissenters = agreement_dissenting_non_voters(state, among, named, now_us);
     if (!set_is_empty(dissenters))
-        text_addf(out, "; not followed by %s", short_set(dissenters).data);
+        text_appendf(out, "; not followed by %s", short_set(dissenters).data);
 }

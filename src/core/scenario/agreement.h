@@ -22,12 +22,12 @@ bool agreement_holds(const struct state *state, struct node_set among, int64_t n
                      int64_t *recheck_us);
 
 /* Appends " (...)" listing the nodes whose agreement was only assumed, if any. */
-void agreement_add_caveat(const struct state *state, struct node_set among, int64_t now_us,
-                          struct text *out);
+void agreement_append_caveat(const struct state *state, struct node_set among, int64_t now_us,
+                             struct text *out);
 
 /* Appends "; ..." for each reason why the nodes in `among` do not agree. */
-void agreement_add_reasons(const struct state *state, struct node_set among, int64_t now_us,
-                           struct text *out);
+void agreement_append_reasons(const struct state *state, struct node_set among, int64_t now_us,
+                              struct text *out);
 
 /* Returns the non-voters in `named` that do not follow the agreed leader or are unreachable from
  * it.  Learners and other non-voters count only if the condition names them. */
@@ -35,5 +35,6 @@ struct node_set agreement_dissenting_non_voters(const struct state *state, struc
                                                 struct node_set named, int64_t now_us);
 /* Appends "; not followed by ..." for the result of agreement_dissenting_non_voters(), unless it is
  * empty. */
-void agreement_add_dissenting_non_voters(const struct state *state, struct node_set among,
-                                         struct node_set named, int64_t now_us, struct text *out);
+void agreement_append_dissenting_non_voters(const struct state *state, struct node_set among,
+                                            struct node_set named, int64_t now_us,
+                                            struct text *out);

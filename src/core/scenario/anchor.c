@@ -18,7 +18,7 @@
  * They do in a repair, in a command that completes a `revive`, and in the `wipe` of the sequence
  * `kill leader`, `wipe leader`, `revive leader`. */
 static bool refers_to_earlier_target(const struct anchor *self, const struct command *command,
-                                     const struct unresolved *selectors) {
+                                     const struct unresolved_args *selectors) {
     const struct command_info *info = command_info_of(command);
     if (info->completes_revive != NULL)
         return self->has_revived && info->completes_revive(command);
@@ -60,14 +60,14 @@ static void move_to(struct anchor *self, const struct state *state, uint8_t lead
     self->is_deposed = false;
     self->participation = participation_current(state);
     self->partitioned = SET_EMPTY;
-    self->stale = state->has_many_leaders
+    self->stale = state->is_multi_primary
                       ? SET_EMPTY
                       : set_without(state_leaders(state, state->now_us), leader);
 }
 
 uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us) {
     const uint8_t leader = state_leader(state, now_us);
-    if (state->has_many_leaders)
+    if (state->is_multi_primary)
         return leader;
 
     const struct node_set untargeted =
@@ -85,9 +85,9 @@ uint8_t anchor_leader(const struct anchor *self, const struct state *state, int6
     return is_competing ? anchor : leader;
 }
 
-void anchor_on_command(struct anchor *self, const struct command *command,
-                       const struct unresolved *selectors, const struct state *state,
-                       const struct selector_context *current) {
+void anchor_handle_command(struct anchor *self, const struct command *command,
+                           const struct unresolved_args *selectors, const struct state *state,
+                           const struct selector_context *current) {
     const uint8_t leader = current->leader;
     const bool is_follow_up = refers_to_earlier_target(self, command, selectors);
     if (command_disturbs(command) && command_info_of(command)->completes_revive == NULL)
@@ -103,7 +103,7 @@ void anchor_on_command(struct anchor *self, const struct command *command,
         return;
 
     /* The command's target argument is not affected by the fault. */
-    struct unresolved targeted = *selectors;
+    struct unresolved_args targeted = *selectors;
     if (command_target_selector(command, selectors) != 0)
         targeted.selectors[NODE_LIST_TARGET] = 0;
 
@@ -121,7 +121,8 @@ void anchor_on_command(struct anchor *self, const struct command *command,
 }
 
 void anchor_adjust_context(const struct anchor *self, const struct command *command,
-                           const struct unresolved *selectors, struct selector_context *context) {
+                           const struct unresolved_args *selectors,
+                           struct selector_context *context) {
     context->anchor = set_first(self->node);
     context->participation = self->participation;
     if (!refers_to_earlier_target(self, command, selectors))
@@ -137,8 +138,8 @@ void anchor_adjust_context(const struct anchor *self, const struct command *comm
         context->store_leader = self->targeted_store_leader;
 }
 
-void anchor_on_condition(struct anchor *self, const struct unresolved *selectors,
-                         const struct state *state, int64_t now_us) {
+void anchor_handle_condition(struct anchor *self, const struct unresolved_args *selectors,
+                             const struct state *state, int64_t now_us) {
     if (!set_is_empty(self->node) || !selectors_in_use(selectors, SELECTORS_NEED_LEADER))
         return;
 
@@ -147,7 +148,7 @@ void anchor_on_condition(struct anchor *self, const struct unresolved *selectors
         move_to(self, state, leader);
 }
 
-void anchor_on_event(struct anchor *self, const struct state *state) {
+void anchor_handle_event(struct anchor *self, const struct state *state) {
     const uint8_t anchor = set_first(self->node);
     const struct node_set all = set_all(state->elect.nodes);
     self->down = state_down(state);

@@ -74,17 +74,17 @@ static const char *nearest_role(const struct condition *self) {
                : NULL;
 }
 
-bool condition_is_known(const struct condition *self, const struct subject *subject,
-                        struct statement_error *error) {
-    if (!subject_has_condition(subject, self, error))
+bool condition_check_known(const struct condition *self, const struct subject *subject,
+                           struct statement_error *error) {
+    if (!subject_check_condition(subject, self, error))
         return false;
     if (self->custom_role[0] == '\0' || subject->reports_roles)
         return true;
 
     struct text known = text_local(STATEMENT_MESSAGE_BYTES);
     for (int i = 0; i < STANDARD_ROLE_COUNT; i++) {
-        text_add_separator(&known, i, STANDARD_ROLE_COUNT, " or ");
-        text_add(&known, roles[i].word);
+        text_append_separator(&known, i, STANDARD_ROLE_COUNT, " or ");
+        text_append(&known, roles[i].word);
     }
 
     const char *nearest = nearest_role(self);
@@ -200,7 +200,8 @@ static bool read_arguments(struct reader *in, struct condition *out) {
         return reader_word(in, "<") && reader_symbolic_duration(in, &out->limit);
     case ARGUMENTS_PROPERTY:
         out->property = PROPERTY_COUNT; /* any property */
-        for (enum property i = 0; i < properties_in_use() && out->property == PROPERTY_COUNT; i++) {
+        for (enum property i = 0; i < property_count_in_use() && out->property == PROPERTY_COUNT;
+             i++) {
             if (reader_word(in, property_name(i)))
                 out->property = i;
         }
@@ -226,7 +227,7 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
     if (for_error != NULL && reader_word_equals(in, "for"))
         return reader_fail_with(in, for_error);
 
-    if (condition_has(out, CHECKS_HISTORY)) {
+    if (condition_has_flag(out, CHECKS_HISTORY)) {
         if (!in_expect)
             return true;
 
@@ -235,7 +236,7 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
     }
 
     /* A duration of 0 encodes `never leader` without `for`, so `for 0` is rejected. */
-    if (condition_has(out, IS_INVARIANT)) {
+    if (condition_has_flag(out, IS_INVARIANT)) {
         out->is_sustained = true;
         if (!reader_word(in, "for"))
             return true;
@@ -247,7 +248,7 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
         return reader_fail_with(
             in, "only `expect` has a `within`: this statement waits until the condition is true");
 
-    const bool needs_for = condition_has(out, NEEDS_FOR);
+    const bool needs_for = condition_has_flag(out, NEEDS_FOR);
     const bool has_within = in_expect && !needs_for && reader_word(in, "within");
     out->is_sustained = !has_within && for_error == NULL && reader_word(in, "for");
     out->has_within = in_expect && !out->is_sustained;
@@ -264,19 +265,19 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
 
 /* Returns the keyword of the nth condition if it is allowed in `place`, and otherwise "". */
 static const char *keyword_in(enum condition_place place, int nth) {
-    const struct condition_info *info = subjects_condition(nth);
+    const struct condition_info *info = subjects_condition_at(nth);
     return place == CONDITION_IN_EXPECT || (info->flags & EXPECT_ONLY) == 0 ? info->keyword : "";
 }
 
-/* Reads a condition's keyword and returns its index for subjects_condition(), or -1.  The first
+/* Reads a condition's keyword and returns its index for subjects_condition_at(), or -1.  The first
  * word is read separately, because several keywords share one, such as `no`. */
 static int read_keyword(struct reader *in, enum condition_place place) {
     struct text first = text_local(STATEMENT_MESSAGE_BYTES);
-    text_add_n(&first, in->text + in->word_start, in->word_end - in->word_start);
-    text_add_char(&first, ' ');
+    text_append_n(&first, in->text + in->word_start, in->word_end - in->word_start);
+    text_append_char(&first, ' ');
     bool has_read_first = false;
 
-    for (int nth = 0; subjects_condition(nth) != NULL; nth++) {
+    for (int nth = 0; subjects_condition_at(nth) != NULL; nth++) {
         const char *keyword = keyword_in(place, nth), *skipped;
         if (text_starts_with(keyword, first.data)) {
             if (!has_read_first)
@@ -302,7 +303,7 @@ bool condition_read(struct reader *in, enum condition_place place, struct condit
     if (nth >= 0) {
         out->kind = nth + 1 < CONDITION_CUSTOM ? (enum condition_kind)(nth + 1) : CONDITION_CUSTOM;
         if (out->kind == CONDITION_CUSTOM)
-            out->custom_info = subjects_condition(nth);
+            out->custom_info = subjects_condition_at(nth);
         return (read_arguments(in, out) && read_duration(in, in_expect, out)) || reader_fail(in);
     }
 
@@ -326,7 +327,7 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
     *out = statement.condition;
     *error = in.error;
 
-    return read && statement_check(&statement, nodes, error);
+    return read && statement_check_nodes(&statement, nodes, error);
 }
 
 int64_t condition_duration_us(const struct condition *self, const struct state *state) {
@@ -336,28 +337,28 @@ int64_t condition_duration_us(const struct condition *self, const struct state *
 
 void condition_print(const struct condition *self, struct text *out) {
     const enum condition_arguments arguments = condition_info_of(self)->arguments;
-    text_add(out, condition_info_of(self)->keyword);
+    text_append(out, condition_info_of(self)->keyword);
     node_list_print(self->who, self->selectors.selectors[WHO], out);
     if (is_specified(self, AMONG)) {
-        text_add(out, " in");
+        text_append(out, " in");
         node_list_print(self->among, self->selectors.selectors[AMONG], out);
     }
 
     if (arguments == ARGUMENTS_ROLE)
-        text_addf(out, " %s",
-                  self->custom_role[0] != '\0' ? self->custom_role : roles[self->role].word);
+        text_appendf(out, " %s",
+                     self->custom_role[0] != '\0' ? self->custom_role : roles[self->role].word);
     if (arguments == ARGUMENTS_TEXT)
-        reader_print_quoted(self->text, out);
+        reader_append_quoted(self->text, out);
     if (arguments == ARGUMENTS_TERM)
-        text_addf(out, is_specified(self, WHO) ? " >= %u" : " %u", self->term);
+        text_appendf(out, is_specified(self, WHO) ? " >= %u" : " %u", self->term);
     if (arguments == ARGUMENTS_PROPERTY && self->property != PROPERTY_COUNT)
-        text_addf(out, " %s", property_name(self->property));
+        text_appendf(out, " %s", property_name(self->property));
     if (arguments == ARGUMENTS_LIMIT)
-        text_addf(out, " < %s", short_symbolic_duration(self->limit).data);
+        text_appendf(out, " < %s", short_symbolic_duration(self->limit).data);
     if (arguments == ARGUMENTS_DURATION)
-        text_addf(out, " %s", short_symbolic_duration(self->limit).data);
+        text_appendf(out, " %s", short_symbolic_duration(self->limit).data);
     if (self->is_sustained && !condition_is_endless(self))
-        text_addf(out, " for %s", short_symbolic_duration(self->duration).data);
+        text_appendf(out, " for %s", short_symbolic_duration(self->duration).data);
 }
 
 /* ---- watching -------------------------------------------------------------------------------- */
@@ -371,7 +372,7 @@ static uint64_t count_violations(const struct state *state) {
 
 void condition_watch_init(struct condition_watch *self, const struct state *state) {
     *self = (struct condition_watch){ .rejected_writes = state->rejected_writes,
-                                      .total_violations = count_violations(state),
+                                      .total_violation_count = count_violations(state),
                                       .outages_from_us = state->now_us };
     memcpy(self->violations, state->violation_counts, sizeof self->violations);
     condition_watch_reset(self);
@@ -402,8 +403,8 @@ static const struct condition_health *health_checks(const struct state *state) {
     return subject_scenario_of(state->subject)->health;
 }
 
-void condition_on_event(struct condition_watch *self, const struct state *state) {
-    anchor_on_event(&self->anchor, state);
+void condition_handle_event(struct condition_watch *self, const struct state *state) {
+    anchor_handle_event(&self->anchor, state);
 
     struct outage last = state->availability.last_outage;
     if (meter_of(state)->replaces_outages)
@@ -474,7 +475,7 @@ static enum condition_forecast custom_forecast(const struct condition *self,
 bool condition_prepare(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us, struct command *out) {
     if (evaluator_of(condition)->prepare != NULL) {
-        anchor_on_condition(&self->anchor, &condition->selectors, state, now_us);
+        anchor_handle_condition(&self->anchor, &condition->selectors, state, now_us);
         const struct condition_query query = query_of(condition, self, state, now_us);
         return evaluator_of(condition)->prepare(&query, self, out);
     }
@@ -499,8 +500,8 @@ static void record_expected_role(struct condition_watch *self, struct node_set w
     }
 }
 
-struct node_set condition_in_expected_role(const struct condition_watch *self,
-                                           const struct state *state) {
+struct node_set condition_nodes_in_expected_role(const struct condition_watch *self,
+                                                 const struct state *state) {
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const char *role = self->expected_role[node];
@@ -511,8 +512,8 @@ struct node_set condition_in_expected_role(const struct condition_watch *self,
     return found;
 }
 
-void condition_on_decided(struct condition_watch *self, const struct condition *condition,
-                          const struct state *state, int64_t now_us) {
+void condition_handle_result(struct condition_watch *self, const struct condition *condition,
+                             const struct state *state, int64_t now_us) {
     self->rejected_writes = state->rejected_writes;
     self->has_requested_measurement = false;
     if (condition->kind == CONDITION_OUTAGE)
@@ -529,7 +530,7 @@ void condition_on_decided(struct condition_watch *self, const struct condition *
     if (condition->kind != CONDITION_VIOLATION)
         return;
 
-    self->total_violations = count_violations(state);
+    self->total_violation_count = count_violations(state);
     if (condition->property != PROPERTY_COUNT)
         self->violations[condition->property] = state->violation_counts[condition->property];
 }
@@ -571,14 +572,14 @@ static struct node_set acting_leaders(const struct condition *self,
 /* Returns true if `leader` is awake and leads, and no other awake leader has the same or a later
  * term. */
 static bool is_sole_leader(const struct state *state, uint8_t leader, int64_t now_us) {
-    const struct node_set awake = state_running_leaders(state, now_us);
+    const struct node_set running = state_running_leaders(state, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (node != leader && set_has(awake, node) &&
+        if (node != leader && set_has(running, node) &&
             state->node[node].lease_term >= state->node[leader].lease_term)
             return false;
     }
 
-    return set_has(awake, leader);
+    return set_has(running, leader);
 }
 
 /* Returns true if all `primaries` still lead and no competing group of primaries has split off. */
@@ -629,7 +630,7 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
 
     const struct availability availability = state_availability(state, now_us);
 
-    /* All outages have ended, and condition_on_event() has recorded the longest. */
+    /* All outages have ended, and condition_handle_event() has recorded the longest. */
     if (!availability_is_down(&availability))
         return watch->outage;
 
@@ -640,7 +641,8 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
 }
 
 /* Returns true if the condition holds at this instant, ignoring its duration.  Sets
- * watch->recheck_us if the result may change at a time that state_next_change() does not cover. */
+ * watch->recheck_us if the result may change at a time that state_next_change_us() does not cover.
+ */
 static bool holds(const struct condition *self, struct condition_watch *watch,
                   const struct state *state, int64_t now_us) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
@@ -670,7 +672,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_NEVER:
         return set_is_empty(leaders); /* the selectors may match no node until the end */
     case CONDITION_STABLE:
-        if (state->has_many_leaders)
+        if (state->is_multi_primary)
             return are_primaries_stable(state, watch->primaries);
         return watch->leader != NODE_NONE && is_sole_leader(state, watch->leader, now_us);
     case CONDITION_AGREEMENT:
@@ -698,7 +700,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_LEASE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const int64_t lease_us = state->node[node].lease_until_us;
-            if (lease_us == TIME_PAST || lease_us == TIME_NEVER)
+            if (lease_us == TIME_DISTANT_PAST || lease_us == TIME_NEVER)
                 continue; /* no lease, or an unlimited one */
             if (lease_us - now_us < limit_us)
                 return true;
@@ -709,7 +711,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return false;
     case CONDITION_VIOLATION:
         if (self->property == PROPERTY_COUNT)
-            return count_violations(state) > watch->total_violations;
+            return count_violations(state) > watch->total_violation_count;
         return state->violation_counts[self->property] > watch->violations[self->property];
     case CONDITION_WRITE_REFUSED:
         return state->rejected_writes > watch->rejected_writes;
@@ -743,9 +745,9 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     UNREACHABLE();
 }
 
-/* Returns the time until which the condition may rest on stale or assumed reports, or TIME_PAST.
- * Polled roles are stale from a fault until the next poll.  A starting program is assumed to be a
- * follower in its old term until it responds. */
+/* Returns the time until which the condition may rest on stale or assumed reports, or
+ * TIME_DISTANT_PAST. Polled roles are stale from a fault until the next poll.  A starting program
+ * is assumed to be a follower in its old term until it responds. */
 static int64_t stale_until_us(const struct condition *self, const struct state *state,
                               int64_t now_us) {
     const struct subject *subject = state->subject;
@@ -755,15 +757,15 @@ static int64_t stale_until_us(const struct condition *self, const struct state *
         const bool depends_on_roles =
             is_reported || self->kind == CONDITION_LEADER || self->kind == CONDITION_AGREEMENT ||
             self->kind == CONDITION_READY || self->kind == CONDITION_SINGLE;
-        return depends_on_roles ? state->disturbed_us + FRESH_ROLES_US : TIME_PAST;
+        return depends_on_roles ? state->disturbed_us + FRESH_ROLES_US : TIME_DISTANT_PAST;
     }
 
     if (!subject->speaks_node_protocol)
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
     if (self->kind == CONDITION_AGREEMENT && !set_is_empty(state_non_reporting(state, now_us)))
         return state->disturbed_us + state_propagation_us(state);
     if (!expects_status(self, STATUS_FOLLOWER) && self->kind != CONDITION_TERM)
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     int64_t last_start_us = 0;
     for (uint8_t node = 0; node < state->elect.nodes; node++)
@@ -789,15 +791,16 @@ static int64_t due_us(const struct condition *self, const struct condition_watch
 }
 
 /* Returns the nodes of a `ready` that fail the health check.  Requires watch->checks_health. */
-static struct node_set unhealthy(const struct condition *self, const struct condition_watch *watch,
-                                 const struct state *state, int64_t now_us) {
+static struct node_set unhealthy_nodes(const struct condition *self,
+                                       const struct condition_watch *watch,
+                                       const struct state *state, int64_t now_us) {
     return health_checks(state)->unhealthy(state, resolve(self, WHO, watch, state, now_us),
                                            watch->started_us, now_us);
 }
 
 int64_t condition_poll(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
-    anchor_on_condition(&self->anchor, &condition->selectors, state, now_us);
+    anchor_handle_condition(&self->anchor, &condition->selectors, state, now_us);
     if (evaluator_of(condition)->poll != NULL) {
         const struct condition_query query = query_of(condition, self, state, now_us);
         return evaluator_of(condition)->poll(&query, self);
@@ -826,7 +829,7 @@ int64_t condition_poll(struct condition_watch *self, const struct condition *con
 
     /* Health checks take time, so with `for` they only need to pass by the end. */
     if (true_us <= now_us && self->checks_health)
-        return set_is_empty(unhealthy(condition, self, state, now_us)) ? now_us : TIME_NEVER;
+        return set_is_empty(unhealthy_nodes(condition, self, state, now_us)) ? now_us : TIME_NEVER;
     if (true_us <= now_us)
         return true_us;
 
@@ -858,7 +861,7 @@ bool condition_is_unsatisfiable(const struct condition_watch *self,
 
 int64_t condition_recheck_us(const struct condition_watch *self, const struct state *state,
                              int64_t now_us) {
-    const int64_t change_us = state_next_change(state, now_us);
+    const int64_t change_us = state_next_change_us(state, now_us);
     return self->recheck_us > now_us ? time_min(self->recheck_us, change_us) : change_us;
 }
 
@@ -897,7 +900,8 @@ struct condition_interval condition_failure_interval(const struct condition *sel
                                                      const struct state *state, int64_t from_us,
                                                      int64_t now_us) {
     const struct condition_interval not_timing_related = { .needs_leader = false };
-    const bool needs_leader = self->kind == CONDITION_NONE || condition_has(self, NEEDS_LEADER);
+    const bool needs_leader =
+        self->kind == CONDITION_NONE || condition_has_flag(self, NEEDS_LEADER);
     const enum condition_forecast forecast = custom_forecast(self, watch, state, now_us);
     if (forecast == FORECAST_FAILING || forecast == FORECAST_FAILED ||
         needs_broken_node(self, watch, state, now_us))
@@ -928,15 +932,15 @@ struct condition_interval condition_failure_interval(const struct condition *sel
 static void describe_leaders(const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set leaders = state_leaders(state, now_us);
     if (set_is_empty(leaders))
-        text_add(out, "nobody leads");
+        text_append(out, "nobody leads");
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(leaders, node))
             continue;
-        text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
+        text_appendf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
         term_describe(" in ", state->node[node].lease_term, out);
         if (state->node[node].paused)
-            text_add(out, " but is paused");
+            text_append(out, " but is paused");
     }
 }
 
@@ -948,7 +952,7 @@ static void explain_leader(const struct condition *self, const struct condition_
     const struct node_set among = resolve(self, AMONG, watch, state, now_us);
     const struct node_set stale = set_intersect(set_intersect(leaders, among), anchor->stale);
     if (!set_is_empty(stale))
-        text_addf(out, "; %s led already before the fault", short_set(stale).data);
+        text_appendf(out, "; %s led already before the fault", short_set(stale).data);
 
     const uint8_t old = set_first(set_minus(anchor->node, among));
     if (self->selectors.selectors[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed ||
@@ -959,24 +963,24 @@ static void explain_leader(const struct condition *self, const struct condition_
      * lead. */
     const bool has_stepped_down = self->is_sustained && set_is_empty(leaders) &&
                                   now_us > watch->started_us && state->node[old].live &&
-                                  state->node[old].revived_us != TIME_PAST;
+                                  state->node[old].revived_us != TIME_DISTANT_PAST;
     if (set_has(leaders, old))
-        text_add(out, "; the old leader has taken the lead back, which is right only where "
-                      "preemption is intended");
+        text_append(out, "; the old leader has taken the lead back, which is right only where "
+                         "preemption is intended");
     else if (has_stepped_down)
-        text_addf(
+        text_appendf(
             out,
             "; the new leader gave up after the old leader %s had returned, as with preemption",
             node_name(old));
 }
 
-static void add_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
-                          struct text *out) {
+static void append_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
+                             struct text *out) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(nodes, node))
             continue;
 
-        text_add(out, "; ");
+        text_append(out, "; ");
         health_checks(state)->describe(state, node, now_us, out);
     }
 }
@@ -993,65 +997,65 @@ void condition_explain(const struct condition *self, const struct condition_watc
     const struct node_set leaders = state_leaders(state, now_us);
     const struct selector_context context = context_of(watch, state, now_us);
     if (is_met && self->kind == CONDITION_AGREEMENT)
-        agreement_add_caveat(state, among, now_us, out);
+        agreement_append_caveat(state, among, now_us, out);
     if (is_met)
         return;
 
     const struct condition_query query = query_of(self, watch, state, now_us);
     const struct condition_evaluator *evaluator = evaluator_of(self);
-    if (evaluator->explain != NULL && condition_has(self, HAS_CUSTOM_EXPLANATION)) {
-        text_add(out, " (");
+    if (evaluator->explain != NULL && condition_has_flag(self, HAS_CUSTOM_EXPLANATION)) {
+        text_append(out, " (");
         evaluator->explain(&query, watch, out);
-        text_add_char(out, ')');
+        text_append_char(out, ')');
         return;
     }
 
     if (has_empty_list(who, among) && set_is_empty(watch->anchor.node)) {
-        text_add(out, " (selectors like `others` match no node until there has been a leader)");
+        text_append(out, " (selectors like `others` match no node until there has been a leader)");
         return;
     }
 
-    text_add(out, " (");
+    text_append(out, " (");
     describe_leaders(state, now_us, out);
     if (has_empty_list(who, among))
-        text_addf(out, "; its selectors match no node%s",
-                  selectors_have_empty_minority(&context, &self->selectors) ? NO_MINORITY_HINT
-                                                                            : "");
+        text_appendf(out, "; its selectors match no node%s",
+                     selectors_have_empty_minority(&context, &self->selectors) ? NO_MINORITY_HINT
+                                                                               : "");
     else if (is_unelectable_group(self, state, among))
-        text_addf(out, "; this tests nothing, as %s cannot lead", short_names(among).data);
+        text_appendf(out, "; this tests nothing, as %s cannot lead", short_names(among).data);
     if (self->kind == CONDITION_AGREEMENT)
-        agreement_add_reasons(state, among, now_us, out);
-    agreement_add_dissenting_non_voters(state, among, self->among, now_us, out);
+        agreement_append_reasons(state, among, now_us, out);
+    agreement_append_dissenting_non_voters(state, among, self->among, now_us, out);
     if (self->kind == CONDITION_LEADER)
         explain_leader(self, watch, state, now_us, out);
 
     if (self->kind == CONDITION_READY && watch->checks_health)
-        add_unhealthy(state, unhealthy(self, watch, state, now_us), now_us, out);
+        append_unhealthy(state, unhealthy_nodes(self, watch, state, now_us), now_us, out);
     else if (self->kind == CONDITION_READY)
-        recovery_add_unready(state, who, now_us, out);
+        recovery_append_unready(state, who, now_us, out);
     else if (health_checks(state) != NULL &&
-             (self->kind == CONDITION_ROLE || condition_has(self, NEEDS_LEADER)))
-        add_unhealthy(state,
-                      set_intersect(set_intersect(who, state_running(state)),
-                                    health_checks(state)->broken(state, now_us)),
-                      now_us, out);
+             (self->kind == CONDITION_ROLE || condition_has_flag(self, NEEDS_LEADER)))
+        append_unhealthy(state,
+                         set_intersect(set_intersect(who, state_running(state)),
+                                       health_checks(state)->broken(state, now_us)),
+                         now_us, out);
     if (evaluator->explain != NULL && !has_empty_list(who, among))
         evaluator->explain(&query, watch, out);
 
     if (self->kind == CONDITION_NO_SPLIT_BRAIN &&
         condition_is_unsatisfiable(watch, self, state, now_us)) {
         const struct summary summary = summary_of(state, now_us);
-        text_add(out, "; ");
+        text_append(out, "; ");
         summary_describe_metric(&summary, SUMMARY_SPLIT_BRAIN, out);
     } else if (watch->has_requested_measurement) {
         meter_of(state)->explain(&query, watch, out);
     }
 
     if (self->kind == CONDITION_OUTAGE && state->availability.failovers.leader == NODE_NONE) {
-        text_add(out, "; no first leader was elected");
+        text_append(out, "; no first leader was elected");
     } else if (self->kind == CONDITION_OUTAGE) {
         const struct outage longest = longest_outage(watch, state, now_us);
-        text_addf(out, "; the cluster was down for %s", short_time(longest.length_us).data);
+        text_appendf(out, "; the cluster was down for %s", short_time(longest.length_us).data);
         outage_describe(&longest, out);
     }
 
@@ -1063,19 +1067,19 @@ void condition_explain(const struct condition *self, const struct condition_watc
             continue;
         if (self->kind == CONDITION_LEASE && set_has(leaders, node) &&
             node_state->lease_until_us != TIME_NEVER)
-            text_addf(out, "; its lease lasts %s",
-                      short_time(node_state->lease_until_us - now_us).data);
+            text_appendf(out, "; its lease lasts %s",
+                         short_time(node_state->lease_until_us - now_us).data);
         else if (self->kind == CONDITION_LEASE && set_has(leaders, node))
-            text_add(out, "; it reports no lease");
+            text_append(out, "; it reports no lease");
         else if (self->kind == CONDITION_ROLE || (self->kind == CONDITION_TERM && is_starting))
-            text_addf(out, "; %s is %s", name, role_of(state, node, now_us));
+            text_appendf(out, "; %s is %s", name, role_of(state, node, now_us));
         else if (self->kind == CONDITION_TERM && node_state->term == TERM_NONE)
-            text_addf(out, "; %s reports no term", name);
+            text_appendf(out, "; %s reports no term", name);
         else if (self->kind == CONDITION_TERM)
-            text_addf(out, "; %s is in term %s", name, short_term(node_state->term).data);
+            text_appendf(out, "; %s is in term %s", name, short_term(node_state->term).data);
     }
 
     if (nearest_role(self) != NULL)
-        text_addf(out, "; did you mean `%s`?", nearest_role(self));
-    text_add_char(out, ')');
+        text_appendf(out, "; did you mean `%s`?", nearest_role(self));
+    text_append_char(out, ')');
 }

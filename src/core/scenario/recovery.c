@@ -66,12 +66,12 @@ bool recovery_is_ready(const struct state *state, struct node_set nodes, int64_t
     return is_ready;
 }
 
-void recovery_add_unready(const struct state *state, struct node_set nodes, int64_t now_us,
-                          struct text *out) {
+void recovery_append_unready(const struct state *state, struct node_set nodes, int64_t now_us,
+                             struct text *out) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const char *reason =
             set_has(nodes, node) ? recovery_unready_reason(state, node, now_us) : NULL;
         if (reason != NULL)
-            text_addf(out, "; %s is %s", node_name(node), reason);
+            text_appendf(out, "; %s is %s", node_name(node), reason);
     }
 }

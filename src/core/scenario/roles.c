@@ -65,7 +65,7 @@ static struct selector_context roles_before(const struct role_tracker *self,
 /* Returns true if list number `list` of `selectors` will resolve to `nodes` when the scenario
  * runs. */
 static bool resolves_to(const struct role_tracker *self, const struct command *command,
-                        const struct unresolved *selectors, int list, struct node_set nodes,
+                        const struct unresolved_args *selectors, int list, struct node_set nodes,
                         const struct state *state) {
     const struct command nameless = without_names(command);
     struct selector_context context = roles_before(self, state, nodes);
@@ -75,7 +75,7 @@ static bool resolves_to(const struct role_tracker *self, const struct command *c
         context.followers = self->followers;
 
     struct anchor anchor = self->anchor;
-    anchor_on_command(&anchor, &nameless, selectors, state, &context);
+    anchor_handle_command(&anchor, &nameless, selectors, state, &context);
     anchor_adjust_context(&anchor, &nameless, selectors, &context);
     return set_equal(selectors_resolve(&context, selectors->selectors[list]), nodes);
 }
@@ -109,7 +109,7 @@ static uint16_t selectors_for(const struct role_tracker *self, const struct comm
     const bool has_no_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
 
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
-        const struct unresolved selectors = { .selectors = { choices[i] } };
+        const struct unresolved_args selectors = { .selectors = { choices[i] } };
         if (has_no_leader && selectors_in_use(&selectors, SELECTORS_NEED_LEADER))
             continue;
         if (resolves_to(self, command, &selectors, 0, nodes, state))
@@ -120,7 +120,7 @@ static uint16_t selectors_for(const struct role_tracker *self, const struct comm
 }
 
 /* Stores the lists of nodes that a command names, and returns their number. */
-static int lists_of(const struct command *command, struct node_set out[NODES_MAX]) {
+static int get_node_lists(const struct command *command, struct node_set out[NODES_MAX]) {
     if (command_affects_links(command)) {
         if (command->from == NODE_NONE || command->to == NODE_NONE)
             return 0;
@@ -155,8 +155,8 @@ static uint8_t find_implicit_group(const struct command *command, struct node_se
     return command->group_count > 1 && set_equal(named, set_all(nodes)) ? implicit_group : 0;
 }
 
-static struct unresolved selectors_of(const struct roles *roles) {
-    struct unresolved selectors = { .selectors = { 0 } };
+static struct unresolved_args selectors_of(const struct roles *roles) {
+    struct unresolved_args selectors = { .selectors = { 0 } };
     for (int i = 0; i < NODES_MAX; i++)
         selectors.selectors[i] = roles->selectors[i];
     return selectors;
@@ -167,7 +167,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
     const struct roles by_name = { .leader = self->leader, .is_approximate = true };
     struct roles roles = { .leader = self->leader };
     struct node_set list[NODES_MAX];
-    const int count = lists_of(command, list);
+    const int count = get_node_lists(command, list);
     if (repairs_all(command, state)) {
         roles.selectors[0] = SELECTOR(ALL);
         return roles;
@@ -191,7 +191,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
     }
 
     /* A `leader` in one list moves the anchor for the other lists, too. */
-    const struct unresolved selectors = selectors_of(&roles);
+    const struct unresolved_args selectors = selectors_of(&roles);
     for (int i = 0; i < count; i++) {
         if (roles.selectors[i] != 0 && roles.selectors[i] != SELECTOR(ALL) &&
             !resolves_to(self, command, &selectors, i, list[i], state))
@@ -205,8 +205,8 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
 static void update_anchor(struct role_tracker *self, const struct roles *roles,
                           const struct command *command, const struct state *state) {
     struct node_set list[NODES_MAX], followers = SET_EMPTY;
-    const struct unresolved selectors = selectors_of(roles);
-    const int count = lists_of(command, list);
+    const struct unresolved_args selectors = selectors_of(roles);
+    const int count = get_node_lists(command, list);
     bool has_selectors = false;
     for (int i = 0; i < count; i++) {
         has_selectors |= roles->selectors[i] != 0;
@@ -216,18 +216,18 @@ static void update_anchor(struct role_tracker *self, const struct roles *roles,
 
     const struct command rewritten = has_selectors ? without_names(command) : *command;
     const struct selector_context before = roles_before(self, state, followers);
-    anchor_on_command(&self->anchor, &rewritten, &selectors, state, &before);
+    anchor_handle_command(&self->anchor, &rewritten, &selectors, state, &before);
 }
 
-struct roles role_tracker_on_event(struct role_tracker *self, const struct event *event,
-                                   const struct state *after) {
+struct roles role_tracker_handle_event(struct role_tracker *self, const struct event *event,
+                                       const struct state *after) {
     struct roles roles = { .implicit_group = 0 };
     if (event->kind == EVENT_COMMAND) {
         roles = find_roles(self, &event->command, after);
         update_anchor(self, &roles, &event->command, after);
     }
 
-    anchor_on_event(&self->anchor, after);
+    anchor_handle_event(&self->anchor, after);
     const uint8_t leader = anchor_leader(&self->anchor, after, event->t_us);
     self->leader = leader != NODE_NONE ? set_of(leader) : SET_EMPTY;
     self->followers = selector_follower_candidates(after, leader);
@@ -237,7 +237,7 @@ struct roles role_tracker_on_event(struct role_tracker *self, const struct event
 void roles_print(const struct roles *self, const struct command *command,
                  const struct trace_header *header, struct text *out) {
     struct command nameless = without_names(command);
-    struct unresolved selectors = { .selectors = { 0 } };
+    struct unresolved_args selectors = { .selectors = { 0 } };
     int count = 0;
     for (int i = 0; i < NODES_MAX; i++) {
         if (self->selectors[i] != 0)
@@ -253,7 +253,8 @@ void roles_print(const struct roles *self, const struct command *command,
     }
 }
 
-struct roles_warning roles_warning(const struct roles *self, const struct trace_header *header) {
+struct roles_warning roles_format_warning(const struct roles *self,
+                                          const struct trace_header *header) {
     /* The built-in election prefers its nodes in a fixed order, so its names mostly stay right. */
     if (!self->is_approximate || header->engine == ENGINE_SIM || header->subject->has_known_rules)
         return (struct roles_warning){ "" };

@@ -26,8 +26,8 @@
 #include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
 
-static const struct statement *current(const struct runner *self) {
-    return &self->lines[self->index].statement;
+static const struct statement *current_statement(const struct runner *self) {
+    return &self->lines[self->line_index].statement;
 }
 
 /* Converts a duration, which may be counted in timers (`2P`), to microseconds. */
@@ -38,15 +38,15 @@ static int64_t length_us(const struct runner *self, struct duration duration) {
 /* Returns when the current line is due.  Relative times count from the end of the previous line,
  * absolute times from the start of the scenario. */
 static int64_t due_us(const struct runner *self) {
-    const struct scenario_line *line = &self->lines[self->index];
+    const struct scenario_line *line = &self->lines[self->line_index];
     return (line->is_relative ? self->done_us : self->origin_us) + length_us(self, line->time);
 }
 
 /* Returns the context for resolving the current command's selectors, given `leader`. */
 static struct selector_context context_of(const struct runner *self, uint8_t leader) {
     struct selector_context context = selector_context_current(self->state, leader);
-    anchor_adjust_context(&self->watch.anchor, &current(self)->command, &current(self)->selectors,
-                          &context);
+    anchor_adjust_context(&self->watch.anchor, &current_statement(self)->command,
+                          &current_statement(self)->selectors, &context);
     return context;
 }
 
@@ -55,25 +55,25 @@ static struct selector_context context_of(const struct runner *self, uint8_t lea
 static int commands_of(const struct runner *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const struct selector_context context = context_of(self, leader);
-    return statement_commands(current(self), &context, out);
+    return statement_resolve_commands(current_statement(self), &context, out);
 }
 
 /* Returns true if the current command uses `minority`, but the cluster has none. */
 static bool has_empty_minority(const struct runner *self, uint8_t leader) {
     const struct selector_context context = context_of(self, leader);
-    return selectors_have_empty_minority(&context, &current(self)->selectors);
+    return selectors_have_empty_minority(&context, &current_statement(self)->selectors);
 }
 
 static void update_anchor(struct runner *self, uint8_t leader) {
-    const struct statement *statement = current(self);
+    const struct statement *statement = current_statement(self);
     const struct selector_context now = selector_context_current(self->state, leader);
-    anchor_on_command(&self->watch.anchor, &statement->command, &statement->selectors, self->state,
-                      &now);
+    anchor_handle_command(&self->watch.anchor, &statement->command, &statement->selectors,
+                          self->state, &now);
 }
 
 /* Returns the kind of event that confirms a command, or EVENT_COUNT if the command takes effect
  * immediately. */
-static enum event_kind effect_of(enum command_kind kind) {
+static enum event_kind confirming_event_kind(enum command_kind kind) {
     switch (kind) {
     case COMMAND_KILL:
     case COMMAND_CRASH:
@@ -101,11 +101,11 @@ static bool commands_equal(const struct command *a, const struct command *b) {
 }
 
 static bool is_in_riddle(const struct runner *self) {
-    return self->stage == STAGE_WATCH && current(self)->kind == STATEMENT_RIDDLE;
+    return self->stage == STAGE_WATCH && current_statement(self)->kind == STATEMENT_RIDDLE;
 }
 
 static bool is_last_page(const struct runner *self) {
-    for (int i = self->index; i < self->count; i++) {
+    for (int i = self->line_index; i < self->line_count; i++) {
         if (self->lines[i].statement.kind == STATEMENT_SAY)
             return false;
     }
@@ -120,7 +120,7 @@ static bool is_suspended(const struct runner *self) {
 void runner_start(struct runner *self, const struct scenario_line *lines, int count,
                   const struct state *state, int64_t now_us) {
     *self = (struct runner){
-        .lines = lines, .count = count, .state = state, .origin_us = now_us, .done_us = now_us
+        .lines = lines, .line_count = count, .state = state, .origin_us = now_us, .done_us = now_us
     };
     condition_watch_init(&self->watch, state);
 }
@@ -134,7 +134,7 @@ void runner_interrupt(struct runner *self) {
 /* Returns the last instant at which the current condition may come true.  "No deadline" is
  * TIME_NEVER - 1, so that callers can add 1. */
 static int64_t deadline_us(const struct runner *self) {
-    const struct condition *condition = &current(self)->condition;
+    const struct condition *condition = &current_statement(self)->condition;
     const int64_t wait_timeout_us = self->state->wait_timeout_us;
     const int64_t lag_us = condition_info_of(condition)->lag_us;
     const int64_t end_us = self->start_us + lag_us + condition_duration_us(condition, self->state);
@@ -145,7 +145,7 @@ static int64_t deadline_us(const struct runner *self) {
         return end_us + length_us(self, condition->limit) + wait_timeout_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
         return TIME_NEVER - 1;
-    if (current(self)->kind == STATEMENT_EXPECT)
+    if (current_statement(self)->kind == STATEMENT_EXPECT)
         return end_us;
 
     /* The user can skip a `wait` or a `riddle`, so only non-interactive runs need a limit. */
@@ -154,7 +154,7 @@ static int64_t deadline_us(const struct runner *self) {
 
 /* Evaluates the current condition, and sets self->satisfied_us once it is satisfied.  Events after
  * the deadline are ignored. */
-static void watch(struct runner *self, int64_t now_us) {
+static void poll_condition(struct runner *self, int64_t now_us) {
     if (self->stage != STAGE_WATCH || self->satisfied_us != TIME_NEVER)
         return;
 
@@ -162,8 +162,8 @@ static void watch(struct runner *self, int64_t now_us) {
     if (self->state->now_us > end_us)
         return;
 
-    self->satisfied_us = condition_poll(&self->watch, &current(self)->condition, self->state,
-                                        time_min(now_us, end_us));
+    self->satisfied_us = condition_poll(&self->watch, &current_statement(self)->condition,
+                                        self->state, time_min(now_us, end_us));
 }
 
 /* Returns true if the user has completed the current `ask`: either its effect is in place, or
@@ -172,22 +172,22 @@ static bool user_has_acted(const struct runner *self, const struct event *event)
     struct command requested[STATEMENT_COMMANDS_MAX];
     const int count = runner_requested_commands(self, requested);
     for (int i = 0; i < count; i++) {
-        const bool was_issued =
-            event != NULL && event->kind == EVENT_COMMAND &&
-            (effect_of(requested[i].kind) == EVENT_COUNT || command_is_deferred(&requested[i])) &&
-            commands_equal(&event->command, &requested[i]);
-        if (!was_issued && !state_reflects(self->state, &requested[i]))
+        const bool was_issued = event != NULL && event->kind == EVENT_COMMAND &&
+                                (confirming_event_kind(requested[i].kind) == EVENT_COUNT ||
+                                 command_is_deferred(&requested[i])) &&
+                                commands_equal(&event->command, &requested[i]);
+        if (!was_issued && !state_reflects_command(self->state, &requested[i]))
             return false;
     }
 
     return count > 0;
 }
 
-void runner_on_time(struct runner *self, int64_t now_us) {
+void runner_handle_time(struct runner *self, int64_t now_us) {
     if (is_suspended(self))
         return;
 
-    watch(self, now_us);
+    poll_condition(self, now_us);
     if (self->stage != STAGE_ASK || self->satisfied_us != TIME_NEVER)
         return;
 
@@ -197,28 +197,28 @@ void runner_on_time(struct runner *self, int64_t now_us) {
         return;
 
     /* Keep the sides of a partition fixed while the user cuts one link after another. */
-    if (self->ask_leader == NODE_NONE || current(self)->command.kind != COMMAND_PARTITION)
+    if (self->ask_leader == NODE_NONE || current_statement(self)->command.kind != COMMAND_PARTITION)
         update_anchor(self, leader);
     self->ask_leader = leader;
 }
 
 /* Returns true if the event confirms that its node has executed the submitted command. */
-static bool is_effect(const struct runner *self, const struct event *event) {
+static bool is_confirming_event(const struct runner *self, const struct event *event) {
     const enum command_kind kind = self->submitted.kind;
 
     /* An event that precedes the command does not count, unless it makes a repair unnecessary. */
     if (set_has(self->responding_nodes, event->node))
-        return (self->pending_commands <= 0 || command_has(&self->submitted, ENDS_FAULT)) &&
+        return (self->pending_commands <= 0 || command_has_trait(&self->submitted, ENDS_FAULT)) &&
                subject_scenario_of(self->state->subject)->is_response(&self->submitted, event);
 
     /* Each paused part of a node resumes with a separate event. */
     if (kind == COMMAND_RESUME)
         return (event->kind == EVENT_RESUME || event->kind == EVENT_CUSTOM) &&
                !set_has(state_resumable(self->state), event->node);
-    return event->kind == effect_of(kind);
+    return event->kind == confirming_event_kind(kind);
 }
 
-void runner_on_event(struct runner *self, const struct event *event) {
+void runner_handle_event(struct runner *self, const struct event *event) {
     const struct state *state = self->state;
     if (is_suspended(self))
         return;
@@ -230,8 +230,8 @@ void runner_on_event(struct runner *self, const struct event *event) {
         condition_reset_outages(&self->watch, event->t_us);
     }
 
-    condition_on_event(&self->watch, state);
-    watch(self, event->t_us);
+    condition_handle_event(&self->watch, state);
+    poll_condition(self, event->t_us);
     if (self->stage == STAGE_ASK && self->satisfied_us == TIME_NEVER && user_has_acted(self, event))
         self->satisfied_us = event->t_us;
     if (self->stage != STAGE_EFFECT)
@@ -253,7 +253,7 @@ void runner_on_event(struct runner *self, const struct event *event) {
     }
 
     /* A stopped node produces no more events. */
-    if (is_effect(self, event) ||
+    if (is_confirming_event(self, event) ||
         (event->kind == EVENT_STOP && !state->node[event->node].is_restarting))
         self->awaited_nodes = set_without(self->awaited_nodes, event->node);
 }
@@ -263,11 +263,11 @@ void runner_on_event(struct runner *self, const struct event *event) {
 /* Ends the current line at done_us and moves on.  Always returns false: there is no action yet. */
 static bool next_line(struct runner *self, int64_t done_us) {
     self->stage = STAGE_NEXT;
-    self->index++;
+    self->line_index++;
     self->done_us = done_us;
-    while (self->index < self->count &&
-           !scenario_line_exists(&self->lines[self->index], self->state->elect.nodes))
-        self->index++;
+    while (self->line_index < self->line_count &&
+           !scenario_line_applies(&self->lines[self->line_index], self->state->elect.nodes))
+        self->line_index++;
     return false;
 }
 
@@ -279,7 +279,8 @@ static bool wait_until(int64_t until_us, struct runner_action *out) {
 }
 
 /* Sets the note that is shown with the current page to `prefix` + `text`. */
-static void note(struct runner *self, bool is_failure, const char *prefix, const char *text) {
+static void set_page_note(struct runner *self, bool is_failure, const char *prefix,
+                          const char *text) {
     self->this_page.is_failure = is_failure;
     text_format(self->this_page.note, sizeof self->this_page.note, "%s%s", prefix, text);
 }
@@ -296,28 +297,28 @@ static void add_reason(struct runner_action *failure, const char *reason) {
  * converted here if the timers have changed. */
 static void print_statement(const struct runner *self, struct text *out) {
     struct text written = text_local(EVENT_TEXT_BYTES);
-    statement_print(current(self), &written);
+    statement_print(current_statement(self), &written);
     if (self->state->has_new_timers)
-        event_add_statement(written.data, &self->state->elect.timers, out);
+        event_append_statement(written.data, &self->state->elect.timers, out);
     else
-        text_add(out, written.data);
+        text_append(out, written.data);
 }
 
 /* Sets *out to the result of the current line, explained by the state at now_us, and ends the
  * line as of done_us.  Always returns true. */
 static bool report_result(struct runner *self, bool is_met, int64_t now_us, int64_t done_us,
                           struct runner_action *out) {
-    const struct condition *condition = &current(self)->condition;
+    const struct condition *condition = &current_statement(self)->condition;
     struct text text = text_init(out->text, sizeof out->text);
     is_met = is_met && !condition_is_vacuous(condition, &self->watch, self->state, now_us);
     out->kind = RUNNER_EXPECT;
     out->is_met = is_met;
-    out->is_unexecuted = !is_met && current(self)->kind != STATEMENT_EXPECT;
-    out->line = self->lines[self->index].line;
+    out->is_unexecutable = !is_met && current_statement(self)->kind != STATEMENT_EXPECT;
+    out->line = self->lines[self->line_index].line;
     print_statement(self, &text);
     if (!is_met && condition->has_within && condition->has_default_duration)
-        text_addf(&text, " within %s",
-                  short_time(condition_duration_us(condition, self->state)).data);
+        text_appendf(&text, " within %s",
+                     short_time(condition_duration_us(condition, self->state)).data);
     condition_explain(condition, &self->watch, is_met, self->state, now_us, &text);
 
     const char *no_store = selectors_missing_store_reason(&condition->selectors, self->state);
@@ -325,7 +326,7 @@ static bool report_result(struct runner *self, bool is_met, int64_t now_us, int6
         add_reason(out, no_store);
 
     /* Make this part of the text, so that it reaches the trace and all reports. */
-    if (!is_met && self->lines[self->index].extra_index > 0 &&
+    if (!is_met && self->lines[self->line_index].extra_index > 0 &&
         !self->state->subject->has_known_rules)
         add_reason(out, EXTRA_REQUIREMENT_TEXT);
 
@@ -334,12 +335,12 @@ static bool report_result(struct runner *self, bool is_met, int64_t now_us, int6
                                                    self->start_us, now_us);
 
         struct text expanded = text_local(EVENT_TEXT_BYTES);
-        event_add_statement(out->text, &self->state->elect.timers, &expanded);
-        note(self, true, "failed: ", expanded.data);
+        event_append_statement(out->text, &self->state->elect.timers, &expanded);
+        set_page_note(self, true, "failed: ", expanded.data);
         self->keeps_page_open = true;
     }
 
-    condition_on_decided(&self->watch, condition, self->state, now_us);
+    condition_handle_result(&self->watch, condition, self->state, now_us);
     (void)next_line(self, done_us);
     return true;
 }
@@ -363,8 +364,8 @@ void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
 static bool is_wait_futile(const struct runner *self) {
     const struct state *state = self->state;
     if (!state->subject->runs_command || self->is_interactive ||
-        condition_has(&current(self)->condition, WAITS_AFTER_EXIT) ||
-        current(self)->condition.is_sustained)
+        condition_has_flag(&current_statement(self)->condition, WAITS_AFTER_EXIT) ||
+        current_statement(self)->condition.is_sustained)
         return false;
 
     bool started = false;
@@ -378,11 +379,12 @@ static bool is_wait_futile(const struct runner *self) {
 static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner_action *out) {
     out->kind = RUNNER_SUBMIT;
     out->command_count = 1;
-    out->command[0] = (struct command){ .kind = COMMAND_NOTE };
-    struct text text = text_init(out->command[0].note, sizeof out->command[0].note);
-    text_addf(&text, "line %u timed out, and the scenario continues",
-              (unsigned)self->lines[self->index].line);
-    condition_explain(&current(self)->condition, &self->watch, false, self->state, now_us, &text);
+    out->commands[0] = (struct command){ .kind = COMMAND_NOTE };
+    struct text text = text_init(out->commands[0].note, sizeof out->commands[0].note);
+    text_appendf(&text, "line %u timed out, and the scenario continues",
+                 (unsigned)self->lines[self->line_index].line);
+    condition_explain(&current_statement(self)->condition, &self->watch, false, self->state, now_us,
+                      &text);
 
     self->stage = STAGE_EFFECT;
     self->start_us = now_us;
@@ -397,9 +399,9 @@ static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner
  * fails only after it; with `for`, it fails as soon as the condition is false.  A `wait` or a
  * `riddle` never fails, and the user can skip it with Enter. */
 static bool advance_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
-    watch(self, now_us);
-    const struct condition *condition = &current(self)->condition;
-    const bool is_expect = current(self)->kind == STATEMENT_EXPECT,
+    poll_condition(self, now_us);
+    const struct condition *condition = &current_statement(self)->condition;
+    const bool is_expect = current_statement(self)->kind == STATEMENT_EXPECT,
                is_met = self->satisfied_us != TIME_NEVER;
     /* A condition with `for` must have held continuously since the line began. */
     const bool has_failed =
@@ -421,17 +423,17 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
         !self->is_key_pressed &&
         (self->keeps_page_open || (done_us > self->start_us && is_last_page(self)));
     if (is_met && is_in_riddle(self)) { /* skip its solution */
-        note(self, false, "✓ solved, well done!", "");
+        set_page_note(self, false, "✓ solved, well done!", "");
         self->this_page.pauses_clock = true;
         self->keeps_page_open = true;
 
-        /* scenario_solution() returns the index of the `expect` that ends the solution, which
+        /* scenario_find_solution() returns the index of the `expect` that ends the solution, which
          * next_line() then skips.  The parser guarantees that it exists. */
-        self->index = scenario_solution(self->lines, self->count, self->index);
+        self->line_index = scenario_find_solution(self->lines, self->line_count, self->line_index);
         self->is_interrupted = false;
     }
 
-    if (!is_met && !self->is_interactive && current(self)->kind == STATEMENT_WAIT)
+    if (!is_met && !self->is_interactive && current_statement(self)->kind == STATEMENT_WAIT)
         return note_wait_timeout(self, now_us, out);
     return is_expect ? report_result(self, is_met, now_us, done_us, out) : next_line(self, done_us);
 }
@@ -440,8 +442,8 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
 static bool begin_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
     self->stage = STAGE_WATCH;
     condition_watch_reset(&self->watch);
-    if (!condition_prepare(&self->watch, &current(self)->condition, self->state, now_us,
-                           out->command))
+    if (!condition_prepare(&self->watch, &current_statement(self)->condition, self->state, now_us,
+                           out->commands))
         return advance_watch(self, now_us, out);
 
     out->kind = RUNNER_SUBMIT;
@@ -452,7 +454,7 @@ static bool begin_watch(struct runner *self, int64_t now_us, struct runner_actio
 /* Returns the nodes that will confirm the command with an event, i.e. those not yet in the
  * requested state.  A midway command acts only during a later write or reply, so no node is
  * awaited. */
-static struct node_set affected_by(const struct command *command, const struct state *state) {
+static struct node_set affected_nodes(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes && !command_is_deferred(command); node++) {
         const struct state_node *node_state = &state->node[node];
@@ -475,14 +477,15 @@ static int64_t leader_deadline_us(const struct runner *self) {
         return self->start_us + self->state->wait_timeout_us;
 
     return self->start_us + timers->lease_us + timers->vote_timeout_us +
-           timers->pre_vote_interval_us + 4 * timers->ring_us;
+           timers->pre_vote_interval_us + 4 * timers->round_us;
 }
 
 /* Returns true for a fault whose selectors, such as `next`, match only nodes that are down, which
  * would make later expectations vacuous.  `all` and named nodes may be down on purpose. */
 static bool targets_only_down_nodes(const struct runner *self, const struct command *command) {
-    const uint16_t selectors = current(self)->selectors.selectors[0];
-    return command_has(command, NEEDS_LIVE_NODE) && (selectors & ~(1u << SELECTOR_ALL)) != 0 &&
+    const uint16_t selectors = current_statement(self)->selectors.selectors[0];
+    return command_has_trait(command, NEEDS_LIVE_NODE) &&
+           (selectors & ~(1u << SELECTOR_ALL)) != 0 &&
            set_is_empty(set_intersect(command->nodes, state_live(self->state)));
 }
 
@@ -493,14 +496,15 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
     const struct subject_scenario *hooks = subject_scenario_of(state->subject);
     const uint8_t leader = anchor_leader(&self->watch.anchor, state, now_us);
     update_anchor(self, leader);
-    out->command_count = commands_of(self, leader, out->command);
+    out->command_count = commands_of(self, leader, out->commands);
     if (out->command_count == 0) {
         const int64_t end_us = leader_deadline_us(self);
         self->stage = STAGE_LEADER;
         if (now_us <= end_us && !is_wait_futile(self))
             return wait_until(end_us + 1, out);
 
-        const char *no_store = selectors_missing_store_reason(&current(self)->selectors, state);
+        const char *no_store =
+            selectors_missing_store_reason(&current_statement(self)->selectors, state);
         (void)report_result(self, false, now_us, time_min(now_us, end_us), out);
         if (no_store != NULL)
             add_reason(out, no_store);
@@ -511,8 +515,8 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
         return true;
     }
 
-    if (targets_only_down_nodes(self, &out->command[0])) {
-        const struct node_set targets = out->command[0].nodes;
+    if (targets_only_down_nodes(self, &out->commands[0])) {
+        const struct node_set targets = out->commands[0].nodes;
         (void)report_result(self, false, now_us, now_us, out);
         add_reason(out,
                    text_temp("it affects no node: %s %s down already", short_names(targets).data,
@@ -526,11 +530,12 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
     self->pending_commands = out->command_count;
     /* All commands of a line have the same kind.  Only link commands come in groups, and those
      * await no node, so the first is representative. */
-    self->submitted = out->command[0];
+    self->submitted = out->commands[0];
     self->responding_nodes = hooks->responding_nodes != NULL
                                  ? hooks->responding_nodes(&self->submitted, state)
                                  : SET_EMPTY;
-    self->awaited_nodes = set_union(self->responding_nodes, affected_by(&self->submitted, state));
+    self->awaited_nodes =
+        set_union(self->responding_nodes, affected_nodes(&self->submitted, state));
     self->watch.rejected_writes = state->rejected_writes;
     return true;
 }
@@ -549,7 +554,8 @@ static bool await_user(struct runner *self, int64_t now_us, struct runner_action
 
     /* A question is several `choice` lines in a row; go to the last of them. */
     if (self->stage == STAGE_CHOICE)
-        self->index += scenario_choices(self->lines, self->count, self->index) - 1;
+        self->line_index +=
+            scenario_count_choices(self->lines, self->line_count, self->line_index) - 1;
 
     return next_line(self, now_us);
 }
@@ -557,7 +563,7 @@ static bool await_user(struct runner *self, int64_t now_us, struct runner_action
 /* Starts the current line.  In non-interactive mode, an `ask` is executed, and `riddle` lines, keys
  * and questions are skipped. */
 static bool begin_line(struct runner *self, int64_t now_us, struct runner_action *out) {
-    const struct statement *statement = current(self);
+    const struct statement *statement = current_statement(self);
     self->start_us = now_us;
     self->satisfied_us = TIME_NEVER;
     self->is_key_pressed = false;
@@ -574,10 +580,10 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
     case STATEMENT_EXPECT:
         /* `never leader` gets its own runner, so that later lines run concurrently.  The caller
          * creates that runner, with `in_background` set, for the line in out->background. */
-        if (self->in_background || !condition_has(&statement->condition, IS_INVARIANT))
+        if (self->in_background || !condition_has_flag(&statement->condition, IS_INVARIANT))
             return begin_watch(self, now_us, out);
         out->kind = RUNNER_BACKGROUND;
-        out->background = &self->lines[self->index];
+        out->background = &self->lines[self->line_index];
         (void)next_line(self, now_us);
         return true;
     case STATEMENT_ASK:
@@ -586,23 +592,24 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
         self->stage = STAGE_ASK;
         self->ask_leader = NODE_NONE;
         /* Resolve `leader`, and skip an `ask` whose effect is already in place. */
-        runner_on_time(self, now_us);
+        runner_handle_time(self, now_us);
         if (user_has_acted(self, NULL))
             break;
         self->watch.rejected_writes = self->state->rejected_writes;
         return wait_until(TIME_NEVER, out);
     case STATEMENT_SAY:
-        self->page = self->index;
+        self->page = self->line_index;
         /* A page is a run of consecutive `say` lines; go to the last of them. */
-        self->page_lines = scenario_page_lines(self->lines, self->count, self->index);
-        self->index += self->page_lines - 1;
+        self->page_lines =
+            scenario_count_page_lines(self->lines, self->line_count, self->line_index);
+        self->line_index += self->page_lines - 1;
         self->is_page_read = false;
         self->keeps_page_open = false;
         memset(&self->this_page, 0, sizeof self->this_page);
         break;
     case STATEMENT_CHOICE:
-        self->first_choice = self->index;
-        self->guess = 0; /* fall through */
+        self->first_choice = self->line_index;
+        self->user_choice = 0; /* fall through */
     case STATEMENT_KEY:
         self->stage = statement->kind == STATEMENT_KEY ? STAGE_KEY : STAGE_CHOICE;
         if (!self->is_interactive)
@@ -611,12 +618,12 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
     case STATEMENT_ANSWER: {
         const char *correct =
             self->lines[self->first_choice + statement->correct_choice - 1].statement.text;
-        if (self->guess == statement->correct_choice)
-            note(self, false, "✓ you were right: ", correct);
-        else if (self->guess == 0)
-            note(self, false, "the answer: ", correct);
+        if (self->user_choice == statement->correct_choice)
+            set_page_note(self, false, "✓ you were right: ", correct);
+        else if (self->user_choice == 0)
+            set_page_note(self, false, "the answer: ", correct);
         else
-            note(self, true, "✗ no; the answer: ", correct);
+            set_page_note(self, true, "✗ no; the answer: ", correct);
         self->keeps_page_open = true;
         break;
     }
@@ -642,8 +649,8 @@ static bool is_immediate(const struct scenario_line *line) {
 
 /* Returns true if the next line replaces the displayed text. */
 static bool page_ends(const struct runner *self) {
-    return self->index == self->count || current(self)->kind == STATEMENT_SAY ||
-           current(self)->kind == STATEMENT_END;
+    return self->line_index == self->line_count || current_statement(self)->kind == STATEMENT_SAY ||
+           current_statement(self)->kind == STATEMENT_END;
 }
 
 bool runner_awaits_page_turn(const struct runner *self) {
@@ -653,9 +660,10 @@ bool runner_awaits_page_turn(const struct runner *self) {
         return !self->is_page_read || self->keeps_page_open;
 
     /* Lines that are shown below the page may begin while it is still being read. */
-    const enum statement_kind kind = current(self)->kind;
-    const bool shown_below = kind == STATEMENT_STOP_CLOCK || kind == STATEMENT_SLOW ||
-                             (kind != STATEMENT_COMMAND && is_immediate(&self->lines[self->index]));
+    const enum statement_kind kind = current_statement(self)->kind;
+    const bool shown_below =
+        kind == STATEMENT_STOP_CLOCK || kind == STATEMENT_SLOW ||
+        (kind != STATEMENT_COMMAND && is_immediate(&self->lines[self->line_index]));
     return !self->is_page_read && !shown_below;
 }
 
@@ -669,14 +677,15 @@ static bool await_line(struct runner *self, int64_t now_us, struct runner_action
         self->done_us = now_us; /* reading time does not count as scenario time */
     self->is_page_turned = false;
 
-    if (self->index == self->count) {
+    if (self->line_index == self->line_count) {
         out->kind = RUNNER_DONE;
         return true;
     }
 
-    if (self->lines[self->index].is_built_in_only && !self->state->subject->has_known_rules) {
+    if (self->lines[self->line_index].is_built_in_only && !self->state->subject->has_known_rules) {
         /* The delay lets a fault take effect; real processes need a failover time to notice it. */
-        if (self->state->subject->runs_in_real_time && !is_immediate(&self->lines[self->index])) {
+        if (self->state->subject->runs_in_real_time &&
+            !is_immediate(&self->lines[self->line_index])) {
             const int64_t resume_us = due_us(self) + elect->timers.vote_timeout_us;
             if (now_us < resume_us)
                 return wait_until(resume_us, out);
@@ -725,14 +734,15 @@ void runner_next(struct runner *self, int64_t now_us, struct runner_action *out)
 }
 
 int runner_pending_expectations(const struct runner *self) {
-    if (self->count == 0)
+    if (self->line_count == 0)
         return 0;
-    return scenario_count_expectations(self->lines + self->index, self->count - self->index,
-                                       self->state->subject, self->state->elect.nodes);
+    return scenario_count_expectations(self->lines + self->line_index,
+                                       self->line_count - self->line_index, self->state->subject,
+                                       self->state->elect.nodes);
 }
 
 const char *runner_next_text(struct runner *self) {
-    while (self->lines_printed < self->index) {
+    while (self->lines_printed < self->line_index) {
         const struct statement *statement = &self->lines[self->lines_printed++].statement;
         if (statement->kind == STATEMENT_SAY)
             return statement->text;
@@ -744,12 +754,12 @@ const char *runner_next_text(struct runner *self) {
 
 bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *since_us,
                           int64_t *until_us, struct text *out) {
-    if (self->index >= self->count || runner_awaits_page_turn(self))
+    if (self->line_index >= self->line_count || runner_awaits_page_turn(self))
         return false;
 
     struct text written = text_local(EVENT_TEXT_BYTES), statement = text_local(EVENT_TEXT_BYTES);
-    statement_print(current(self), &written);
-    event_add_statement(written.data, &self->state->elect.timers, &statement);
+    statement_print(current_statement(self), &written);
+    event_append_statement(written.data, &self->state->elect.timers, &statement);
     *since_us = self->start_us;
     *until_us = TIME_NEVER;
 
@@ -757,25 +767,27 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
     case STAGE_NEXT:
         *since_us = self->done_us;
         *until_us = due_us(self);
-        if (self->lines[self->index].is_built_in_only && self->state->subject->runs_in_real_time)
+        if (self->lines[self->line_index].is_built_in_only &&
+            self->state->subject->runs_in_real_time)
             *until_us += self->state->elect.timers.vote_timeout_us; /* see await_line() */
-        if (current(self)->kind == STATEMENT_END)
-            text_add(out, "the end of the scenario");
+        if (current_statement(self)->kind == STATEMENT_END)
+            text_append(out, "the end of the scenario");
         else
-            text_addf(out, "the scenario's next line, `%s`", statement.data);
+            text_appendf(out, "the scenario's next line, `%s`", statement.data);
         return true;
     case STAGE_LEADER:
         *until_us = leader_deadline_us(self);
-        text_addf(out, "a leader, which `%s` needs", statement.data);
+        text_appendf(out, "a leader, which `%s` needs", statement.data);
         return true;
     case STAGE_EFFECT:
-        text_addf(out, "`%s` to take effect", statement.data);
+        text_appendf(out, "`%s` to take effect", statement.data);
         return true;
     case STAGE_WATCH:
         if (deadline_us(self) < TIME_NEVER - 1)
             *until_us = deadline_us(self);
-        text_addf(out, "`%s`", statement.data);
-        condition_explain(&current(self)->condition, &self->watch, false, self->state, now_us, out);
+        text_appendf(out, "`%s`", statement.data);
+        condition_explain(&current_statement(self)->condition, &self->watch, false, self->state,
+                          now_us, out);
         return true;
     case STAGE_ASK:
     case STAGE_KEY:
@@ -789,11 +801,11 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
 enum runner_wait_limit runner_wait_limit(const struct runner *self) {
     if (self->stage == STAGE_LEADER)
         return LIMIT_WAIT_TIMEOUT;
-    if (self->stage != STAGE_WATCH || current(self)->condition.is_sustained)
+    if (self->stage != STAGE_WATCH || current_statement(self)->condition.is_sustained)
         return LIMIT_FIXED;
 
-    const struct condition *condition = &current(self)->condition;
-    if (current(self)->kind != STATEMENT_EXPECT ||
+    const struct condition *condition = &current_statement(self)->condition;
+    if (current_statement(self)->kind != STATEMENT_EXPECT ||
         (condition->has_default_duration && !condition->has_within))
         return LIMIT_WAIT_TIMEOUT;
     if (condition->kind == CONDITION_OUTAGE)
@@ -806,27 +818,29 @@ enum runner_wait_limit runner_wait_limit(const struct runner *self) {
 
 /* ---- interactive mode ---- */
 
-bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *out) {
+bool runner_get_page(const struct runner *self, int64_t now_us, struct runner_page *out) {
     const bool awaits_turn = runner_awaits_page_turn(self);
-    if (self->index == self->count && !awaits_turn)
+    if (self->line_index == self->line_count && !awaits_turn)
         return false;
 
     *out = (struct runner_page){ .due_us = TIME_NEVER };
 
-    /* Count the pages, which *out calls steps, and find the current one.  scenario_page_lines()
-     * is 1 for any line but a `say`.  A scenario without pages counts its lines. */
-    for (int i = 0; i < self->count; i += scenario_page_lines(self->lines, self->count, i)) {
+    /* Count the pages, which *out calls steps, and find the current one.
+     * scenario_count_page_lines() is 1 for any line but a `say`.  A scenario without pages counts
+     * its lines. */
+    for (int i = 0; i < self->line_count;
+         i += scenario_count_page_lines(self->lines, self->line_count, i)) {
         if (self->lines[i].statement.kind != STATEMENT_SAY)
             continue;
         out->steps++;
-        if (i < self->index || out->step == 0)
+        if (i < self->line_index || out->step == 0)
             out->step = out->steps;
     }
 
     if (out->steps == 0) {
-        for (int i = 0; i < self->count; i++) {
-            out->steps += scenario_line_exists(&self->lines[i], self->state->elect.nodes);
-            if (i <= self->index)
+        for (int i = 0; i < self->line_count; i++) {
+            out->steps += scenario_line_applies(&self->lines[i], self->state->elect.nodes);
+            if (i <= self->line_index)
                 out->step = out->steps;
         }
     }
@@ -838,30 +852,31 @@ bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *
     struct command requested[STATEMENT_COMMANDS_MAX];
     if (awaits_turn || self->stage == STAGE_KEY) {
         out->awaits = PAGE_KEY;
-        text_add(&text, awaits_turn ? "Enter" : current(self)->text);
+        text_append(&text, awaits_turn ? "Enter" : current_statement(self)->text);
     } else if (self->stage == STAGE_NEXT) {
         out->due_us = due_us(self);
     } else if (self->stage == STAGE_ASK) {
         out->awaits = PAGE_COMMAND;
 
         /* Show a partition with resolved node names. */
-        if (current(self)->command.kind == COMMAND_PARTITION &&
+        if (current_statement(self)->command.kind == COMMAND_PARTITION &&
             runner_requested_commands(self, requested) == 1)
             command_print(&requested[0], &text);
         else
-            command_print_unresolved(&current(self)->command, &current(self)->selectors, &text);
+            command_print_unresolved(&current_statement(self)->command,
+                                     &current_statement(self)->selectors, &text);
     } else if (self->stage == STAGE_CHOICE) {
-        out->awaits = PAGE_GUESS;
-        out->choice_count = scenario_choices(self->lines, self->count, self->index);
+        out->awaits = PAGE_CHOICE;
+        out->choice_count = scenario_count_choices(self->lines, self->line_count, self->line_index);
         for (int i = 0; i < out->choice_count; i++)
-            out->choice[i] = self->lines[self->index + i].statement.text;
+            out->choice[i] = self->lines[self->line_index + i].statement.text;
     } else if (self->stage != STAGE_EFFECT) {
-        const struct condition *condition = &current(self)->condition;
+        const struct condition *condition = &current_statement(self)->condition;
         out->awaits = is_in_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
 
-        out->is_automatic = current(self)->kind == STATEMENT_EXPECT;
+        out->is_automatic = current_statement(self)->kind == STATEMENT_EXPECT;
         if (self->stage == STAGE_LEADER)
-            text_add(&text, "leader");
+            text_append(&text, "leader");
         else
             condition_print(condition, &text);
         /* Append the cluster's state in parentheses, as for an unmet condition. */
@@ -873,7 +888,7 @@ bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *
 }
 
 bool runner_page_has_key(const struct runner *self, const char *name) {
-    for (int i = self->page + self->page_lines; i < self->count; i++) {
+    for (int i = self->page + self->page_lines; i < self->line_count; i++) {
         const struct statement *statement = &self->lines[i].statement;
         if (statement->kind == STATEMENT_SAY)
             break;
@@ -884,7 +899,7 @@ bool runner_page_has_key(const struct runner *self, const char *name) {
     return false;
 }
 
-bool runner_on_key(struct runner *self, const char *name) {
+bool runner_handle_key(struct runner *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
     const int digit = name[0] - '0';
     if (self->is_interrupted)
@@ -899,7 +914,7 @@ bool runner_on_key(struct runner *self, const char *name) {
         self->keeps_page_open = false;
         return true;
     case STAGE_WATCH:
-        if (!enter || current(self)->kind == STATEMENT_EXPECT)
+        if (!enter || current_statement(self)->kind == STATEMENT_EXPECT)
             return false;
         self->is_key_pressed = true;
         self->is_page_read = true;
@@ -908,13 +923,14 @@ bool runner_on_key(struct runner *self, const char *name) {
         self->is_key_pressed = enter;
         break;
     case STAGE_KEY:
-        self->is_key_pressed = enter || text_equal(name, current(self)->text);
+        self->is_key_pressed = enter || text_equal(name, current_statement(self)->text);
         break;
     case STAGE_CHOICE:
         self->is_key_pressed =
-            digit >= 1 && digit <= scenario_choices(self->lines, self->count, self->index);
+            digit >= 1 &&
+            digit <= scenario_count_choices(self->lines, self->line_count, self->line_index);
         if (self->is_key_pressed)
-            self->guess = digit;
+            self->user_choice = digit;
         self->is_key_pressed |= enter;
         break;
     default:
@@ -933,7 +949,7 @@ bool runner_allows(const struct runner *self, const struct command *command) {
     if (!command_disturbs(command))
         return true;
     if (self->stage == STAGE_WATCH)
-        return current(self)->kind == STATEMENT_WAIT;
+        return current_statement(self)->kind == STATEMENT_WAIT;
 
     struct command requested[STATEMENT_COMMANDS_MAX];
     const int count = runner_requested_commands(self, requested);
@@ -953,7 +969,7 @@ bool runner_allows(const struct runner *self, const struct command *command) {
         return false;
 
     /* The command may change only links that the `ask` would change. */
-    for (uint8_t i = 0; i < actual.nodes; i++) {
+    for (uint8_t i = 0; i < actual.node_count; i++) {
         const unsigned now = self->state->cuts.blocked[i].bits;
         if (((actual.blocked[i].bits ^ now) & ~(expected.blocked[i].bits ^ now)) != 0)
             return false;

@@ -111,11 +111,11 @@ static bool read_extra_requirement(struct reader *in, uint32_t line, struct scen
 /* Reads a header line: `program NAME`, `beside SETTINGS` (the comparison cluster), or any other
  * setting. */
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
-    struct settings *header = &out->header;
+    struct settings *header = &out->settings;
     if (!settings_have(header, SETTING_PROGRAM) && consume_word(in, "program")) {
         /* Accept only the bare name of an example program: nothing in a file may become a command's
          * argument. */
-        header->specified |= SETTING_BIT(PROGRAM);
+        header->specified_mask |= SETTING_BIT(PROGRAM);
         header->line[SETTING_PROGRAM] = line;
         out->program_column = reader_column(in);
         return (reader_file_name(in, header->programs.command, NAME_BYTES) &&
@@ -188,8 +188,8 @@ static void substitute_loop_variable(const char *text, size_t size, uint8_t node
     for (size_t i = 0; i < size; i++) {
         const bool is_word = (i == 0 || strchr(separators, text[i - 1]) != NULL) &&
                              (i + 1 == size || strchr(separators, text[i + 1]) != NULL);
-        text_add_n(out, is_word && text[i] == 'X' && node != NODE_NONE ? node_name(node) : text + i,
-                   1);
+        text_append_n(
+            out, is_word && text[i] == 'X' && node != NODE_NONE ? node_name(node) : text + i, 1);
     }
 }
 
@@ -279,7 +279,7 @@ static bool read_repeat(struct reader *in, struct source *source, struct scenari
     return true;
 }
 
-void scenario_add_loop_statement(const struct scenario_line *line, int count, struct text *out) {
+void scenario_append_loop_statement(const struct scenario_line *line, int count, struct text *out) {
     /* A line cannot name both X and a node, which would be a duplicate in that node's iteration.
      * So two iterations differ only in X. */
     struct text first = text_local(STATEMENT_MESSAGE_BYTES),
@@ -287,19 +287,19 @@ void scenario_add_loop_statement(const struct scenario_line *line, int count, st
     statement_print(&line[0].statement, &first);
     statement_print(&line[count].statement, &second);
     for (size_t i = 0; i < first.length; i++)
-        text_add_char(out, (char)(first.data[i] == second.data[i] ? first.data[i] : 'X'));
+        text_append_char(out, (char)(first.data[i] == second.data[i] ? first.data[i] : 'X'));
 }
 
-static struct duration real_time(struct duration duration, const struct timers *timers) {
+static struct duration absolute_duration(struct duration duration, const struct timers *timers) {
     return (struct duration){ .amount = timers_duration_us(timers, duration), .unit = DURATION_US };
 }
 
-void scenario_use_real_times(struct scenario *self, const struct timers *timers) {
+void scenario_resolve_durations(struct scenario *self, const struct timers *timers) {
     for (struct scenario_line *line = self->line; line < self->line + self->count; line++) {
         struct statement *statement = &line->statement;
-        line->time = real_time(line->time, timers);
-        statement->condition.limit = real_time(statement->condition.limit, timers);
-        statement->condition.duration = real_time(statement->condition.duration, timers);
+        line->time = absolute_duration(line->time, timers);
+        statement->condition.limit = absolute_duration(statement->condition.limit, timers);
+        statement->condition.duration = absolute_duration(statement->condition.duration, timers);
 
         if (statement->selectors.delay.unit != DURATION_US) {
             statement->command.delay_us = timers_duration_us(timers, statement->selectors.delay);
@@ -310,7 +310,7 @@ void scenario_use_real_times(struct scenario *self, const struct timers *timers)
 
 /* ---- lessons ---- */
 
-int scenario_page_lines(const struct scenario_line *lines, int count, int from) {
+int scenario_count_page_lines(const struct scenario_line *lines, int count, int from) {
     int end = from + 1;
     for (; end < count && end - from < PAGE_LINES_MAX; end++) {
         const struct scenario_line *last = &lines[end - 1], *next = &lines[end];
@@ -322,14 +322,14 @@ int scenario_page_lines(const struct scenario_line *lines, int count, int from) 
     return end - from;
 }
 
-int scenario_choices(const struct scenario_line *lines, int count, int from) {
+int scenario_count_choices(const struct scenario_line *lines, int count, int from) {
     int end = from;
     while (end < count && lines[end].statement.kind == STATEMENT_CHOICE)
         end++;
     return end - from;
 }
 
-int scenario_solution(const struct scenario_line *lines, int count, int riddle) {
+int scenario_find_solution(const struct scenario_line *lines, int count, int riddle) {
     struct text goal = text_local(EVENT_TEXT_BYTES);
     condition_print(&lines[riddle].statement.condition, &goal);
     for (int i = riddle + 1; i < count; i++) {
@@ -357,7 +357,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
             has_page = true;
             break;
         case STATEMENT_CHOICE:
-            choices = scenario_choices(self->line, self->count, i);
+            choices = scenario_count_choices(self->line, self->count, i);
             i += choices - 1;
             if (!has_page)
                 problem = "a `say` has to ask the question first";
@@ -373,7 +373,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
         case STATEMENT_RIDDLE:
             if (!has_page)
                 problem = "a `say` has to pose the riddle first";
-            else if (scenario_solution(self->line, self->count, i) < 0)
+            else if (scenario_find_solution(self->line, self->count, i) < 0)
                 problem = "a riddle needs its solution below, ending with an `expect` of the same "
                           "condition";
             break;
@@ -411,11 +411,11 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     REQUIRE(max >= 1);
 
     memset(out, 0, sizeof *out);
-    settings_init(&out->header);
+    settings_init(&out->settings);
 
     /* The name becomes part of file names, so replace what is special in a path or its pattern. */
-    text_copy(out->header.name, sizeof out->header.name, name);
-    for (char *c = out->header.name; *c != '\0'; c++) {
+    text_copy(out->settings.name, sizeof out->settings.name, name);
+    for (char *c = out->settings.name; *c != '\0'; c++) {
         if (strchr("/\\%\x7f", *c) != NULL || (unsigned char)*c < ' ')
             *c = '_';
     }
@@ -509,16 +509,16 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
 
     /* The file is valid, but the command line has asked for fewer nodes. */
     const uint8_t named = count_named_nodes(self);
-    if (settings_have(&self->header, SETTING_NODES) && named <= self->header.nodes &&
+    if (settings_have(&self->settings, SETTING_NODES) && named <= self->settings.nodes &&
         named > header->elect.nodes) {
-        add_error(&errors, self->header.line[SETTING_NODES], 1,
+        add_error(&errors, self->settings.line[SETTING_NODES], 1,
                   text_temp("this scenario needs %d nodes, since it names %s; the run has %d",
                             named, node_name(named - 1), header->elect.nodes));
         return errors.count;
     }
 
-    if (!header->subject->has_known_rules && settings_have(&self->header, SETTING_BREAK))
-        add_error(&errors, self->header.line[SETTING_BREAK], 1,
+    if (!header->subject->has_known_rules && settings_have(&self->settings, SETTING_BREAK))
+        add_error(&errors, self->settings.line[SETTING_BREAK], 1,
                   "only the built-in election has rules to break; the nodes run programs");
 
     for (int i = 0; i < self->count; i++) {
@@ -529,8 +529,8 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
 
         /* A name or selector that matches no node is an error even in a skipped line.  Unsupported
          * features matter only if the line is executed. */
-        if (!statement_check(&line->statement, header->elect.nodes, &error) ||
-            (!skipped && !statement_validate(&line->statement, header, &error)))
+        if (!statement_check_nodes(&line->statement, header->elect.nodes, &error) ||
+            (!skipped && !statement_check_supported(&line->statement, header, &error)))
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
     }
@@ -562,7 +562,7 @@ int scenario_count_expectations(const struct scenario_line *lines, int count,
     int found = 0;
     for (int i = 0; i < count; i++) {
         found += lines[i].statement.kind == STATEMENT_EXPECT && !is_skipped(&lines[i], subject) &&
-                 scenario_line_exists(&lines[i], nodes);
+                 scenario_line_applies(&lines[i], nodes);
     }
 
     return found;

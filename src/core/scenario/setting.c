@@ -18,14 +18,14 @@
 #include "core/trace/node_names.h"
 #include "core/trace/subject.h"
 
-static const struct setting_info common_rows[] = {
+static const struct setting_info common_settings[] = {
 #define X(symbol, member, type, word, short_option, argument, help)                                \
     { word,                                                                                        \
       argument,                                                                                    \
       help,                                                                                        \
       VALUE_##type,                                                                                \
       member,                                                                                      \
-      .letter = (short_option),                                                                    \
+      .option_letter = (short_option),                                                             \
       .is_option = (SETTINGS_WITHOUT_OPTION >> SETTING_##symbol & 1) == 0 },
 #define AT SETTING_MEMBER
     SETTINGS(X)
@@ -35,18 +35,18 @@ static const struct setting_info common_rows[] = {
 
 /* Returns the subject-defined setting with this number, or NULL after the last.  Sets *end to the
  * number of settings visited, including the common ones. */
-static const struct setting_info *find_custom_row(unsigned number, unsigned *end) {
+static const struct setting_info *find_custom_setting(unsigned number, unsigned *end) {
     const struct setting_info *listed = NULL;
     *end = SETTING_CUSTOM;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        const struct setting_info *row = subject_settings_of(*each)->rows;
-        if (row == NULL || row == listed)
+        const struct setting_info *info = subject_settings_of(*each)->entries;
+        if (info == NULL || info == listed)
             continue;
 
-        for (listed = row; row->name != NULL; row++) {
+        for (listed = info; info->name != NULL; info++) {
             if ((*end)++ == number)
-                return row;
+                return info;
         }
     }
 
@@ -55,24 +55,24 @@ static const struct setting_info *find_custom_row(unsigned number, unsigned *end
 
 unsigned settings_count(void) {
     unsigned count;
-    const struct setting_info *one_too_many = find_custom_row(SETTINGS_MAX, &count);
+    const struct setting_info *one_too_many = find_custom_setting(SETTINGS_MAX, &count);
     REQUIRE(one_too_many == NULL);
     return count;
 }
 
-const struct setting_info *setting_row(enum setting setting) {
+const struct setting_info *setting_info_of(enum setting setting) {
     if (setting < SETTING_CUSTOM)
-        return &common_rows[setting];
+        return &common_settings[setting];
 
     unsigned end;
-    const struct setting_info *row = find_custom_row(setting, &end);
-    REQUIRE(row != NULL);
-    return row;
+    const struct setting_info *info = find_custom_setting(setting, &end);
+    REQUIRE(info != NULL);
+    return info;
 }
 
 uint64_t settings_supported_by(const struct subject *subject) {
     const struct subject_settings *hooks = subject_settings_of(subject);
-    const struct setting_info *next = hooks->rows;
+    const struct setting_info *next = hooks->entries;
     uint64_t supported = ~SETTINGS_CUSTOM_MASK;
     if (!subject->has_known_rules)
         supported &= ~SETTINGS_BUILT_IN_ONLY | hooks->included;
@@ -84,7 +84,7 @@ uint64_t settings_supported_by(const struct subject *subject) {
         supported &= ~SETTING_BIT(LEADER_SENDS);
 
     for (enum setting i = SETTING_CUSTOM; next != NULL && next->name != NULL; i++) {
-        if (setting_row(i) == next) {
+        if (setting_info_of(i) == next) {
             supported |= UINT64_C(1) << i;
             next++;
         }
@@ -94,14 +94,14 @@ uint64_t settings_supported_by(const struct subject *subject) {
 }
 
 /* Returns true if the value is free text that only the command line accepts, and needs quoting. */
-static bool is_quoted(enum setting setting) {
-    const enum setting_type type = setting_row(setting)->type;
+static bool is_free_text(enum setting setting) {
+    const enum setting_type type = setting_info_of(setting)->type;
     return type == VALUE_COMMAND || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
            type == VALUE_PATHS;
 }
 
 bool setting_is_repeatable(enum setting setting) {
-    const enum setting_type type = setting_row(setting)->type;
+    const enum setting_type type = setting_info_of(setting)->type;
     return setting == SETTING_BREAK || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
            type == VALUE_PATHS;
 }
@@ -109,20 +109,20 @@ bool setting_is_repeatable(enum setting setting) {
 uint64_t settings_command_line_only(void) {
     uint64_t bits = 0;
     for (enum setting i = SETTING_CUSTOM; i < settings_count(); i++)
-        bits |= (uint64_t)is_quoted(i) << i;
+        bits |= (uint64_t)is_free_text(i) << i;
     return bits;
 }
 
 const char *setting_name(enum setting setting) {
-    return setting_row(setting)->name;
+    return setting_info_of(setting)->name;
 }
 
 const char *setting_prefix(enum setting setting) {
-    return setting_row(setting)->is_option ? "--" : "--set ";
+    return setting_info_of(setting)->is_option ? "--" : "--set ";
 }
 
 int setting_choices(enum setting setting, const char *choices[SETTING_CHOICES_MAX]) {
-    const char *const *listed = setting_row(setting)->choices;
+    const char *const *listed = setting_info_of(setting)->choices;
     int count = 0;
     if (setting == SETTING_QUORUM) {
         for (; count < QUORUM_COUNT; count++)
@@ -166,7 +166,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
         if (choice == RULE_COUNT)
             self->broken_rules = (struct rule_set){ 0 };
         else
-            self->broken_rules = rule_break(self->broken_rules, (enum rule)choice);
+            self->broken_rules = rule_set_with(self->broken_rules, (enum rule)choice);
         if (!reader_has_word(in))
             return true;
     }
@@ -177,7 +177,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
 
     /* Suggest the most similar rule, if any is close.  Overlong words are truncated. */
     struct text word = text_local(40);
-    text_add_n(&word, in->text + in->word_start, in->word_end - in->word_start);
+    text_append_n(&word, in->text + in->word_start, in->word_end - in->word_start);
     const char *nearest = text_closest_match(word.data, choices, (size_t)count);
     return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.data,
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
@@ -211,7 +211,7 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
         self->ring.count = 0;
 
         /* The reader rejects duplicate nodes, so the array cannot overflow.  It also records the
-         * column of each name, for settings_check(). */
+         * column of each name, for settings_check_ring(). */
         while (reader_node(in, &node))
             self->ring.node[self->ring.count++] = node;
         memcpy(self->ring.column, in->node_column, sizeof self->ring.column);
@@ -224,20 +224,20 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     case SETTING_BREAK:
         return read_rules(in, self);
     default:
-        return setting_row(setting)->read(in, self);
+        return setting_info_of(setting)->read(in, self);
     }
 }
 
 /* Reads the rest of the line as the value of this setting, and stores it in its member of *self.
  * An error about the value points at its beginning. */
 static bool read_value(struct reader *in, enum setting setting, struct settings *self) {
-    const struct setting_info *row = setting_row(setting);
+    const struct setting_info *info = setting_info_of(setting);
     const struct reader before = *in;
-    void *member = (char *)self + row->offset;
+    void *member = (char *)self + info->offset;
     const char *choices[SETTING_CHOICES_MAX], *problem = NULL;
     int choice;
 
-    switch (row->type) {
+    switch (info->type) {
     case VALUE_FLAG:
         *(bool *)member = true;
         break;
@@ -245,13 +245,13 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     case VALUE_LIMIT:
         if (!reader_duration(in, member))
             return reader_fail(in);
-        if (row->type == VALUE_LIMIT && *(int64_t *)member == 0)
+        if (info->type == VALUE_LIMIT && *(int64_t *)member == 0)
             *(int64_t *)member = LIMIT_ZERO_US;
         if (*(int64_t *)member <= 0)
             problem = "a timer must be longer than 0";
         break;
     case VALUE_WORD:
-        if (!reader_file_name(in, member, row->bytes))
+        if (!reader_file_name(in, member, info->bytes))
             return reader_fail(in);
         if (setting == SETTING_NAMES)
             problem = node_names_validate(member);
@@ -260,8 +260,8 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     case VALUE_COMMANDS:
     case VALUE_PATTERN:
     case VALUE_PATHS:
-        problem = row->unsupported_message != NULL
-                      ? row->unsupported_message
+        problem = info->unsupported_message != NULL
+                      ? info->unsupported_message
                       : "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
         break;
     case VALUE_CHOICE:
@@ -273,7 +273,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         else if (setting == SETTING_ENGINE)
             self->engine = (enum engine_kind)choice;
         else
-            text_copy(member, row->bytes, choices[choice]);
+            text_copy(member, info->bytes, choices[choice]);
         break;
     case VALUE_OTHER:
     case VALUE_LIST:
@@ -299,7 +299,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         if (!is_repeated)
             self->line[i] = line;
 
-        self->specified |= UINT64_C(1) << i;
+        self->specified_mask |= UINT64_C(1) << i;
         return read_value(in, i, self);
     }
 
@@ -315,8 +315,8 @@ static bool set_command(struct settings *self, enum setting setting, struct text
     while (length > 0 && command[length - 1] == ' ')
         length--;
 
-    text_add_n(&text, command, length);
-    self->specified |= UINT64_C(1) << setting;
+    text_append_n(&text, command, length);
+    self->specified_mask |= UINT64_C(1) << setting;
     self->line[setting] = 0;
     if (setting == SETTING_PROGRAM && text_equal(text.data, "none"))
         text.data[0] = '\0';
@@ -324,8 +324,8 @@ static bool set_command(struct settings *self, enum setting setting, struct text
         return statement_fail(error, 1, "the program's command is longer than %d bytes",
                               PROGRAM_BYTES - 1);
 
-    if (length == 0 && setting_row(setting)->expected != NULL)
-        return statement_fail(error, 1, "expected %s", setting_row(setting)->expected);
+    if (length == 0 && setting_info_of(setting)->expected != NULL)
+        return statement_fail(error, 1, "expected %s", setting_info_of(setting)->expected);
 
     return length > 0 ||
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
@@ -334,15 +334,15 @@ static bool set_command(struct settings *self, enum setting setting, struct text
 /* Appends a command to a repeatable setting. */
 static bool add_command(struct settings *self, enum setting setting, const char *command,
                         struct statement_error *error) {
-    const struct setting_info *row = setting_row(setting);
-    char *commands = (char *)self + row->offset;
-    for (size_t at = 0; at < row->bytes; at += PROGRAM_BYTES) {
+    const struct setting_info *info = setting_info_of(setting);
+    char *commands = (char *)self + info->offset;
+    for (size_t at = 0; at < info->bytes; at += PROGRAM_BYTES) {
         if (commands[at] == '\0')
             return set_command(self, setting, text_init(commands + at, PROGRAM_BYTES), command,
                                error);
     }
 
-    return statement_fail(error, 1, "at most %d are allowed", (int)(row->bytes / PROGRAM_BYTES));
+    return statement_fail(error, 1, "at most %d are allowed", (int)(info->bytes / PROGRAM_BYTES));
 }
 
 /* Returns true if the regular expression has a numbered backreference, such as \1 or \g{1}. */
@@ -359,11 +359,11 @@ static bool has_numbered_reference(const char *pattern) {
 /* Appends a regular expression to the setting as another alternative. */
 static bool add_pattern(struct settings *self, enum setting setting, const char *pattern,
                         struct statement_error *error) {
-    const struct setting_info *row = setting_row(setting);
-    char *stored = (char *)self + row->offset;
-    if (pattern[0] == '\0' || strlen(pattern) >= row->bytes)
+    const struct setting_info *info = setting_info_of(setting);
+    char *stored = (char *)self + info->offset;
+    if (pattern[0] == '\0' || strlen(pattern) >= info->bytes)
         return statement_fail(error, 1, "expected a part of a line, of 1 to %d bytes",
-                              (int)row->bytes - 1);
+                              (int)info->bytes - 1);
     if (stored[0] != '\0' && has_numbered_reference(pattern))
         return statement_fail(error, 1,
                               "repeated patterns are joined, which renumbers their groups; "
@@ -372,33 +372,33 @@ static bool add_pattern(struct settings *self, enum setting setting, const char 
     /* The parentheses confine an option such as (?i) to its own pattern. */
     struct text joined = text_local(PROGRAM_BYTES);
     if (stored[0] != '\0')
-        text_addf(&joined, "(?:%s)|", stored);
-    text_add(&joined, pattern);
-    if (joined.length >= row->bytes)
+        text_appendf(&joined, "(?:%s)|", stored);
+    text_append(&joined, pattern);
+    if (joined.length >= info->bytes)
         return statement_fail(error, 1, "the patterns, joined into one, have more than %d bytes",
-                              (int)row->bytes - 1);
+                              (int)info->bytes - 1);
 
-    text_copy(stored, row->bytes, joined.data);
-    self->specified |= UINT64_C(1) << setting;
+    text_copy(stored, info->bytes, joined.data);
+    self->specified_mask |= UINT64_C(1) << setting;
     return true;
 }
 
 /* Appends a path to a repeatable setting. */
 static bool add_path(struct settings *self, enum setting setting, const char *path,
                      struct statement_error *error) {
-    const struct setting_info *row = setting_row(setting);
-    char *paths = (char *)self + row->offset;
+    const struct setting_info *info = setting_info_of(setting);
+    char *paths = (char *)self + info->offset;
     const size_t used = strlen(paths);
     if (path[0] == '\0' || strpbrk(path, "\t\r\n") != NULL)
         return statement_fail(error, 1, "expected the name of a file, without tabs or line breaks");
 
-    struct text rest = text_init(paths + used, row->bytes - used);
-    text_add(&rest, used > 0 ? "\n" : "");
-    text_add(&rest, path);
-    self->specified |= UINT64_C(1) << setting;
+    struct text rest = text_init(paths + used, info->bytes - used);
+    text_append(&rest, used > 0 ? "\n" : "");
+    text_append(&rest, path);
+    self->specified_mask |= UINT64_C(1) << setting;
     return !rest.truncated ||
            statement_fail(error, 1, "the names of the files have more than %d bytes in all",
-                          (int)row->bytes - 1);
+                          (int)info->bytes - 1);
 }
 
 enum { LINE_BYTES = 600 }; /* enough to name all rules */
@@ -406,24 +406,24 @@ enum { LINE_BYTES = 600 }; /* enough to name all rules */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
-    const struct setting_info *row = setting_row(setting);
-    if (row->type == VALUE_COMMAND)
-        return set_command(self, setting, text_init((char *)self + row->offset, row->bytes), value,
-                           error);
-    if (row->type == VALUE_COMMANDS)
+    const struct setting_info *info = setting_info_of(setting);
+    if (info->type == VALUE_COMMAND)
+        return set_command(self, setting, text_init((char *)self + info->offset, info->bytes),
+                           value, error);
+    if (info->type == VALUE_COMMANDS)
         return add_command(self, setting, value, error);
-    if (row->type == VALUE_PATTERN)
+    if (info->type == VALUE_PATTERN)
         return add_pattern(self, setting, value, error);
-    if (row->type == VALUE_PATHS)
+    if (info->type == VALUE_PATHS)
         return add_path(self, setting, value, error);
 
-    text_add(&copy, value);
+    text_append(&copy, value);
     /* In an option, `+` joins the values that a file separates by blanks: --set ring=A+C+B. */
     for (size_t i = 0; i < copy.length; i++) {
         if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
             copy.data[i] = ' ';
         if ((copy.data[i] == '+' || copy.data[i] == ',') &&
-            setting_row(setting)->type == VALUE_LIST)
+            setting_info_of(setting)->type == VALUE_LIST)
             copy.data[i] = ' ';
     }
 
@@ -441,14 +441,14 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
         return false;
     }
 
-    self->specified |= UINT64_C(1) << setting;
+    self->specified_mask |= UINT64_C(1) << setting;
     self->line[setting] = 0;
     return true;
 }
 
 static bool begins_with_list(const char *item) {
     for (enum setting i = SETTING_CUSTOM; i < settings_count(); i++) {
-        if (setting_row(i)->type == VALUE_LIST && text_starts_with(item, setting_name(i)))
+        if (setting_info_of(i)->type == VALUE_LIST && text_starts_with(item, setting_name(i)))
             return true;
     }
 
@@ -457,7 +457,7 @@ static bool begins_with_list(const char *item) {
 
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
-    text_add(&copy, line);
+    text_append(&copy, line);
     settings_init(self);
     if (copy.truncated)
         return statement_fail(error, 1, "the line is too long");
@@ -496,25 +496,25 @@ void settings_override(struct settings *self, const struct settings *overrides) 
         if (!settings_have(overrides, i))
             continue;
 
-        const struct setting_info *row = setting_row(i);
-        memcpy((char *)self + row->offset, (const char *)overrides + row->offset, row->bytes);
+        const struct setting_info *info = setting_info_of(i);
+        memcpy((char *)self + info->offset, (const char *)overrides + info->offset, info->bytes);
         self->line[i] = overrides->line[i];
     }
 
     /* The loop may have replaced the broken rules; restore the earlier ones. */
     self->broken_rules.bits |= broken_before;
     self->break_none |= overrides->break_none;
-    self->specified |= overrides->specified;
+    self->specified_mask |= overrides->specified_mask;
 }
 
 void settings_unset(struct settings *self, enum setting setting) {
-    const struct setting_info *row = setting_row(setting);
-    memset((char *)self + row->offset, 0, row->bytes);
-    self->specified &= ~(UINT64_C(1) << setting);
+    const struct setting_info *info = setting_info_of(setting);
+    memset((char *)self + info->offset, 0, info->bytes);
+    self->specified_mask &= ~(UINT64_C(1) << setting);
     self->line[setting] = 0;
 }
 
-bool settings_check(const struct settings *self, struct statement_error *error) {
+bool settings_check_ring(const struct settings *self, struct statement_error *error) {
     const struct ring_order *ring = &self->ring;
     struct node_set missing = set_all(self->nodes);
     for (uint8_t i = 0; i < ring->count; i++) {
@@ -553,7 +553,7 @@ static void copy_from_header(const struct trace_header *header, struct settings 
     out->quorum = elect->policy;
     out->seed = header->seed;
     out->timers = elect->timers;
-    out->broken_rules = elect->broken;
+    out->broken_rules = elect->broken_rules;
 
     /* A trace of the model checker gets the default engine. */
     out->engine = header->engine == ENGINE_SIM ? ENGINE_SIM : ENGINE_THREADS;
@@ -567,9 +567,9 @@ static void copy_from_header(const struct trace_header *header, struct settings 
 }
 
 static bool is_zero(const struct settings *self, enum setting setting) {
-    const struct setting_info *row = setting_row(setting);
-    const char *value = (const char *)self + row->offset;
-    const size_t bytes = row->type == VALUE_WORD || is_quoted(setting) ? 1 : row->bytes;
+    const struct setting_info *info = setting_info_of(setting);
+    const char *value = (const char *)self + info->offset;
+    const size_t bytes = info->type == VALUE_WORD || is_free_text(setting) ? 1 : info->bytes;
 
     for (size_t i = 0; i < bytes; i++) {
         if (value[i] != 0)
@@ -584,10 +584,10 @@ void settings_from_header(const struct trace_header *header, struct settings *ou
     copy_from_header(header, &all);
 
     /* Zero or "" means unspecified, except for these three, where 0 is a valid value. */
-    all.specified = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
+    all.specified_mask = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
     for (enum setting i = 0; i < settings_count(); i++)
-        all.specified |= (uint64_t)!is_zero(&all, i) << i;
-    all.specified &= settings_supported_by(header->subject);
+        all.specified_mask |= (uint64_t)!is_zero(&all, i) << i;
+    all.specified_mask &= settings_supported_by(header->subject);
 
     /* The rest of the subject's private data is not a setting, and must not leak into another
      * run. */
@@ -596,83 +596,84 @@ void settings_from_header(const struct trace_header *header, struct settings *ou
     settings_override(out, &all);
 }
 
-/* Implements add_value() for settings that need no special case. */
-static void add_by_row(const struct settings *self, const struct setting_info *row,
-                       struct text *out) {
-    const void *member = (const char *)self + row->offset;
-    if (row->print != NULL)
-        row->print(self, out);
-    else if (row->type == VALUE_LIMIT && *(const int64_t *)member == LIMIT_ZERO_US)
-        text_add(out, " 0");
-    else if (row->type == VALUE_LIMIT || row->type == VALUE_TIMER)
-        text_addf(out, " %s", short_duration(*(const int64_t *)member).data);
-    else if (row->type != VALUE_FLAG)
-        text_addf(out, " %s", (const char *)member);
+/* Implements append_value() for settings that need no special case. */
+static void append_generic_value(const struct settings *self, const struct setting_info *info,
+                                 struct text *out) {
+    const void *member = (const char *)self + info->offset;
+    if (info->print != NULL)
+        info->print(self, out);
+    else if (info->type == VALUE_LIMIT && *(const int64_t *)member == LIMIT_ZERO_US)
+        text_append(out, " 0");
+    else if (info->type == VALUE_LIMIT || info->type == VALUE_TIMER)
+        text_appendf(out, " %s", short_duration(*(const int64_t *)member).data);
+    else if (info->type != VALUE_FLAG)
+        text_appendf(out, " %s", (const char *)member);
 }
 
 /* Appends each word of the value after a blank, unquoted.  A flag has no value. */
-static void add_value(const struct settings *self, enum setting setting, struct text *out) {
+static void append_value(const struct settings *self, enum setting setting, struct text *out) {
     switch (setting) {
     case SETTING_NODES:
-        text_addf(out, " %u", self->nodes);
+        text_appendf(out, " %u", self->nodes);
         break;
     case SETTING_QUORUM:
-        text_addf(out, " %s", quorum_table[self->quorum].name);
+        text_appendf(out, " %s", quorum_table[self->quorum].name);
         break;
     case SETTING_SEED:
-        text_addf(out, " %llu", (unsigned long long)self->seed);
+        text_appendf(out, " %llu", (unsigned long long)self->seed);
         break;
     case SETTING_DRIFT:
-        text_addf(out, " %d", (int)self->timers.drift_ppm);
+        text_appendf(out, " %d", (int)self->timers.drift_ppm);
         break;
     case SETTING_ENGINE:
-        text_addf(out, " %s", engine_name(self->engine));
+        text_appendf(out, " %s", engine_name(self->engine));
         break;
     case SETTING_PROGRAM:
         /* An empty command stands for the built-in election. */
-        text_addf(out, " %s", settings_have_command(self) ? self->programs.command : "none");
+        text_appendf(out, " %s", settings_have_command(self) ? self->programs.command : "none");
         break;
     case SETTING_RING:
         for (uint8_t i = 0; i < self->ring.count; i++)
-            text_addf(out, " %s", node_name(self->ring.node[i]));
+            text_appendf(out, " %s", node_name(self->ring.node[i]));
         break;
     case SETTING_VOTERS:
         for (uint8_t i = 0; i < NODES_MAX; i++) {
             if (set_has(self->programs.voters, i))
-                text_addf(out, " %s", node_name(i));
+                text_appendf(out, " %s", node_name(i));
         }
         break;
     case SETTING_BREAK:
         if (self->break_none)
-            text_add(out, " none");
+            text_append(out, " none");
         for (unsigned i = 0; i < RULE_COUNT; i++) {
             if (rule_is_broken(self->broken_rules, (enum rule)i))
-                text_addf(out, " %s", rule_table[i].name);
+                text_appendf(out, " %s", rule_table[i].name);
         }
         break;
     default:
-        add_by_row(self, setting_row(setting), out);
+        append_generic_value(self, setting_info_of(setting), out);
     }
 }
 
 /* Returns true if the values of a repeated option are stored separately. */
 static bool has_items(enum setting setting) {
-    return setting_row(setting)->type == VALUE_PATHS ||
-           setting_row(setting)->type == VALUE_COMMANDS;
+    return setting_info_of(setting)->type == VALUE_PATHS ||
+           setting_info_of(setting)->type == VALUE_COMMANDS;
 }
 
 /* Appends each value of a repeated option, shell-quoted, after `before` and a blank. */
-static void add_items(const struct settings *self, enum setting setting, const char *before,
-                      struct text *out) {
-    const struct setting_info *row = setting_row(setting);
-    const char *items = (const char *)self + row->offset;
-    for (size_t at = 0; at < row->bytes && items[at] != '\0';) {
+static void append_items(const struct settings *self, enum setting setting, const char *before,
+                         struct text *out) {
+    const struct setting_info *info = setting_info_of(setting);
+    const char *items = (const char *)self + info->offset;
+    for (size_t at = 0; at < info->bytes && items[at] != '\0';) {
         struct text item = text_local(PROGRAM_BYTES);
-        text_add_n(&item, items + at, strcspn(items + at, row->type == VALUE_PATHS ? "\n" : ""));
-        text_addf(out, "%s ", before);
-        text_add_shell_word(out, item.data);
+        text_append_n(&item, items + at,
+                      strcspn(items + at, info->type == VALUE_PATHS ? "\n" : ""));
+        text_appendf(out, "%s ", before);
+        text_append_shell_word(out, item.data);
 
-        if (row->type == VALUE_COMMANDS)
+        if (info->type == VALUE_COMMANDS)
             at += PROGRAM_BYTES;
         else
             at += item.length + (items[at + item.length] == '\n');
@@ -680,38 +681,39 @@ static void add_items(const struct settings *self, enum setting setting, const c
 }
 
 /* Appends a blank or `=`, and the value as one shell word; lists are written as A+C+B. */
-static void add_option_value(const struct settings *self, enum setting setting, struct text *out) {
+static void append_option_value(const struct settings *self, enum setting setting,
+                                struct text *out) {
     struct text value = text_local(2 * PROGRAM_BYTES);
-    add_value(self, setting, &value);
+    append_value(self, setting, &value);
     if (value.length == 0)
         return;
 
     char *word = value.data + 1;
-    for (char *at = word; *at != '\0' && !is_quoted(setting); at++) {
+    for (char *at = word; *at != '\0' && !is_free_text(setting); at++) {
         if (*at == ' ')
             *at = '+';
     }
 
-    text_add_char(out, setting_row(setting)->is_option ? ' ' : '=');
-    text_add_shell_word(out, word);
+    text_append_char(out, setting_info_of(setting)->is_option ? ' ' : '=');
+    text_append_shell_word(out, word);
 }
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
-    text_add(out, setting_row(setting)->name);
+    text_append(out, setting_info_of(setting)->name);
     if (has_items(setting))
-        add_items(self, setting, "", out);
-    else if (is_quoted(setting) && setting != SETTING_PROGRAM)
-        add_option_value(self, setting, out);
+        append_items(self, setting, "", out);
+    else if (is_free_text(setting) && setting != SETTING_PROGRAM)
+        append_option_value(self, setting, out);
     else
-        add_value(self, setting, out);
+        append_value(self, setting, out);
 }
 
 void settings_print(const struct settings *self, struct text *out) {
     for (enum setting i = 0; i < settings_count(); i++) {
-        if (!settings_have(self, i) || is_quoted(i))
+        if (!settings_have(self, i) || is_free_text(i))
             continue;
         setting_print(self, i, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 }
 
@@ -722,10 +724,10 @@ void settings_print_options(const struct settings *self, struct text *out) {
 
         const char *option = text_temp(" %s%s", setting_prefix(i), setting_name(i));
         if (has_items(i)) {
-            add_items(self, i, option, out);
+            append_items(self, i, option, out);
         } else {
-            text_add(out, option);
-            add_option_value(self, i, out);
+            text_append(out, option);
+            append_option_value(self, i, out);
         }
     }
 }

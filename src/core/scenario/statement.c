@@ -88,7 +88,7 @@ bool statement_fail(struct statement_error *error, uint32_t column, const char *
     struct text message = text_init(error->message, sizeof error->message);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&message, format, arguments);
+    text_vappendf(&message, format, arguments);
     va_end(arguments);
     error->column = column;
     return false;
@@ -99,9 +99,9 @@ bool statement_fail_if(struct statement_error *error, const char *message) {
 }
 
 /* Returns true if the next word is a node name or a selector. */
-static bool nodes_follow(const struct reader *in) {
+static bool is_followed_by_nodes(const struct reader *in) {
     struct reader ahead = *in;
-    struct unresolved selectors = { 0 };
+    struct unresolved_args selectors = { 0 };
     struct node_set names;
     const char *skipped;
 
@@ -178,13 +178,13 @@ bool statement_read(struct reader *in, struct statement *out) {
 
 bool statement_begins(const struct reader *in, bool follows_statement) {
     struct text word = text_local(40);
-    text_add_n(&word, in->text + in->word_start, in->word_end - in->word_start);
-    const bool is_command = command_by_word(word.data) != NULL;
+    text_append_n(&word, in->text + in->word_start, in->word_end - in->word_start);
+    const bool is_command = command_by_keyword(word.data) != NULL;
 
     /* `drift A 5000` is a command, but `drift 5000` is a setting. */
     for (enum setting setting = 0; setting < settings_count(); setting++) {
         if (reader_word_equals(in, setting_name(setting)))
-            return is_command && nodes_follow(in);
+            return is_command && is_followed_by_nodes(in);
     }
 
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT; kind++) {
@@ -192,7 +192,7 @@ bool statement_begins(const struct reader *in, bool follows_statement) {
             return true;
     }
 
-    return is_command || follows_statement || nodes_follow(in);
+    return is_command || follows_statement || is_followed_by_nodes(in);
 }
 
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
@@ -200,7 +200,7 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
     struct reader in;
     reader_init(&in, text, length, nodes);
     if (statement_read(&in, out))
-        return statement_check(out, nodes, error);
+        return statement_check_nodes(out, nodes, error);
 
     *error = in.error;
     return false;
@@ -210,27 +210,27 @@ void statement_print(const struct statement *self, struct text *out) {
     const struct condition *condition = &self->condition;
     if (self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK) {
         if (self->kind == STATEMENT_ASK)
-            text_add(out, "ask ");
+            text_append(out, "ask ");
         command_print_unresolved(&self->command, &self->selectors, out);
         return;
     }
 
-    text_add(out, keywords[self->kind]);
+    text_append(out, keywords[self->kind]);
     if (self->kind == STATEMENT_ANSWER)
-        text_addf(out, " %d", self->correct_choice);
+        text_appendf(out, " %d", self->correct_choice);
     if (self->kind == STATEMENT_SLOW)
-        text_addf(out, " %d", self->slow_factor);
+        text_appendf(out, " %d", self->slow_factor);
     if (self->text[0] != '\0' || condition->kind != CONDITION_NONE)
-        text_add_char(out, ' ');
+        text_append_char(out, ' ');
 
-    text_add(out, self->text);
+    text_append(out, self->text);
     if (condition->kind != CONDITION_NONE)
         condition_print(condition, out);
 
     /* condition_print() has written any `for D`, and `outage below D` has no deadline. */
     if (self->kind == STATEMENT_EXPECT && !condition->is_sustained &&
         !condition->has_default_duration && condition->kind != CONDITION_OUTAGE)
-        text_addf(out, " within %s", short_symbolic_duration(condition->duration).data);
+        text_appendf(out, " within %s", short_symbolic_duration(condition->duration).data);
 }
 
 /* ---- resolving selectors ---- */
@@ -252,9 +252,9 @@ struct node_set selector_follower_candidates(const struct state *state, uint8_t 
 
     const struct node_set excluded = set_union(state->voters.by_status[VOTER_STATUS_STORE],
                                                kinds_non_members(&state->voters.kinds));
-    const struct node_set awake = set_minus(state_running(state), excluded);
+    const struct node_set running = set_minus(state_running(state), excluded);
     const struct node_set connected =
-        set_without(set_intersect(awake, cuts_mutual(&state->cuts, leader)), leader);
+        set_without(set_intersect(running, cuts_two_way_peers(&state->cuts, leader)), leader);
     const struct node_set electable = set_intersect(connected, state_electable(state));
     return set_is_empty(electable) ? connected : electable;
 }
@@ -262,15 +262,15 @@ struct node_set selector_follower_candidates(const struct state *state, uint8_t 
 /* Returns true if `node` has a better claim than `other` to lead the store.  A stale claimant may
  * be paused or partitioned, and unaware of its successor. */
 static bool outranks(const struct state *state, uint8_t node, uint8_t other) {
-    const struct node_set awake =
+    const struct node_set running =
         set_intersect(state_running(state), state->voters.by_status[VOTER_STATUS_STORE]);
-    if (set_has(awake, node) != set_has(awake, other))
-        return set_has(awake, node);
+    if (set_has(running, node) != set_has(running, other))
+        return set_has(running, node);
     if (state->node[node].term != state->node[other].term)
         return term_is_newer(state->node[node].term, state->node[other].term);
 
-    return set_count(set_intersect(awake, cuts_mutual(&state->cuts, node))) >
-           set_count(set_intersect(awake, cuts_mutual(&state->cuts, other)));
+    return set_count(set_intersect(running, cuts_two_way_peers(&state->cuts, node))) >
+           set_count(set_intersect(running, cuts_two_way_peers(&state->cuts, other)));
 }
 
 /* Returns the node that leads the store, or its only node, as a set that may be empty. */
@@ -290,7 +290,7 @@ static struct node_set find_store_leader(const struct state *state) {
     return found != NODE_NONE ? set_of(found) : SET_EMPTY;
 }
 
-const char *selectors_missing_store_reason(const struct unresolved *selectors,
+const char *selectors_missing_store_reason(const struct unresolved_args *selectors,
                                            const struct state *state) {
     if (selectors_in_use(selectors, SELECTORS_STORE) &&
         set_is_empty(state->voters.by_status[VOTER_STATUS_STORE]))
@@ -410,7 +410,7 @@ struct node_set selectors_resolve(const struct selector_context *self, uint16_t 
 }
 
 bool selectors_have_empty_minority(const struct selector_context *self,
-                                   const struct unresolved *selectors) {
+                                   const struct unresolved_args *selectors) {
     return selectors_in_use(selectors, 1u << SELECTOR_MINORITY) && self->anchor != NODE_NONE &&
            set_is_empty(minority_of(self));
 }
@@ -449,8 +449,8 @@ static int resolve_links(const struct command *command, const uint16_t selectors
     return count;
 }
 
-int statement_commands(const struct statement *self, const struct selector_context *context,
-                       struct command out[STATEMENT_COMMANDS_MAX]) {
+int statement_resolve_commands(const struct statement *self, const struct selector_context *context,
+                               struct command out[STATEMENT_COMMANDS_MAX]) {
     const uint16_t *selectors = self->selectors.selectors;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
 
@@ -494,7 +494,7 @@ int statement_commands(const struct statement *self, const struct selector_conte
         command.target = set_of(set_first(selected));
     }
 
-    if (command_has(&command, HAS_PEERS) && selectors[NODE_LIST_TARGET] != 0) {
+    if (command_has_trait(&command, HAS_PEERS) && selectors[NODE_LIST_TARGET] != 0) {
         command.target =
             set_union(command.target, selectors_resolve(context, selectors[NODE_LIST_TARGET]));
         if (set_is_empty(command.target))
@@ -502,7 +502,7 @@ int statement_commands(const struct statement *self, const struct selector_conte
     }
 
     /* `resign all to B` is for all but B. */
-    if (set_count(command.nodes) > 1 && !command_has(&command, HAS_PEERS))
+    if (set_count(command.nodes) > 1 && !command_has_trait(&command, HAS_PEERS))
         command.nodes = set_minus(command.nodes, command.target);
 
     /* A node belongs to the group that names it, or else to the first group that selects it. */
@@ -535,7 +535,8 @@ int statement_commands(const struct statement *self, const struct selector_conte
 
 /* ---- checking -------------------------------------------------------------------------------- */
 
-bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error) {
+bool statement_check_nodes(const struct statement *self, uint8_t nodes,
+                           struct statement_error *error) {
     const uint16_t *column = self->name_column;
     uint8_t leftmost = NODE_NONE;
     for (uint8_t node = nodes; node < NODES_MAX; node++) {
@@ -554,7 +555,7 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
     const struct selector_context context = { .elect = &ring, .leader = NODE_NONE, .anchor = 0 };
     const struct condition *condition = &self->condition;
     const bool is_command = condition->kind == CONDITION_NONE;
-    const struct unresolved *selectors = is_command ? &self->selectors : &condition->selectors;
+    const struct unresolved_args *selectors = is_command ? &self->selectors : &condition->selectors;
     struct node_set assigned = SET_EMPTY;
 
     /* Go through the statement's lists of nodes: a partition has one for each group, a condition
@@ -606,8 +607,8 @@ static const char *unsupported_reason(const struct statement *self, const struct
 }
 
 /* Checks that the run has a node of each kind that the statement names. */
-static bool has_kinds(const struct statement *self, const struct trace_header *header,
-                      struct statement_error *error) {
+static bool check_node_kinds(const struct statement *self, const struct trace_header *header,
+                             struct statement_error *error) {
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         if (!uses_selectors(self, 1u << selector_of_kind(kind)) ||
             !set_is_empty(header->programs.kinds.declared[kind]))
@@ -625,13 +626,13 @@ static bool has_kinds(const struct statement *self, const struct trace_header *h
     return true;
 }
 
-bool statement_validate(const struct statement *self, const struct trace_header *header,
-                        struct statement_error *error) {
+bool statement_check_supported(const struct statement *self, const struct trace_header *header,
+                               struct statement_error *error) {
     const struct subject_scenario *hooks = subject_scenario_of(header->subject);
-    return subject_has_command(header->subject, &self->command, error) &&
+    return subject_check_command(header->subject, &self->command, error) &&
            statement_fail_if(error, unsupported_reason(self, header->subject)) &&
-           condition_is_known(&self->condition, header->subject, error) &&
-           has_kinds(self, header, error) &&
+           condition_check_known(&self->condition, header->subject, error) &&
+           check_node_kinds(self, header, error) &&
            (hooks->validate == NULL || hooks->validate(self, header, error)) &&
            statement_fail_if(error, condition_unsupported_reason(&self->condition, header));
 }

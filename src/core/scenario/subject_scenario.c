@@ -8,20 +8,20 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 
-const struct condition_info *subjects_condition(int nth) {
+const struct condition_info *subjects_condition_at(int nth) {
     const struct condition_info *listed = NULL;
     int index = CONDITION_CUSTOM - 1; /* CONDITION_NONE is left out */
     if (nth < index)
         return &condition_info[nth + 1];
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        const struct condition_info *row = subject_scenario_of(*each)->conditions;
-        if (row == NULL || row == listed)
+        const struct condition_info *info = subject_scenario_of(*each)->conditions;
+        if (info == NULL || info == listed)
             continue;
 
-        for (listed = row; row->keyword != NULL; row++) {
+        for (listed = info; info->keyword != NULL; info++) {
             if (index++ == nth)
-                return row;
+                return info;
         }
     }
 
@@ -45,19 +45,19 @@ const char *subject_missing_feature_reason(const struct subject *subject, enum f
 }
 
 /* Fails with the row's message, or else with the default message of the subject that defines it. */
-static bool reject(const char *row_message, const struct subject *owner,
+static bool reject(const char *entry_message, const struct subject *owner,
                    struct statement_error *error) {
     const char *message =
-        row_message != NULL ? row_message : subject_scenario_of(owner)->unsupported_message;
+        entry_message != NULL ? entry_message : subject_scenario_of(owner)->unsupported_message;
     if (message != NULL)
         return statement_fail(error, 1, "%s", message);
     return statement_fail(error, 1, "this needs `-- %s`", owner->name);
 }
 
 static bool defines_command(const struct subject *subject, const struct command *command) {
-    const struct command_info *row = subject_trace_of(subject)->commands;
-    for (; row != NULL && row->word != NULL; row++) {
-        if (row == command_info_of(command))
+    const struct command_info *info = subject_trace_of(subject)->commands;
+    for (; info != NULL && info->keyword != NULL; info++) {
+        if (info == command_info_of(command))
             return true;
     }
 
@@ -88,8 +88,8 @@ static enum feature feature_of(const struct command *command) {
     }
 }
 
-bool subject_has_command(const struct subject *subject, const struct command *command,
-                         struct statement_error *error) {
+bool subject_check_command(const struct subject *subject, const struct command *command,
+                           struct statement_error *error) {
     if (feature_of(command) != FEATURE_COUNT)
         return statement_fail_if(error,
                                  subject_missing_feature_reason(subject, feature_of(command)));
@@ -105,17 +105,17 @@ bool subject_has_command(const struct subject *subject, const struct command *co
 }
 
 static bool defines_condition(const struct subject *subject, const struct condition *condition) {
-    const struct condition_info *row = subject_scenario_of(subject)->conditions;
-    for (; row != NULL && row->keyword != NULL; row++) {
-        if (row == condition->custom_info)
+    const struct condition_info *info = subject_scenario_of(subject)->conditions;
+    for (; info != NULL && info->keyword != NULL; info++) {
+        if (info == condition->custom_info)
             return true;
     }
 
     return property_is_defined_by(condition_property(condition), subject);
 }
 
-bool subject_has_condition(const struct subject *subject, const struct condition *condition,
-                           struct statement_error *error) {
+bool subject_check_condition(const struct subject *subject, const struct condition *condition,
+                             struct statement_error *error) {
     if (defines_condition(subject, condition))
         return true;
 

@@ -54,33 +54,34 @@ unsigned waiver_faults_of_command(const struct command *command) {
     return waiver_faults_of_statements(statement.data);
 }
 
-void waiver_add_faults(unsigned faults, struct text *out) {
+void waiver_append_faults(unsigned faults, struct text *out) {
     for (int i = 0, count = 0; i < SURVIVES_COUNT; i++) {
         if ((faults >> i & 1) == 0)
             continue;
 
-        text_add_separator(out, count++, __builtin_popcount(faults), " and ");
-        text_add(out, survivable_info[i].description);
+        text_append_separator(out, count++, __builtin_popcount(faults), " and ");
+        text_append(out, survivable_info[i].description);
     }
 }
 
-void waiver_add_json_field(unsigned faults, const char *prefix, struct text *out) {
-    text_add(out, "\"survives\":[");
+void waiver_append_json_field(unsigned faults, const char *prefix, struct text *out) {
+    text_append(out, "\"survives\":[");
     for (int i = 0, count = 0; i < SURVIVES_COUNT; i++) {
         if ((faults >> i & 1) != 0)
-            text_addf(out, "%s\"%s%s\"", count++ > 0 ? "," : "", prefix, survivable_info[i].name);
+            text_appendf(out, "%s\"%s%s\"", count++ > 0 ? "," : "", prefix,
+                         survivable_info[i].name);
     }
-    text_add_char(out, ']');
+    text_append_char(out, ']');
 }
 
-void waiver_add_advice(unsigned faults, struct text *out) {
+void waiver_append_advice(unsigned faults, struct text *out) {
     faults &= SURVIVES(DUPLICATE) | SURVIVES(REORDER);
     if (faults == 0)
         return;
 
-    text_add(out, "If the program's links rule out ");
-    waiver_add_faults(faults, out);
-    text_add(out, ", as TCP does, add ");
-    waiver_add_json_field(faults, SURVIVES_NO, out);
-    text_add(out, " to `init_ok`.\n");
+    text_append(out, "If the program's links rule out ");
+    waiver_append_faults(faults, out);
+    text_append(out, ", as TCP does, add ");
+    waiver_append_json_field(faults, SURVIVES_WAIVER_PREFIX, out);
+    text_append(out, " to `init_ok`.\n");
 }

@@ -82,7 +82,7 @@ bool sim_enqueue(struct network *network, const struct frame *frame) {
 
     /* insert_entry() sets the other members. */
     entry->frame = *frame;
-    entry->seq = self->sent++;
+    entry->seq = self->sent_count++;
     entry->link_previous = entry->link_next = NULL;
     if (!frame->reordered) { /* frames from before a cut do not block later ones */
         if (*last != NULL && (*last)->frame.generation == frame->generation)
@@ -138,7 +138,7 @@ void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed
 
 /* ---- scheduling ---- */
 
-void sim_schedule(struct sim *self, uint8_t node) {
+void sim_reschedule(struct sim *self, uint8_t node) {
     self->timer_us[node] = network_next_timer_us(&self->network, node);
     self->leader_write_us[node] = self->network.kind->has_leader_write
                                       ? network_next_leader_write_us(&self->network, node)
@@ -149,7 +149,7 @@ void sim_schedule(struct sim *self, uint8_t node) {
 
 /* A scheduled action.  DUE_WRITE: a write reaches the shared resource.  DUE_LEADER_WRITE: a leader
  * starts a write. */
-struct due {
+struct due_action {
     enum { DUE_MEMBERSHIP, DUE_WRITE, DUE_FRAME, DUE_TIMER, DUE_LEADER_WRITE } kind;
     int64_t at_us;           /* TIME_NEVER: nothing is scheduled */
     uint8_t node;            /* DUE_TIMER, DUE_LEADER_WRITE */
@@ -157,8 +157,8 @@ struct due {
 };
 
 /* Returns the earliest frame whose receiver can accept it. */
-static struct due next_frame(const struct sim *self) {
-    struct due due = { .kind = DUE_FRAME, .at_us = TIME_NEVER };
+static struct due_action next_frame(const struct sim *self) {
+    struct due_action due = { .kind = DUE_FRAME, .at_us = TIME_NEVER };
     for (struct node_set remaining = self->receivers; !set_is_empty(remaining);) {
         const uint8_t to = set_pop(&remaining);
         struct sim_entry *entry = self->head[to];
@@ -175,33 +175,33 @@ static struct due next_frame(const struct sim *self) {
 }
 
 /* Returns the next action.  Ties are broken as described in sim.h. */
-static struct due next_due(const struct sim *self) {
+static struct due_action next_action(const struct sim *self) {
     const struct network *network = &self->network;
-    struct due due = { .kind = DUE_MEMBERSHIP,
-                       .at_us = membership_next_change_us(&network->membership) };
+    struct due_action due = { .kind = DUE_MEMBERSHIP,
+                              .at_us = membership_next_change_us(&network->membership) };
     if (network_next_write_us(network) < due.at_us)
-        due = (struct due){ .kind = DUE_WRITE, .at_us = network_next_write_us(network) };
+        due = (struct due_action){ .kind = DUE_WRITE, .at_us = network_next_write_us(network) };
 
-    const struct due frame = next_frame(self);
+    const struct due_action frame = next_frame(self);
     if (frame.at_us < due.at_us)
         due = frame;
 
     for (uint8_t i = 0; i < network->config.nodes; i++) {
         if (self->timer_us[i] < due.at_us && network_is_running(network, i))
-            due = (struct due){ .kind = DUE_TIMER, .at_us = self->timer_us[i], .node = i };
+            due = (struct due_action){ .kind = DUE_TIMER, .at_us = self->timer_us[i], .node = i };
     }
     for (struct node_set remaining = self->writers; !set_is_empty(remaining);) {
         const uint8_t i = set_pop(&remaining);
         const int64_t at_us = self->leader_write_us[i];
         if (at_us < due.at_us && network_is_running(network, i))
-            due = (struct due){ .kind = DUE_LEADER_WRITE, .at_us = at_us, .node = i };
+            due = (struct due_action){ .kind = DUE_LEADER_WRITE, .at_us = at_us, .node = i };
     }
 
     return due;
 }
 
 int64_t sim_next_us(const struct sim *self) {
-    return next_due(self).at_us;
+    return next_action(self).at_us;
 }
 
 /* ---- steps -------------------------------------------------------------------------- */
@@ -211,7 +211,7 @@ int64_t sim_next_us(const struct sim *self) {
 static void collect_response(struct sim *self, uint8_t node) {
     if (self->network.kind->await_response != NULL)
         self->network.kind->await_response(&self->network, node);
-    sim_schedule(self, node);
+    sim_reschedule(self, node);
 }
 
 static void receive(struct sim *self, struct sim_entry *entry) {
@@ -227,7 +227,7 @@ void sim_fire_timer(struct sim *self, uint8_t node) {
 
 bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
     struct network *network = &self->network;
-    const struct due due = next_due(self);
+    const struct due_action due = next_action(self);
     REQUIRE(until_us >= network->now_us);
     network->sink = sink;
 
@@ -255,8 +255,8 @@ bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
         sim_fire_timer(self, due.node);
         break;
     case DUE_LEADER_WRITE:
-        network_leader_write(network, due.node);
-        sim_schedule(self, due.node);
+        network_run_leader_write(network, due.node);
+        sim_reschedule(self, due.node);
         break;
     }
 
@@ -265,8 +265,8 @@ bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
 
 void sim_notify_idle(struct sim *self, struct event_sink *sink) {
     self->network.sink = sink;
-    if (self->network.kind->idle != NULL)
-        self->network.kind->idle(&self->network);
+    if (self->network.kind->notify_idle != NULL)
+        self->network.kind->notify_idle(&self->network);
 }
 
 /* ---- lifecycle and commands ---- */
@@ -313,7 +313,7 @@ static void kill_or_revive(struct sim *self, const struct command *command) {
         if (command_kills(command->kind) && !mid_response)
             sim_kill(self, node);
 
-        sim_schedule(self, node);
+        sim_reschedule(self, node);
     }
 }
 

@@ -11,7 +11,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject_trace.h"
 
-void availability_count_leaders(struct availability *self, int64_t separated_us, int64_t until_us) {
+void availability_accumulate(struct availability *self, int64_t separated_us, int64_t until_us) {
     const int64_t length_us = until_us - self->since_us;
     if (self->has_conflict)
         self->overlap_us +=
@@ -25,7 +25,7 @@ void availability_count_leaders(struct availability *self, int64_t separated_us,
 
 /* Accounts for the time up to until_us: as split brain if several leaders serve, and as downtime if
  * none does. */
-static void count_serving(struct availability *self, int64_t until_us) {
+static void accumulate_serving(struct availability *self, int64_t until_us) {
     const int64_t length_us = until_us - self->counted_until_us;
     self->counted_until_us = until_us;
     if (self->has_conflict && leaders_are_several(self->serving) && length_us > 0) {
@@ -94,7 +94,7 @@ void availability_set_leaders(const struct state *self, int64_t t_us, struct nod
     if (set_equal(leaders, out->leaders) && has_conflict == out->has_conflict)
         return;
 
-    availability_count_leaders(out, self->separated_us, t_us);
+    availability_accumulate(out, self->separated_us, t_us);
     out->has_conflict = has_conflict;
     out->leaders = leaders;
     out->since_us = t_us;
@@ -104,7 +104,7 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
                          uint8_t node, struct availability *out) {
     const struct node_set was_serving = out->serving;
     struct node_set leaders = SET_EMPTY;
-    count_serving(out, t_us);
+    accumulate_serving(out, t_us);
     out->until_us = TIME_NEVER;
     out->serving = SET_EMPTY;
 
@@ -123,7 +123,8 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
     availability_set_leaders(self, t_us, leaders, state_leaders_conflict(self, leaders), out);
 }
 
-void availability_expire(const struct state *self, int64_t now_us, struct availability *out) {
+void availability_expire_leases(const struct state *self, int64_t now_us,
+                                struct availability *out) {
     while (now_us >= out->until_us) {
         /* This terminates: until_us is the lease expiry of one of out->leaders. */
         uint8_t node = 0;
@@ -135,13 +136,13 @@ void availability_expire(const struct state *self, int64_t now_us, struct availa
 
 struct availability state_availability(const struct state *self, int64_t now_us) {
     struct availability out = self->availability;
-    availability_expire(self, now_us, &out);
-    availability_count_leaders(&out, self->separated_us, now_us);
-    count_serving(&out, now_us);
+    availability_expire_leases(self, now_us, &out);
+    availability_accumulate(&out, self->separated_us, now_us);
+    accumulate_serving(&out, now_us);
 
     const struct subject_trace *hooks = subject_trace_of(self->subject);
-    if (hooks->measure != NULL)
-        hooks->measure(self, now_us, &out);
+    if (hooks->adjust_availability != NULL)
+        hooks->adjust_availability(self, now_us, &out);
 
     return out;
 }
@@ -168,7 +169,7 @@ void outage_describe(const struct outage *self, struct text *out) {
         [OUTAGE_MINORITY] = " began to lead without a majority",
     };
     const bool named = self->cause != OUTAGE_START && self->cause != OUTAGE_CUSTOM;
-    text_addf(out, " from %ld.%03ld s on: %s%s", (long)(self->from_us / US_PER_S),
-              (long)(self->from_us % US_PER_S / US_PER_MS), named ? node_name(self->node) : "",
-              self->cause == OUTAGE_CUSTOM ? self->description : causes[self->cause]);
+    text_appendf(out, " from %ld.%03ld s on: %s%s", (long)(self->from_us / US_PER_S),
+                 (long)(self->from_us % US_PER_S / US_PER_MS), named ? node_name(self->node) : "",
+                 self->cause == OUTAGE_CUSTOM ? self->description : causes[self->cause]);
 }

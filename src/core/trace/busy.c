@@ -20,7 +20,7 @@ static double cost_of_merging(const struct busy_span *first, int64_t now_us) {
 }
 
 /* Frees one slot. */
-static void merge_two(struct busy *self, int64_t now_us) {
+static void merge_cheapest_pair(struct busy *self, int64_t now_us) {
     struct busy_span *best = self->span, *const last = &self->span[self->span_count - 1];
     for (struct busy_span *span = self->span; span < last; span++) {
         if (cost_of_merging(span, now_us) < cost_of_merging(best, now_us))
@@ -33,9 +33,9 @@ static void merge_two(struct busy *self, int64_t now_us) {
     self->span_count--;
 }
 
-void busy_event(struct busy *self, const struct event *event) {
+void busy_handle_event(struct busy *self, const struct event *event) {
     if (self->span_count == BUSY_SPANS_MAX)
-        merge_two(self, event->t_us);
+        merge_cheapest_pair(self, event->t_us);
 
     /* An untrusted trace may have overlapping or inverted spans. */
     const int64_t last_us = self->span_count > 0 ? self->span[self->span_count - 1].until_us : 0;
@@ -66,7 +66,7 @@ bool busy_is_significant(int64_t waited_us, int64_t length_us) {
     return waited_us >= time_max(SIGNIFICANT_WAIT_US, length_us / SIGNIFICANT_FRACTION);
 }
 
-bool busy_explains(const struct busy *self, const struct missed_limit *miss) {
+bool busy_explains_overrun(const struct busy *self, const struct missed_limit *miss) {
     const int64_t end_us = time_max(miss->overrun_until_us, miss->until_us);
     int64_t late_us = time_minus(end_us, miss->until_us);
     if (!miss->has_ended)

@@ -43,10 +43,10 @@ bool command_is_two_way(const struct command *command) {
            ((shape == SHAPE_HEAL || shape == SHAPE_CUT) && !command->one_way);
 }
 
-const struct command_info *command_by_word(const char *word) {
-    const struct command_info *info = subjects_command(0);
-    for (int i = 1; info != NULL && !text_equal(info->word, word); i++)
-        info = subjects_command(i);
+const struct command_info *command_by_keyword(const char *word) {
+    const struct command_info *info = subjects_command_at(0);
+    for (int i = 1; info != NULL && !text_equal(info->keyword, word); i++)
+        info = subjects_command_at(i);
     return info;
 }
 
@@ -69,7 +69,7 @@ bool command_is_repair(const struct command *command) {
     case SHAPE_DISK:
         return !command->fails && !command->hangs && command->delay_us == 0;
     default:
-        return command_has(command, ENDS_FAULT);
+        return command_has_trait(command, ENDS_FAULT);
     }
 }
 
@@ -86,12 +86,12 @@ static struct short_text short_percent(int64_t ppm) {
                         short_decimal(ppm < 0 ? -ppm : ppm, PPM_PER_ONE / 100).data);
 }
 
-bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
+bool command_warn_on_drift(const struct command *command, uint32_t bound_ppm, struct text *out) {
     const int64_t ppm = command->drift_ppm;
     if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
         return false;
-    text_addf(out, "a drift of %s is beyond the bound of %s: two may lead at once",
-              short_percent(ppm).data, short_percent(bound_ppm).data);
+    text_appendf(out, "a drift of %s is beyond the bound of %s: two may lead at once",
+                 short_percent(ppm).data, short_percent(bound_ppm).data);
     return true;
 }
 
@@ -99,40 +99,40 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 
 void node_list_print(struct node_set names, uint16_t selectors, struct text *out) {
     if (!set_is_empty(names))
-        text_addf(out, " %s", short_set(names).data);
+        text_appendf(out, " %s", short_set(names).data);
     for (int selector = 0; selector < SELECTOR_COUNT; selector++) {
         if ((selectors >> selector & 1) != 0)
-            text_addf(out, " %s", selector_names[selector]);
+            text_appendf(out, " %s", selector_names[selector]);
     }
 }
 
-void command_print_nodes(const struct command *command, const struct unresolved *unresolved,
+void command_print_nodes(const struct command *command, const struct unresolved_args *unresolved,
                          struct text *out) {
     const bool has_target = command_has_target(command, unresolved);
     if (has_target && command->is_target_first) {
         node_list_print(command->target, command_target_selector(command, unresolved), out);
-        text_add(out, " on");
+        text_append(out, " on");
     }
 
     node_list_print(command->nodes, unresolved->selectors[0], out);
     if (has_target && !command->is_target_first) {
-        text_add(out, " to");
+        text_append(out, " to");
         node_list_print(command->target, command_target_selector(command, unresolved), out);
     }
 }
 
 void command_print(const struct command *command, struct text *out) {
-    command_print_unresolved(command, &(struct unresolved){ 0 }, out);
+    command_print_unresolved(command, &(struct unresolved_args){ 0 }, out);
 }
 
-void command_print_unresolved(const struct command *command, const struct unresolved *unresolved,
-                              struct text *out) {
+void command_print_unresolved(const struct command *command,
+                              const struct unresolved_args *unresolved, struct text *out) {
     const enum command_shape shape = command_info_of(command)->shape;
     const bool links = command_affects_links(command);
     const bool is_symbolic = unresolved->delay.unit != DURATION_US;
     const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || is_symbolic);
 
-    text_add(out, command_word(command));
+    text_append(out, command_keyword(command));
     if (shape == SHAPE_CUSTOM) {
         command->custom_info->print(command, unresolved, out);
         return;
@@ -143,39 +143,39 @@ void command_print_unresolved(const struct command *command, const struct unreso
 
     for (uint8_t i = 0; shape == SHAPE_GROUPS && i < command->group_count; i++) {
         if (i > 0)
-            text_add(out, " |");
+            text_append(out, " |");
         node_list_print(command->group[i], unresolved->selectors[i], out);
     }
 
     if (command_is_deferred(command))
-        text_addf(out, " %s", deferral_keywords[command->kind]);
+        text_appendf(out, " %s", deferral_keywords[command->kind]);
     if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
-        text_add(out, " ifdown");
+        text_append(out, " ifdown");
     if (shape == SHAPE_DRIFT)
-        text_addf(out, " %s",
-                  command->drift_ppm != 0 ? short_percent(command->drift_ppm).data : "0");
+        text_appendf(out, " %s",
+                     command->drift_ppm != 0 ? short_percent(command->drift_ppm).data : "0");
     if (shape == SHAPE_CLOCK)
-        text_addf(out, " %s",
-                  command->step_us != 0 ? short_offset(command->step_us).data : "resync");
+        text_appendf(out, " %s",
+                     command->step_us != 0 ? short_offset(command->step_us).data : "resync");
     if (shape == SHAPE_DISK && command->fails)
-        text_add(out, command->is_full ? " full" : " fails");
+        text_append(out, command->is_full ? " full" : " fails");
     else if (shape == SHAPE_DISK && !slow)
-        text_add(out, command->hangs ? " hangs" : " works");
+        text_append(out, command->hangs ? " hangs" : " works");
     if (command_fills_volume(command))
-        reader_print_quoted(command->volume, out);
+        reader_append_quoted(command->volume, out);
     if (slow)
-        text_add(out, " slow");
+        text_append(out, " slow");
     if (shape == SHAPE_DURATION || slow)
-        text_addf(out, " %s",
-                  (is_symbolic ? short_symbolic_duration(unresolved->delay)
-                               : short_duration(command->delay_us))
-                      .data);
+        text_appendf(out, " %s",
+                     (is_symbolic ? short_symbolic_duration(unresolved->delay)
+                                  : short_duration(command->delay_us))
+                         .data);
     if (shape == SHAPE_PERCENT)
-        text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
+        text_appendf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
 
     if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
-        text_add_char(out, ' ');
-        text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
+        text_append_char(out, ' ');
+        text_append(out, shape == SHAPE_MESSAGE ? command->body : command->note);
     }
 
     /* The link comes last, unless the command applies to all links.  Each end is a node, or
@@ -186,14 +186,14 @@ void command_print_unresolved(const struct command *command, const struct unreso
     node_list_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from),
                     unresolved->selectors[0], out);
     if (!command_is_two_way(command))
-        text_add(out, " >");
+        text_append(out, " >");
     node_list_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to),
                     unresolved->selectors[1], out);
 }
 
 /* ---- reading ---- */
 
-bool selectors_in_use(const struct unresolved *unresolved, unsigned selectors) {
+bool selectors_in_use(const struct unresolved_args *unresolved, unsigned selectors) {
     for (int i = 0; i < NODES_MAX; i++) {
         if ((unresolved->selectors[i] & selectors) != 0)
             return true;
@@ -242,7 +242,7 @@ uint16_t selector_read(struct reader *in, unsigned used, bool needs_more) {
 /* Reads a selector into the i-th node list.  Returns false if there is none, the statement has
  * already used it, or `unresolved` is NULL. */
 static bool read_selector(struct reader *in, int i, bool needs_more,
-                          struct unresolved *unresolved) {
+                          struct unresolved_args *unresolved) {
     unsigned used = 0;
     if (unresolved == NULL)
         return false;
@@ -255,7 +255,7 @@ static bool read_selector(struct reader *in, int i, bool needs_more,
     return word != 0;
 }
 
-bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
+bool node_list_read(struct reader *in, int i, struct unresolved_args *unresolved,
                     struct node_set *names) {
     *names = SET_EMPTY;
     for (uint8_t node;;) {
@@ -271,7 +271,7 @@ bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
 /* Reads the link at the end of a command: "A > B" for a link fault, "A B" for a pair, and either
  * for `cut` and `heal`.  Only `cut` and pairs require a link; the others default to all links.
  * Returns false on a syntax error. */
-static bool read_link(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_link(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     const enum command_shape shape = command_info_of(out)->shape;
     if (!reader_node(in, &out->from) && !read_selector(in, 0, true, unresolved))
         return shape != SHAPE_CUT && shape != SHAPE_PAIR && !reader_has_word(in);
@@ -283,7 +283,7 @@ static bool read_link(struct reader *in, struct command *out, struct unresolved 
 }
 
 /* Reads a plain duration into the command, or a multiple of a timer into `unresolved`. */
-static bool read_delay(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_delay(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     struct duration delay;
     if (unresolved == NULL)
         return reader_duration(in, &out->delay_us);
@@ -297,7 +297,8 @@ static bool read_delay(struct reader *in, struct command *out, struct unresolved
     return true;
 }
 
-static bool read_target(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_target(struct reader *in, struct command *out,
+                        struct unresolved_args *unresolved) {
     const unsigned many =
         (SELECTORS_GROUP & ~(1u << SELECTOR_NEXT)) | SELECTORS_STORE | 1u << SELECTOR_ALL;
     uint8_t node;
@@ -313,7 +314,8 @@ static bool read_target(struct reader *in, struct command *out, struct unresolve
     return unresolved->selectors[NODE_LIST_TARGET] != 0;
 }
 
-bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *unresolved) {
+bool command_read_nodes(struct reader *in, struct command *out,
+                        struct unresolved_args *unresolved) {
     if (out->is_target_first && !(read_target(in, out, unresolved) && reader_word(in, "on")))
         return false;
 
@@ -352,7 +354,8 @@ static bool read_drift(struct reader *in, int32_t *out_ppm) {
 }
 
 /* Reads the arguments for out->kind.  Returns false on a syntax error. */
-static bool read_arguments(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_arguments(struct reader *in, struct command *out,
+                           struct unresolved_args *unresolved) {
     const char *deferral = deferral_keywords[out->kind];
     switch (command_info_of(out)->shape) {
     case SHAPE_PLAIN:
@@ -373,7 +376,7 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
     case SHAPE_CUSTOM:
         return out->custom_info->read(in, out, unresolved);
     case SHAPE_NODES:
-        if (command_has(out, HAS_TARGET))
+        if (command_has_trait(out, HAS_TARGET))
             return command_read_nodes(in, out, unresolved);
         if (!node_list_read(in, 0, unresolved, &out->nodes))
             return false;
@@ -414,14 +417,15 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
 }
 
 static bool read_keyword(struct reader *in, const struct command_info *info) {
-    const bool is_offered = (info->traits & IS_UNLISTED) == 0 || reader_word_equals(in, info->word);
-    return is_offered && reader_word(in, info->word);
+    const bool is_offered =
+        (info->traits & IS_UNLISTED) == 0 || reader_word_equals(in, info->keyword);
+    return is_offered && reader_word(in, info->keyword);
 }
 
-bool command_read(struct reader *in, struct command *out, struct unresolved *unresolved) {
+bool command_read(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     const struct command_info *info;
     int index = 0;
-    while ((info = subjects_command(index)) != NULL && !read_keyword(in, info))
+    while ((info = subjects_command_at(index)) != NULL && !read_keyword(in, info))
         index++;
     if (info == NULL)
         return false;
@@ -446,7 +450,7 @@ bool command_parse(const char *string, uint8_t nodes, struct command *out) {
 
 void command_describe(const struct command *command, struct text *out) {
     if (command->kind == COMMAND_NOTE)
-        text_addf(out, "%s%s", note_info[command->note_kind].label, command->note);
+        text_appendf(out, "%s%s", note_info[command->note_kind].label, command->note);
     else
         command_print(command, out);
 }
@@ -456,6 +460,6 @@ struct command command_note(enum note_kind kind, const char *text) {
         .kind = COMMAND_NOTE, .note_kind = (uint8_t)kind, .from = NODE_NONE, .to = NODE_NONE
     };
     struct text note = text_init(command.note, sizeof command.note);
-    text_add_n(&note, text, strcspn(text, "#"));
+    text_append_n(&note, text, strcspn(text, "#"));
     return command;
 }

@@ -58,8 +58,8 @@ bool cuts_apply(struct cuts *self, const struct command *command) {
     if (command_heals_all(command))
         self->unplugged = SET_EMPTY;
 
-    for (uint8_t from = 0; from < self->nodes; from++) {
-        const struct node_set others = set_without(set_all(self->nodes), from);
+    for (uint8_t from = 0; from < self->node_count; from++) {
+        const struct node_set others = set_without(set_all(self->node_count), from);
         const struct node_set was_working = set_minus(others, self->blocked[from]);
         const struct node_set unplugged = set_has(self->unplugged, from) ? others : self->unplugged;
 
@@ -96,10 +96,10 @@ struct cuts cuts_if_plugged(const struct cuts *self) {
     return plugged;
 }
 
-struct node_set cuts_mutual(const struct cuts *self, uint8_t node) {
-    struct node_set set = set_minus(set_all(self->nodes), self->blocked[node]);
-    for (uint8_t other = 0; other < self->nodes; other++) {
-        if (!cuts_reach(self, other, node))
+struct node_set cuts_two_way_peers(const struct cuts *self, uint8_t node) {
+    struct node_set set = set_minus(set_all(self->node_count), self->blocked[node]);
+    for (uint8_t other = 0; other < self->node_count; other++) {
+        if (!cuts_can_reach(self, other, node))
             set = set_without(set, other);
     }
     return set;
@@ -110,28 +110,28 @@ struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8
     for (uint8_t next = node; next != NODE_NONE; next = set_first(set_minus(group, done))) {
         if (set_is_empty(set_minus(among, group)))
             break;
-        group = set_union(group, set_intersect(among, cuts_mutual(self, next)));
+        group = set_union(group, set_intersect(among, cuts_two_way_peers(self, next)));
         done = set_with(done, next);
     }
 
     return group;
 }
 
-uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]) {
-    const struct node_set all = set_all(self->nodes);
+uint8_t cuts_split_into_groups(const struct cuts *self, struct node_set groups[NODES_MAX]) {
+    const struct node_set all = set_all(self->node_count);
     struct node_set left = all;
     uint8_t count = 0;
 
     while (!set_is_empty(left)) {
-        side[count] = cuts_group(self, all, set_first(left));
-        left = set_minus(left, side[count++]);
+        groups[count] = cuts_group(self, all, set_first(left));
+        left = set_minus(left, groups[count++]);
     }
 
     return count;
 }
 
 bool cuts_any(const struct cuts *self) {
-    for (uint8_t from = 0; from < self->nodes; from++) {
+    for (uint8_t from = 0; from < self->node_count; from++) {
         if (!set_is_empty(self->blocked[from]))
             return true;
     }
@@ -139,7 +139,7 @@ bool cuts_any(const struct cuts *self) {
 }
 
 bool cuts_any_held(const struct cuts *self) {
-    for (uint8_t from = 0; from < self->nodes; from++) {
+    for (uint8_t from = 0; from < self->node_count; from++) {
         if (!set_is_empty(self->held[from]))
             return true;
     }
@@ -148,7 +148,7 @@ bool cuts_any_held(const struct cuts *self) {
 
 struct cuts cuts_without_held(const struct cuts *self) {
     struct cuts rest = *self;
-    for (uint8_t from = 0; from < self->nodes; from++) {
+    for (uint8_t from = 0; from < self->node_count; from++) {
         rest.severed[from] = set_minus(self->severed[from], self->held[from]);
         rest.held[from] = SET_EMPTY;
         if (!set_has(self->unplugged, from))
@@ -164,13 +164,13 @@ bool cuts_are_clean(const struct cuts *self) {
         return true;
 
     struct node_set mutual[NODES_MAX];
-    for (uint8_t node = 0; node < self->nodes; node++)
-        mutual[node] = cuts_mutual(self, node);
+    for (uint8_t node = 0; node < self->node_count; node++)
+        mutual[node] = cuts_two_way_peers(self, node);
 
-    for (uint8_t a = 0; a < self->nodes; a++) {
+    for (uint8_t a = 0; a < self->node_count; a++) {
         const struct node_set group = mutual[a];
-        for (uint8_t b = 0; b < self->nodes; b++) {
-            if (cuts_reach(self, a, b) != set_has(group, b))
+        for (uint8_t b = 0; b < self->node_count; b++) {
+            if (cuts_can_reach(self, a, b) != set_has(group, b))
                 return false;
             if (set_has(group, b) && !set_equal(mutual[b], group))
                 return false;

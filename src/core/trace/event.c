@@ -20,7 +20,7 @@ enum role role_by_name(const char *name) {
     return text_equal(name, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
 }
 
-void event_add_statement(const char *statement, const struct timers *timers, struct text *out) {
+void event_append_statement(const char *statement, const struct timers *timers, struct text *out) {
     for (const char *at = statement; *at != '\0';) {
         const size_t length = *at == ' ' ? 1 : strcspn(at, " ");
         struct duration duration;
@@ -33,9 +33,9 @@ void event_add_statement(const char *statement, const struct timers *timers, str
         const int64_t us = is_multiple ? timers_duration_us(timers, duration) : 0;
         /* A timer that the run does not have is 0; leave it as written. */
         if (us > 0)
-            text_add(out, short_time(us).data);
+            text_append(out, short_time(us).data);
         else
-            text_add_n(out, at, length);
+            text_append_n(out, at, length);
 
         at += length;
     }

@@ -12,29 +12,29 @@
 /* Starts tracking `leader`.  Links that are already cut do not count as faults on it. */
 static void track_new_leader(struct failovers *self, uint8_t leader) {
     self->leader = leader;
-    self->lost_us = TIME_PAST;
-    self->fault_start_us = TIME_PAST;
-    self->fault_end_us = TIME_PAST;
+    self->lost_us = TIME_DISTANT_PAST;
+    self->fault_start_us = TIME_DISTANT_PAST;
+    self->fault_end_us = TIME_DISTANT_PAST;
     self->is_shutting_down = false;
     for (int i = 0; i < NODES_MAX; i++)
-        self->cut_us[i] = TIME_PAST;
+        self->cut_us[i] = TIME_DISTANT_PAST;
 }
 
-void failovers_init(struct failovers *self, bool has_many_leaders) {
-    *self = (struct failovers){ .has_many_leaders = has_many_leaders,
+void failovers_init(struct failovers *self, bool is_multi_primary) {
+    *self = (struct failovers){ .is_multi_primary = is_multi_primary,
                                 .first_leader = NODE_NONE,
-                                .last_command_us = TIME_PAST };
+                                .last_command_us = TIME_DISTANT_PAST };
     track_new_leader(self, NODE_NONE);
 }
 
 static struct node_set cut_from(const struct state *state, uint8_t node) {
-    return set_minus(set_all(state->elect.nodes), cuts_mutual(&state->cuts, node));
+    return set_minus(set_all(state->elect.nodes), cuts_two_way_peers(&state->cuts, node));
 }
 
 /* Returns true if a link of the leader was cut after its election and is still cut. */
 static bool has_new_cut(const struct failovers *self) {
-    for (uint8_t i = 0; i < NODES_MAX && !set_is_empty(self->cut); i++) {
-        if (self->cut_us[i] != TIME_PAST)
+    for (uint8_t i = 0; i < NODES_MAX && !set_is_empty(self->cut_peers); i++) {
+        if (self->cut_us[i] != TIME_DISTANT_PAST)
             return true;
     }
     return false;
@@ -46,7 +46,7 @@ static bool reaches_majority(const struct state *state, uint8_t node) {
     const struct node_set reached =
         state->subject->has_known_rules
             ? cuts_group(&state->cuts, set_all(state->elect.nodes), node)
-            : cuts_mutual(&state->cuts, node);
+            : cuts_two_way_peers(&state->cuts, node);
     return state_is_majority(state, reached);
 }
 
@@ -66,16 +66,15 @@ static bool leader_has_fault(const struct failovers *self, const struct state *s
 
 /* A fault counts as the cause while it lasts and for one election afterwards, because it may have
  * triggered that election. */
-static bool is_caused_by_fault(const struct failovers *self, const struct state *state,
-                               int64_t t_us) {
-    if (self->fault_start_us == TIME_PAST)
+static bool is_within_fault(const struct failovers *self, const struct state *state, int64_t t_us) {
+    if (self->fault_start_us == TIME_DISTANT_PAST)
         return false;
     return t_us <= time_plus(self->fault_end_us, state->elect.timers.vote_timeout_us);
 }
 
 /* Records a fault on the leader, unless one is ongoing or leadership is already lost. */
 static void record_fault(struct failovers *self, int64_t t_us) {
-    if (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_PAST)
+    if (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_DISTANT_PAST)
         return;
     self->fault_start_us = t_us;
     self->fault_end_us = TIME_NEVER;
@@ -99,17 +98,18 @@ static void prefer_definite_fault(struct failovers *self, const struct state *st
                        command->kind == COMMAND_SHUTDOWN;
     const bool is_definite =
         stops ? set_has(command->nodes, self->leader)
-              : command_has(command, CUTS_LINKS) && !reaches_majority(state, self->leader);
-    if (!is_definite || !set_has(self->obstructed, self->leader) || self->lost_us != TIME_PAST)
+              : command_has_trait(command, CUTS_LINKS) && !reaches_majority(state, self->leader);
+    if (!is_definite || !set_has(self->obstructed, self->leader) ||
+        self->lost_us != TIME_DISTANT_PAST)
         return;
 
     self->obstructed = SET_EMPTY;
     self->fault_end_us = time_min(self->fault_end_us, state->now_us);
 }
 
-void failovers_on_command(struct failovers *self, const struct state *state,
-                          const struct command *command) {
-    if (self->leader == NODE_NONE || self->has_many_leaders)
+void failovers_handle_command(struct failovers *self, const struct state *state,
+                              const struct command *command) {
+    if (self->leader == NODE_NONE || self->is_multi_primary)
         return;
 
     if (command_disturbs(command))
@@ -118,11 +118,11 @@ void failovers_on_command(struct failovers *self, const struct state *state,
     const struct node_set cut = cut_from(state, self->leader);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (!set_has(cut, i))
-            self->cut_us[i] = TIME_PAST;
-        else if (!set_has(self->cut, i))
+            self->cut_us[i] = TIME_DISTANT_PAST;
+        else if (!set_has(self->cut_peers, i))
             self->cut_us[i] = state->now_us;
     }
-    self->cut = cut;
+    self->cut_peers = cut;
     prefer_definite_fault(self, state, command);
 
     switch (effect_on_leader(state, command, self->leader)) {
@@ -141,16 +141,16 @@ void failovers_on_command(struct failovers *self, const struct state *state,
     }
 }
 
-void failovers_on_wipe(struct failovers *self, const struct state *state, uint8_t node,
-                       int64_t t_us) {
+void failovers_handle_wipe(struct failovers *self, const struct state *state, uint8_t node,
+                           int64_t t_us) {
     if (self->leader != NODE_NONE && set_has(state->voters.by_status[VOTER_STATUS_STORE], node))
         record_fault(self, t_us);
 }
 
 /* Returns true if `one` should be reported as the run's failover time rather than `other`. */
 static bool outranks(const struct failover *one, const struct failover *other) {
-    if (one->is_by_fault != other->is_by_fault)
-        return one->is_by_fault;
+    if (one->is_caused_by_fault != other->is_caused_by_fault)
+        return one->is_caused_by_fault;
     return one->length_us > other->length_us;
 }
 
@@ -163,7 +163,7 @@ static bool is_caused_by_last_cut(const struct failovers *self, const struct sta
         return false;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (self->cut_us[i] != TIME_PAST && self->cut_us[i] == self->last_command_us &&
+        if (self->cut_us[i] != TIME_DISTANT_PAST && self->cut_us[i] == self->last_command_us &&
             reaches_majority(state, i))
             return true;
     }
@@ -176,22 +176,22 @@ static bool is_caused_by_last_cut(const struct failovers *self, const struct sta
 static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
                            uint8_t successor) {
     /* An old leader that has not yet noticed loses its leadership now. */
-    const int64_t lost_us = self->lost_us != TIME_PAST ? self->lost_us : t_us;
+    const int64_t lost_us = self->lost_us != TIME_DISTANT_PAST ? self->lost_us : t_us;
     int64_t from_us = lost_us;
-    bool is_by_fault = true;
-    if (is_caused_by_fault(self, state, lost_us))
+    bool is_caused_by_fault = true;
+    if (is_within_fault(self, state, lost_us))
         from_us = self->fault_start_us;
-    else if (self->cut_us[successor] != TIME_PAST)
+    else if (self->cut_us[successor] != TIME_DISTANT_PAST)
         from_us = time_min(self->cut_us[successor], lost_us);
     else if (is_caused_by_last_cut(self, state, lost_us))
         from_us = self->last_command_us;
     else
-        is_by_fault = false;
+        is_caused_by_fault = false;
 
-    if (self->lost_us == TIME_PAST && from_us == t_us)
+    if (self->lost_us == TIME_DISTANT_PAST && from_us == t_us)
         return;
 
-    self->last = (struct failover){ from_us, t_us - from_us, is_by_fault };
+    self->last = (struct failover){ from_us, t_us - from_us, is_caused_by_fault };
     if (self->count++ == 0 || outranks(&self->last, &self->longest))
         self->longest = self->last;
 }
@@ -201,7 +201,7 @@ static void update_leader(struct failovers *self, const struct state *state, int
                           struct node_set leaders) {
     const bool leads = set_has(leaders, self->leader);
     if (leads)
-        self->lost_us = TIME_PAST;
+        self->lost_us = TIME_DISTANT_PAST;
 
     self->is_shutting_down &= state->node[self->leader].live;
     if (leader_has_fault(self, state))
@@ -209,14 +209,14 @@ static void update_leader(struct failovers *self, const struct state *state, int
     else if (self->fault_end_us == TIME_NEVER)
         self->fault_end_us = t_us;
 
-    if (!leads && self->lost_us == TIME_PAST)
+    if (!leads && self->lost_us == TIME_DISTANT_PAST)
         self->lost_us = t_us;
 }
 
 /* Returns true if the election of `elected` leaves the tracked leader and its times unchanged. */
 static bool keeps_tracked_leader(const struct failovers *self, const struct state *state,
                                  uint8_t elected) {
-    if (self->leader == NODE_NONE || self->lost_us != TIME_PAST)
+    if (self->leader == NODE_NONE || self->lost_us != TIME_DISTANT_PAST)
         return false;
 
     /* A new lease does not cancel an ongoing fault. */
@@ -230,7 +230,7 @@ static bool keeps_tracked_leader(const struct failovers *self, const struct stat
 /* With multiple primaries there are no failovers; only the loss of the last primary counts. */
 static void track_primaries(struct failovers *self, int64_t t_us, struct node_set primaries) {
     if (set_is_empty(primaries)) {
-        if (self->leader != NODE_NONE && self->lost_us == TIME_PAST)
+        if (self->leader != NODE_NONE && self->lost_us == TIME_DISTANT_PAST)
             self->lost_us = t_us;
         return;
     }
@@ -245,7 +245,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     if (state->separated_us < t_us)
         return;
 
-    if (self->has_many_leaders) {
+    if (self->is_multi_primary) {
         track_primaries(self, t_us, leaders);
         return;
     }
@@ -255,7 +255,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
 
     /* Without an election, a second leader may be left as the successor. */
     uint8_t successor = elected;
-    const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_PAST;
+    const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_DISTANT_PAST;
     if (successor == NODE_NONE && is_vacant && !set_is_empty(serving))
         successor = set_first(serving);
     if (successor == NODE_NONE || keeps_tracked_leader(self, state, successor))
@@ -269,11 +269,11 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     if (self->leader == NODE_NONE)
         self->first_leader = successor;
     track_new_leader(self, successor);
-    self->cut = cut_from(state, successor);
+    self->cut_peers = cut_from(state, successor);
 
     /* A remaining leader in a minority needs a successor from now on. */
     for (uint8_t i = 0; i < state->elect.nodes && elected == NODE_NONE; i++) {
-        if (set_has(self->cut, i))
+        if (set_has(self->cut_peers, i))
             self->cut_us[i] = t_us;
     }
 
@@ -281,9 +281,9 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
         record_fault(self, t_us);
 }
 
-int64_t failovers_due_us(const struct failovers *self) {
-    if (self->fault_start_us != TIME_PAST && self->fault_end_us >= self->lost_us &&
-        (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_PAST))
+int64_t failovers_pending_since_us(const struct failovers *self) {
+    if (self->fault_start_us != TIME_DISTANT_PAST && self->fault_end_us >= self->lost_us &&
+        (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_DISTANT_PAST))
         return self->fault_start_us;
     return self->lost_us;
 }

@@ -29,7 +29,7 @@
 #include "core/trace/subject_trace.h"
 #include "core/trace/term.h"
 
-enum { SCHEMA = 2 };
+enum { SCHEMA_VERSION = 2 };
 
 /* ---- the tables ---- */
 
@@ -46,7 +46,7 @@ enum { SCHEMA = 2 };
 #define MESSAGE                                                                                    \
     LINK, WORD("message", message, message_names, , ALWAYS), TERM,                                 \
         FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
-#define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
+#define COPY NUMBER("copy_of", duplicate_of, SET), FIELD("reordered", BOOL, reordered, SET)
 #define DROP_REASON WORD("reason", drop_reason, drop_table, .name, ALWAYS)
 #define SPAN TIME("from_us", span_from_us, SET), POSITIVE_TIME("until_us", span_until_us, SET)
 
@@ -104,7 +104,7 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_STORE] = FIELDS(NODE, FIELD("value", TEXT, stored_value, ALWAYS)),
     [EVENT_ERROR] =
         FIELDS(FIELD("node", NODE_OR_NULL, node, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
-               FIELD("ended", BOOL, has_exited, SET), SPAN),
+               FIELD("ended", BOOL, has_ended, SET), SPAN),
     [EVENT_READY] = (const struct json_field[]){ { .name = NULL } },
     [EVENT_VOTERS] = FIELDS(NODE, FIELD("voters", SET, voters, ALWAYS),
                             FIELD("next_voters", SET, next_voters, SET)),
@@ -141,7 +141,7 @@ static const struct json_field *const program_events[EVENT_COUNT] = {
 
 static const struct json_field header_fields[] = {
     { .name = "v", .type = FIELD_VERSION },
-    FIELD("program", TEXT, program, ALWAYS),
+    FIELD("program", TEXT, tool_version, ALWAYS),
     WORD("engine", engine, engine_names, , ALWAYS),
     FIELD("scenario", TEXT, scenario, ALWAYS),
     FIELD("nodes", NODES, elect.nodes, ALWAYS),
@@ -153,21 +153,21 @@ static const struct json_field header_fields[] = {
            TIMER("vote_timeout", vote_timeout_us),
            TIMER("pre_vote_interval", pre_vote_interval_us)),
     RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
-    FIELD("broken", RULES, elect.broken, ALWAYS),
+    FIELD("broken", RULES, elect.broken_rules, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),
     FIELD("names", TEXT, programs.names, SET),
     FIELD("leader_sends", TEXT, programs.leader_sends, SET),
     TIME("overlap_us", programs.overlap_us, SET),
     TIME("recover_us", programs.recover_us, SET),
     FIELD("recover_assumed", BOOL, programs.is_recover_assumed, SET),
-    FIELD("no_durable_terms", BOOL, programs.has_volatile_terms, SET),
+    FIELD("no_durable_terms", BOOL, programs.has_nonmonotonic_terms, SET),
     FIELD("voters", SET, programs.voters, SET),
-    FIELD("stable", BOOL, programs.stable, SET),
+    FIELD("stable", BOOL, programs.checks_stability, SET),
     TIME("max_downtime_us", max_downtime_us, SET),
     { "kinds", FIELD_OBJECT, WHEN_SET, MEMBER(programs.kinds),
       .inner = FIELDS(KIND("member", MEMBER), KIND("witness", WITNESS), KIND("monitor", MONITOR),
                       KIND("arbiter", ARBITER), KIND("proxy", PROXY)) },
-    FIELD("leaders", TEXT, programs.leaders, SET),
+    FIELD("leaders", TEXT, programs.leader_mode, SET),
     { .name = NULL },
 };
 #undef RECORD
@@ -185,7 +185,7 @@ static const struct json_field header_fields[] = {
 static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
 
 static const struct json_field *const verdict_fields[] = {
-    /* Indexed by subject.names_messages. */
+    /* Indexed by subject.has_message_types. */
     FIELDS(VERDICT, { "messages", FIELD_OBJECT, WHEN_ALWAYS, .inner = sent_fields }),
     FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
 };
@@ -201,7 +201,7 @@ static const struct json_field *event_fields(const struct event *event, bool pro
 }
 
 static int64_t field_enum_count(const struct json_field *field) {
-    return field->type == FIELD_PROPERTY ? properties_in_use() : field->max;
+    return field->type == FIELD_PROPERTY ? property_count_in_use() : field->max;
 }
 
 /* Returns the name of an enum's value.  field->words points at the name in the first row of the
@@ -225,8 +225,8 @@ const char *event_field_name(const struct event_info *kind, int i) {
 static void write_string(struct text *out, const char *string) {
     /* The caller has written at least the opening "{", so there is a last character. */
     if (strchr("{[:", out->data[out->length - 1]) == NULL)
-        text_add_char(out, ',');
-    text_add_char(out, '"');
+        text_append_char(out, ',');
+    text_append_char(out, '"');
 
     while (*string != '\0') {
         /* Copy a run of printable ASCII, then handle the character after it. */
@@ -235,17 +235,17 @@ static void write_string(struct text *out, const char *string) {
                string[plain] != '\\')
             plain++;
 
-        text_add_n(out, string, plain);
+        text_append_n(out, string, plain);
         string += plain;
         if (*string == '"' || *string == '\\')
-            text_add_char(out, '\\');
+            text_append_char(out, '\\');
 
         if (*string != '\0')
-            string +=
-                text_add_escaped_char(out, text_char_length(string, SIZE_MAX) > 0 ? string : "?");
+            string += text_append_escaped_char(out, text_char_length(string, SIZE_MAX) > 0 ? string
+                                                                                           : "?");
     }
 
-    text_add_char(out, '"');
+    text_append_char(out, '"');
 }
 
 /* Writes the name of each node in the set as an item of a list, after `prefix`. */
@@ -263,7 +263,7 @@ static void write_list(const struct json_field *field, const void *record,
     const void *at = (const char *)record + field->offset;
     /* Only FIELD_CHANGES uses this, and its record is an event. */
     const struct event *event = record;
-    text_add_char(out, '[');
+    text_append_char(out, '[');
     if (field->type == FIELD_SET)
         write_nodes(out, "", *(const struct node_set *)at);
 
@@ -273,7 +273,7 @@ static void write_list(const struct json_field *field, const void *record,
     }
 
     for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
-        if (rule_is_broken(header->elect.broken, rule))
+        if (rule_is_broken(header->elect.broken_rules, rule))
             write_string(out, rule_table[rule].name);
     }
 
@@ -285,7 +285,7 @@ static void write_list(const struct json_field *field, const void *record,
             write_string(out, node_name(header->ring[i]));
     }
 
-    text_add_char(out, ']');
+    text_append_char(out, ']');
 }
 
 static void write_fields(const struct json_field *fields, const void *record,
@@ -302,35 +302,35 @@ static void write_value(const struct json_field *field, const void *record, int6
 
     switch (field->type) {
     case FIELD_NUMBER:
-        text_add_int(out, number);
+        text_append_int(out, number);
         break;
     case FIELD_VERSION:
-        text_add_int(out, SCHEMA);
+        text_append_int(out, SCHEMA_VERSION);
         break;
     case FIELD_NUMBER_OR_NULL:
         if (number == TIME_NEVER)
-            text_add(out, "null");
+            text_append(out, "null");
         else
-            text_add_int(out, number);
+            text_append_int(out, number);
         break;
     case FIELD_TERM:
         /* A named term is written as [number, node]. */
         if (term == TERM_NONE)
-            text_add(out, "null");
+            text_append(out, "null");
         else if (!term_is_named(term))
-            text_add_int(out, term);
-        else if (term_name(term) == NODE_NONE)
-            text_addf(out, "[%u,null]", term_number(term));
+            text_append_int(out, term);
+        else if (term_node(term) == NODE_NONE)
+            text_appendf(out, "[%u,null]", term_number(term));
         else
-            text_addf(out, "[%u,\"%s\"]", term_number(term), node_name(term_name(term)));
+            text_appendf(out, "[%u,\"%s\"]", term_number(term), node_name(term_node(term)));
         break;
     case FIELD_BOOL:
-        text_add(out, number != 0 ? "true" : "false");
+        text_append(out, number != 0 ? "true" : "false");
         break;
     case FIELD_NODE:
     case FIELD_NODE_OR_NULL:
         if (number == NODE_NONE)
-            text_add(out, "null");
+            text_append(out, "null");
         else
             write_string(out, node_name((uint8_t)number));
         break;
@@ -343,7 +343,7 @@ static void write_value(const struct json_field *field, const void *record, int6
         break;
     /* A seed is a string, because many JSON readers round integers beyond 53 bits. */
     case FIELD_SEED:
-        text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number);
+        text_appendf(out, "\"%" PRIu64 "\"", (uint64_t)number);
         break;
     case FIELD_COMMAND: {
         struct text statement = text_local(256);
@@ -352,17 +352,17 @@ static void write_value(const struct json_field *field, const void *record, int6
         break;
     }
     case FIELD_OBJECT:
-        text_add_char(out, '{');
+        text_append_char(out, '{');
         write_fields(field->inner, record, header, out);
-        text_add_char(out, '}');
+        text_append_char(out, '}');
         break;
     case FIELD_TYPES:
-        text_add_char(out, '{');
+        text_append_char(out, '{');
         for (int i = 0; i < verdict->type_count; i++) {
             write_string(out, verdict->type[i].name);
-            text_addf(out, ":%" PRIu64, verdict->type[i].count);
+            text_appendf(out, ":%" PRIu64, verdict->type[i].count);
         }
-        text_add_char(out, '}');
+        text_append_char(out, '}');
         break;
     default:
         write_list(field, record, header, out);
@@ -392,35 +392,35 @@ static void write_fields(const struct json_field *fields, const void *record,
             continue;
 
         write_string(out, field->name);
-        text_add_char(out, ':');
+        text_append_char(out, ':');
         write_value(field, record, number, header, out);
     }
 }
 
 void jsonl_write_header(const struct trace_header *header, struct text *out) {
     const struct json_field *subject_fields = subject_trace_of(header->subject)->header_fields;
-    text_add(out, "{\"type\":\"header\"");
+    text_append(out, "{\"type\":\"header\"");
     write_fields(header_fields, header, header, out);
     if (subject_fields != NULL)
         write_fields(subject_fields, header->programs.private_data, header, out);
-    text_add_char(out, '}');
+    text_append_char(out, '}');
 }
 
 void jsonl_write_event(const struct event *event, const struct trace_header *header,
                        struct text *out) {
-    text_add(out, "{\"type\":\"event\"");
+    text_append(out, "{\"type\":\"event\"");
     write_fields(common_event_fields, event, header, out);
-    text_add(out, ",\"event\":");
+    text_append(out, ",\"event\":");
     write_string(out, event_name(event));
     write_fields(event_fields(event, header->subject->reports_roles), event, header, out);
-    text_add_char(out, '}');
+    text_append_char(out, '}');
 }
 
 void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
                          struct text *out) {
-    text_add(out, "{\"type\":\"verdict\"");
-    write_fields(verdict_fields[header->subject->names_messages], verdict, header, out);
-    text_add_char(out, '}');
+    text_append(out, "{\"type\":\"verdict\"");
+    write_fields(verdict_fields[header->subject->has_message_types], verdict, header, out);
+    text_append_char(out, '}');
 }
 
 /* ---- reading ---- */
@@ -446,14 +446,14 @@ __attribute__((format(printf, 2, 3))) static void fail(struct json_parser *parse
     parser->failed = true;
     struct text message = text_init(parser->info->text, sizeof parser->info->text);
     if (parser->event != NULL)
-        text_addf(&message, "event `%s`: ", parser->event);
+        text_appendf(&message, "event `%s`: ", parser->event);
     else if (parser->record != NULL)
-        text_addf(&message, "%s: ", parser->record);
+        text_appendf(&message, "%s: ", parser->record);
     if (parser->object != NULL)
-        text_addf(&message, "%s: ", parser->object);
+        text_appendf(&message, "%s: ", parser->object);
 
     va_start(arguments, format);
-    text_vaddf(&message, format, arguments);
+    text_vappendf(&message, format, arguments);
     va_end(arguments);
 }
 
@@ -497,7 +497,7 @@ static const char *read_string(struct json_parser *parser, const char *value) {
 static int64_t read_integer(struct json_parser *parser, const char *value, int64_t min,
                             int64_t max) {
     int64_t number = 0;
-    if (json_integer(value, min, max, &number))
+    if (json_parse_integer(value, min, max, &number))
         return number;
     fail_value(parser, parser->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
     return 0;
@@ -565,7 +565,7 @@ static void read_item(struct json_parser *parser, const char *item, void *record
         if (rule == RULE_COUNT)
             fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
         else
-            header->elect.broken = rule_break(header->elect.broken, rule);
+            header->elect.broken_rules = rule_set_with(header->elect.broken_rules, rule);
     } else {
         *set = set_with(*set, read_node(parser, item));
     }
@@ -602,7 +602,7 @@ static void read_types(struct json_parser *parser, const char *object, struct tr
     struct json_member member;
     while (!parser->failed && json_next(&object, &member)) {
         int64_t count;
-        if (!json_integer(member.value, 0, INT64_MAX, &count)) {
+        if (!json_parse_integer(member.value, 0, INT64_MAX, &count)) {
             fail_value(parser, parser->field->name, member.value, "a number of messages");
         } else if (out->type_count == TYPES_MAX) {
             fail(parser, "`%s` names more than %d types", parser->field->name, (int)TYPES_MAX);
@@ -671,8 +671,9 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
             *(uint32_t *)at = (uint32_t)number;
         if (field->bytes == sizeof(int64_t))
             *(int64_t *)at = number;
-        if (field->type == FIELD_VERSION && number != SCHEMA)
-            fail(parser, "schema version %d; this program reads version %d", (int)number, SCHEMA);
+        if (field->type == FIELD_VERSION && number != SCHEMA_VERSION)
+            fail(parser, "schema version %d; this program reads version %d", (int)number,
+                 SCHEMA_VERSION);
 
         return;
     }
@@ -745,7 +746,8 @@ static void read_object(struct json_parser *parser, const char *object,
 }
 
 /* Returns the string in the discriminator field `name`, or records an error and returns "". */
-static const char *read_tag(struct json_parser *parser, const char *object, const char *name) {
+static const char *read_discriminator(struct json_parser *parser, const char *object,
+                                      const char *name) {
     const struct json_field field = { .name = name, .type = FIELD_TEXT };
     const char *value = json_find(object, name);
     return check_type(parser, &field, value) ? read_string(parser, value) : "";
@@ -851,7 +853,7 @@ static bool find_kind(const char *name, const struct subject *subject, struct ev
 /* Reads an event.  If the nodes report role names, derives the enum role from the name. */
 static void read_event(struct json_parser *parser, const char *object,
                        const struct subject *subject, struct event *out) {
-    const char *name = read_tag(parser, object, "event");
+    const char *name = read_discriminator(parser, object, "event");
     memset(out, 0, sizeof *out);
     if (!find_kind(name, subject, out)) {
         parser->record = NULL;
@@ -881,7 +883,7 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
                             error_offset == length ? "the record is truncated; " : "");
     }
 
-    const char *type = read_tag(&parser, line, "type");
+    const char *type = read_discriminator(&parser, line, "type");
     if (text_equal(type, "event")) {
         out->kind = LINE_EVENT;
         parser.record = "event";
@@ -894,7 +896,7 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
         out->kind = LINE_VERDICT;
         parser.record = "verdict";
         out->verdict = (struct trace_verdict){ 0 };
-        read_object(&parser, line, verdict_fields[subject->names_messages], &out->verdict);
+        read_object(&parser, line, verdict_fields[subject->has_message_types], &out->verdict);
     } else {
         parser.record = NULL;
         fail(&parser, "`type` is `%.80s`; expected header, event or verdict", type);

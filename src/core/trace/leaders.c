@@ -5,12 +5,14 @@
 #include "core/trace/cuts.h"
 #include "core/trace/kinds.h"
 
-struct sides leaders_sides(const struct cuts *cuts, const struct kinds *kinds,
-                           struct node_set running, struct node_set primaries) {
+struct partition_sides leaders_split_into_sides(const struct cuts *cuts,
+                                                const struct declared_kinds *kinds,
+                                                struct node_set running,
+                                                struct node_set primaries) {
     const struct node_set acting = set_intersect(primaries, running);
     const struct node_set relays =
         set_minus(running, set_union(kinds->declared[KIND_MONITOR], kinds->declared[KIND_PROXY]));
-    struct sides sides;
+    struct partition_sides sides;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         sides.first[node] = set_has(acting, node)
@@ -21,7 +23,7 @@ struct sides leaders_sides(const struct cuts *cuts, const struct kinds *kinds,
     return sides;
 }
 
-struct node_set leaders_of_sides(const struct sides *sides, struct node_set nodes) {
+struct node_set leaders_one_per_side(const struct partition_sides *sides, struct node_set nodes) {
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(nodes, node) && sides->first[node] != NODE_NONE)

@@ -36,12 +36,12 @@ struct short_text node_names_at(const char *names, uint8_t node) {
     return short_format("%.*s", (int)strcspn(names, ","), names);
 }
 
-void node_names_add(const char *names, struct node_set nodes, const char *separator,
-                    struct text *out) {
+void node_names_append(const char *names, struct node_set nodes, const char *separator,
+                       struct text *out) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(nodes, i))
-            text_addf(out, "%s%s", i > set_first(nodes) ? separator : "",
-                      node_names_at(names, i).data);
+            text_appendf(out, "%s%s", i > set_first(nodes) ? separator : "",
+                         node_names_at(names, i).data);
     }
 }
 
@@ -53,7 +53,7 @@ static bool is_host_name(const char *name) {
 }
 
 /* Returns true if the name ends in the number 0 or 1. */
-static bool can_count_up(const char *name) {
+static bool has_incrementable_suffix(const char *name) {
     size_t stem = strlen(name) - 1;
     if (name[stem] != '0' && name[stem] != '1')
         return false;
@@ -78,7 +78,7 @@ static bool is_repeated(const char *names, uint8_t node) {
 
 const char *node_names_validate(const char *names) {
     const int listed = node_names_list_length(names);
-    if (listed == 0 && !can_count_up(names))
+    if (listed == 0 && !has_incrementable_suffix(names))
         return "expected the name of the first node, such as n0 or node1, or all names with commas";
     if (listed > NODES_MAX)
         return "there are more names than a cluster can have nodes";

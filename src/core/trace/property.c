@@ -20,7 +20,7 @@ static const struct property_info *find_custom(enum property property,
     *table = NULL;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        for (int i = 0; i < PROPERTY_TABLES; i++) {
+        for (int i = 0; i < CUSTOM_PROPERTY_TABLES; i++) {
             const struct property_info *row = (*each)->custom_properties[i];
             if (row == NULL || row == *table)
                 continue;
@@ -40,7 +40,7 @@ const struct property_info *property_info(enum property property) {
     return property < PROPERTY_FIRST_CUSTOM ? &common[property] : find_custom(property, &table);
 }
 
-enum property properties_in_use(void) {
+enum property property_count_in_use(void) {
     enum property end = PROPERTY_FIRST_CUSTOM;
     while (property_info(end) != &unused)
         end++;
@@ -50,7 +50,7 @@ enum property properties_in_use(void) {
 }
 
 enum property property_by_name(const char *name) {
-    const enum property end = properties_in_use();
+    const enum property end = property_count_in_use();
     for (enum property property = 0; property < end; property++) {
         if (text_equal(property_name(property), name))
             return property;
@@ -64,7 +64,7 @@ bool property_is_defined_by(enum property property, const struct subject *subjec
     if (find_custom(property, &table) == &unused)
         return false;
 
-    for (int i = 0; i < PROPERTY_TABLES; i++) {
+    for (int i = 0; i < CUSTOM_PROPERTY_TABLES; i++) {
         if (table == subject->custom_properties[i])
             return true;
     }

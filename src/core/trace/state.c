@@ -21,7 +21,7 @@
 
 /* ---- messages in flight ---- */
 
-const struct state_message *state_message(const struct state *self, uint64_t id) {
+const struct state_message *state_find_message(const struct state *self, uint64_t id) {
     for (int i = self->in_flight_count - 1; i >= 0; i--) { /* most are recent */
         if (self->in_flight[i].id == id)
             return &self->in_flight[i];
@@ -29,12 +29,12 @@ const struct state_message *state_message(const struct state *self, uint64_t id)
     return NULL;
 }
 
-struct state_message state_message_from_event(const struct event *event, uint64_t number) {
+struct state_message state_message_from_event(const struct event *event, uint64_t send_index) {
     /* Our sent_us is the start of this hop; the event's sent_us is when a heartbeat left its
      * origin. */
-    struct state_message flight = {
+    struct state_message message = {
         .id = event->id,
-        .number = number,
+        .send_index = send_index,
         .from = event->from,
         .to = event->to,
         .origin = event->origin,
@@ -45,8 +45,8 @@ struct state_message state_message_from_event(const struct event *event, uint64_
         .sent_us = event->t_us,
         .origin_sent_us = event->sent_us,
     };
-    memcpy(flight.type, event->message_type, sizeof flight.type);
-    return flight;
+    memcpy(message.type, event->message_type, sizeof message.type);
+    return message;
 }
 
 /* ---- one node ---- */
@@ -64,14 +64,14 @@ const char *status_name(enum node_status status) {
 bool state_lease_pending(const struct state *self, uint8_t node) {
     /* on_role() sets the role, and only the EVENT_LEASE after it sets the lease. */
     const struct state_node *n = &self->node[node];
-    return n->live && n->role == ROLE_LEADER && n->lease_until_us == TIME_PAST;
+    return n->live && n->role == ROLE_LEADER && n->lease_until_us == TIME_DISTANT_PAST;
 }
 
-/* Returns when the node's current pre-vote ends, or TIME_PAST if there is none.  A pre-vote lasts
- * for E, or only an instant if there is no node to ask. */
+/* Returns when the node's current pre-vote ends, or TIME_DISTANT_PAST if there is none.  A pre-vote
+ * lasts for E, or only an instant if there is no node to ask. */
 static int64_t pre_vote_end_us(const struct state *self, const struct state_node *n) {
-    if (n->pre_vote_us == TIME_PAST)
-        return TIME_PAST;
+    if (n->pre_vote_us == TIME_DISTANT_PAST)
+        return TIME_DISTANT_PAST;
     return time_plus(n->pre_vote_us, set_is_empty(n->awaited_replies)
                                          ? 1
                                          : self->elect.timers.pre_vote_interval_us);
@@ -107,14 +107,14 @@ uint8_t state_accepted_leader(const struct state *self, uint8_t node, int64_t no
 
 uint8_t state_named_leader(const struct state *self, uint8_t node, int64_t now_us) {
     const struct state_node *n = &self->node[node];
-    if (n->role != ROLE_FOLLOWER || !n->follows_winner)
+    if (n->role != ROLE_FOLLOWER || !n->follows_elected)
         return NODE_NONE;
     return state_accepted_leader(self, node, now_us);
 }
 
 struct node_set state_supporters(const struct state *self, uint8_t leader) {
     struct node_set supporters =
-        set_intersect(cuts_mutual(&self->cuts, leader), state_running(self));
+        set_intersect(cuts_two_way_peers(&self->cuts, leader), state_running(self));
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         const uint32_t term = self->node[i].term;
         if (term != TERM_NONE && term > self->node[leader].term)
@@ -138,17 +138,17 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
     }
 
     /* Use the leader's own view of the voters, even if that is wrong. */
-    return voters_satisfy(&self->voters, leader, state_supporters(self, leader));
+    return voters_is_majority(&self->voters, leader, state_supporters(self, leader));
 }
 
 bool state_drift_is_allowed(const struct state *self, uint8_t node) {
     return llabs(self->drift_ppm[node]) <= self->elect.timers.drift_ppm;
 }
 
-bool state_pre_votes_directly(const struct state *self, uint8_t node) {
+bool state_will_broadcast_pre_vote(const struct state *self, uint8_t node) {
     return self->elect.policy != QUORUM_NONE &&
-           !rule_is_broken(self->elect.broken, RULE_DIRECT_MESSAGES) &&
-           self->node[node].last_attempt_us != TIME_PAST;
+           !rule_is_broken(self->elect.broken_rules, RULE_DIRECT_MESSAGES) &&
+           self->node[node].last_attempt_us != TIME_DISTANT_PAST;
 }
 
 int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
@@ -159,9 +159,9 @@ int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
     const struct state_node *n = &self->node[node];
     /* A slot is the stagger between nodes, or the hop timeout for a broadcast. */
     const int64_t slot_us =
-        state_pre_votes_directly(self, node) ? timers->hop_timeout_us : timers->stagger_us;
+        state_will_broadcast_pre_vote(self, node) ? timers->hop_timeout_us : timers->stagger_us;
     /* A node that has never voted may vote from time 0. */
-    const int64_t free_us = n->vote_until_us == TIME_PAST ? 0 : n->vote_until_us;
+    const int64_t free_us = n->vote_until_us == TIME_DISTANT_PAST ? 0 : n->vote_until_us;
     return time_plus(time_max(free_us, time_plus(n->last_attempt_us, timers->pre_vote_interval_us)),
                      node * slot_us);
 }
@@ -182,18 +182,18 @@ struct node_set state_votes_for(const struct state *self, uint8_t node) {
 }
 
 struct node_set state_collected_votes(const struct state *self,
-                                      const struct state_message *flight) {
-    if (!flight->direct || flight->to != flight->origin ||
-        flight->message == MESSAGE_ACKNOWLEDGEMENT)
+                                      const struct state_message *message) {
+    if (!message->direct || message->to != message->origin ||
+        message->message == MESSAGE_ACKNOWLEDGEMENT)
         return SET_EMPTY;
 
-    const struct state_node *origin = &self->node[flight->to];
+    const struct state_node *origin = &self->node[message->to];
     /* A pre-vote is over once its origin is no longer a follower.  A heartbeat is current if it is
      * the origin's latest. */
     const bool current =
-        flight->message == MESSAGE_PRE_VOTE
+        message->message == MESSAGE_PRE_VOTE
             ? origin->role == ROLE_FOLLOWER
-            : origin->role != ROLE_FOLLOWER && flight->origin_sent_us == origin->heartbeat_sent_us;
+            : origin->role != ROLE_FOLLOWER && message->origin_sent_us == origin->heartbeat_sent_us;
     return current ? origin->collected_votes : SET_EMPTY;
 }
 
@@ -266,8 +266,8 @@ struct node_set state_running_leaders(const struct state *self, int64_t now_us) 
 }
 
 struct node_set state_expired_leaders(const struct state *self, int64_t now_us) {
-    /* At TIME_PAST every lease is valid, except pending ones. */
-    return set_minus(state_leaders(self, TIME_PAST), state_leaders(self, now_us));
+    /* At TIME_DISTANT_PAST every lease is valid, except pending ones. */
+    return set_minus(state_leaders(self, TIME_DISTANT_PAST), state_leaders(self, now_us));
 }
 
 struct node_set state_non_reporting(const struct state *self, int64_t now_us) {
@@ -283,37 +283,38 @@ struct node_set state_non_reporting(const struct state *self, int64_t now_us) {
     return set;
 }
 
-static struct sides sides_of(const struct state *self, struct node_set primaries) {
-    return leaders_sides(&self->cuts, &self->voters.kinds, state_running(self), primaries);
+static struct partition_sides sides_of(const struct state *self, struct node_set primaries) {
+    return leaders_split_into_sides(&self->cuts, &self->voters.kinds, state_running(self),
+                                    primaries);
 }
 
 bool state_leaders_conflict(const struct state *self, struct node_set leaders) {
-    if (!self->has_many_leaders)
+    if (!self->is_multi_primary)
         return leaders_are_several(leaders);
 
-    const struct sides sides = sides_of(self, leaders);
-    return leaders_are_several(leaders_of_sides(&sides, leaders));
+    const struct partition_sides sides = sides_of(self, leaders);
+    return leaders_are_several(leaders_one_per_side(&sides, leaders));
 }
 
-bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader) {
-    if (one == leader || !self->has_many_leaders || one == NODE_NONE || leader == NODE_NONE)
+bool state_is_same_leader_group(const struct state *self, uint8_t one, uint8_t leader) {
+    if (one == leader || !self->is_multi_primary || one == NODE_NONE || leader == NODE_NONE)
         return one == leader;
 
-    const struct sides sides = sides_of(self, state_claimants(self));
+    const struct partition_sides sides = sides_of(self, state_claimants(self));
     return sides.first[one] != NODE_NONE && sides.first[one] == sides.first[leader];
 }
 
 /* Returns the representative primary, or NODE_NONE. */
 static uint8_t first_primary(const struct state *self, int64_t now_us) {
     const struct node_set running = state_running_leaders(self, now_us);
-    const struct node_set connected = set_intersect(running, state_connected(self));
+    const struct node_set connected = set_intersect(running, state_main_component(self));
     if (!set_is_empty(connected))
         return set_first(connected);
     return set_first(set_is_empty(running) ? state_leaders(self, now_us) : running);
 }
 
 uint8_t state_leader(const struct state *self, int64_t now_us) {
-    if (self->has_many_leaders)
+    if (self->is_multi_primary)
         return first_primary(self, now_us);
 
     uint8_t best = NODE_NONE;
@@ -327,7 +328,7 @@ uint8_t state_leader(const struct state *self, int64_t now_us) {
     return best;
 }
 
-struct node_set state_must_know_leader(const struct state *self, struct node_set among) {
+struct node_set state_nodes_needing_leader(const struct state *self, struct node_set among) {
     if (!voters_are_specified(&self->voters))
         return among;
 
@@ -344,7 +345,7 @@ struct node_set state_must_know_leader(const struct state *self, struct node_set
 
 uint8_t state_agreed_leader(const struct state *self, struct node_set among, int64_t now_us) {
     const struct node_set running =
-        set_intersect(state_must_know_leader(self, among), state_running(self));
+        set_intersect(state_nodes_needing_leader(self, among), state_running(self));
     const struct node_set reporting = set_minus(running, state_non_reporting(self, now_us));
     if (set_is_empty(running))
         return NODE_NONE;
@@ -358,7 +359,7 @@ uint8_t state_agreed_leader(const struct state *self, struct node_set among, int
 
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (set_has(reporting, i) &&
-            !state_leads_with(self, state_accepted_leader(self, i, now_us), leader))
+            !state_is_same_leader_group(self, state_accepted_leader(self, i, now_us), leader))
             return NODE_NONE;
     }
 
@@ -377,7 +378,7 @@ int64_t state_announced_us(const struct state *self, uint8_t leader) {
     return self->node[leader].changed_us + state_propagation_us(self);
 }
 
-int64_t state_next_change(const struct state *self, int64_t now_us) {
+int64_t state_next_change_us(const struct state *self, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (const struct state_node *n = self->node; n < self->node + self->elect.nodes; n++) {
         const int64_t times_us[] = { n->lease_until_us, n->vote_until_us,
@@ -409,12 +410,12 @@ bool state_can_elect(const struct state *self) {
     return voters_can_elect(&self->voters, state_running(self), self->cuts.blocked);
 }
 
-uint8_t state_votes(const struct state *self, struct node_set votes) {
+uint8_t state_count_votes(const struct state *self, struct node_set votes) {
     return set_count(set_intersect(votes, state_voters(self)));
 }
 
 bool state_is_majority(const struct state *self, struct node_set nodes) {
-    return 2 * state_votes(self, nodes) > set_count(state_voters(self));
+    return 2 * state_count_votes(self, nodes) > set_count(state_voters(self));
 }
 
 uint8_t state_quorum_size(const struct state *self) {
@@ -430,12 +431,12 @@ struct node_set state_component(const struct state *self, uint8_t node) {
     return cuts_group(&self->cuts, state_running(self), node);
 }
 
-struct node_set state_connected(const struct state *self) {
+struct node_set state_main_component(const struct state *self) {
     /* A joining node has no vote, so it only breaks ties. */
     struct node_set best = SET_EMPTY, left = state_running(self);
     while (!set_is_empty(left)) {
         const struct node_set group = state_component(self, set_first(left));
-        const int more_votes = state_votes(self, group) - state_votes(self, best);
+        const int more_votes = state_count_votes(self, group) - state_count_votes(self, best);
         if (more_votes > 0 || (more_votes == 0 && set_count(group) > set_count(best)))
             best = group;
         left = set_minus(left, group);
@@ -455,7 +456,7 @@ bool state_are_partitioned(const struct state *self, struct node_set nodes,
 }
 
 bool state_quorum_is_pending(const struct state *self) {
-    if (self->elect.policy != QUORUM_ACTIVE || state_is_quorum(self, state_connected(self)))
+    if (self->elect.policy != QUORUM_ACTIVE || state_is_quorum(self, state_main_component(self)))
         return false;
 
     /* Eventually the members will be the live nodes. */

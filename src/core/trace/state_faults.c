@@ -15,7 +15,7 @@ static bool is_link_fault(enum command_kind kind) {
     return command_info[kind].shape == SHAPE_DURATION || command_info[kind].shape == SHAPE_PERCENT;
 }
 
-/* Returns the index of a link fault in other_faults, or -1 for `delay`, which has a separate
+/* Returns the index of a link fault in link_fault_ppm, or -1 for `delay`, which has a separate
  * array. */
 static int fault_index(enum command_kind kind) {
     int index = 0;
@@ -29,13 +29,13 @@ static bool names_link(const struct command *command, uint8_t from, uint8_t to) 
     return command->from == NODE_NONE || (command->from == from && command->to == to);
 }
 
-bool state_is_reliable(const struct state *self, uint8_t from, uint8_t to) {
+bool state_link_is_reliable(const struct state *self, uint8_t from, uint8_t to) {
     return state_reaches(self, from, to) &&
-           self->other_faults[fault_index(COMMAND_LOSS)][from][to] == 0 &&
-           self->other_faults[fault_index(COMMAND_REORDER)][from][to] == 0;
+           self->link_fault_ppm[fault_index(COMMAND_LOSS)][from][to] == 0 &&
+           self->link_fault_ppm[fault_index(COMMAND_REORDER)][from][to] == 0;
 }
 
-bool state_reflects(const struct state *self, const struct command *command) {
+bool state_reflects_command(const struct state *self, const struct command *command) {
     /* Try the command on a copy: a cut or heal is in place if it changes nothing. */
     struct cuts cuts = self->cuts;
     if (cuts_apply(&cuts, command))
@@ -44,7 +44,7 @@ bool state_reflects(const struct state *self, const struct command *command) {
 
     const struct subject_trace *hooks = subject_trace_of(self->subject);
     if (command->kind == COMMAND_CUSTOM)
-        return hooks->reflects != NULL && hooks->reflects(self, command);
+        return hooks->reflects_command != NULL && hooks->reflects_command(self, command);
 
     /* `index` is used only for link faults. */
     const int index = fault_index(command->kind);
@@ -87,7 +87,7 @@ bool state_reflects(const struct state *self, const struct command *command) {
         default:
             if (!is_link_fault(command->kind))
                 return false;
-            const int64_t *amount = index < 0 ? self->delay_us[i] : self->other_faults[index][i];
+            const int64_t *amount = index < 0 ? self->delay_us[i] : self->link_fault_ppm[index][i];
             for (uint8_t to = 0; to < self->elect.nodes; to++) {
                 all &= !names_link(command, i, to) || amount[to] == command_amount(command);
             }
@@ -153,7 +153,7 @@ void state_apply_command(struct state *self, const struct command *command) {
     const int index = fault_index(command->kind);
     self->link_faults &= ~(1u << command->kind);
     for (uint8_t from = 0; from < self->elect.nodes; from++) {
-        int64_t *amount = index < 0 ? self->delay_us[from] : self->other_faults[index][from];
+        int64_t *amount = index < 0 ? self->delay_us[from] : self->link_fault_ppm[index][from];
 
         for (uint8_t to = 0; to < self->elect.nodes; to++) {
             if (names_link(command, from, to))

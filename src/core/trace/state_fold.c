@@ -30,16 +30,16 @@ static const struct state_node new_node = {
     .voted_for = NODE_NONE,
     .follows = NODE_NONE,
     .last_sender = NODE_NONE,
-    .vote_until_us = TIME_PAST,
-    .released_us = TIME_PAST,
-    .heartbeat_us = TIME_PAST,
-    .lease_until_us = TIME_PAST,
-    .lease_granted_us = TIME_PAST,
-    .pre_vote_us = TIME_PAST,
-    .last_attempt_us = TIME_PAST,
-    .heartbeat_sent_us = TIME_PAST,
-    .drifted_us = TIME_PAST,
-    .revived_us = TIME_PAST,
+    .vote_until_us = TIME_DISTANT_PAST,
+    .released_us = TIME_DISTANT_PAST,
+    .heartbeat_us = TIME_DISTANT_PAST,
+    .lease_until_us = TIME_DISTANT_PAST,
+    .lease_granted_us = TIME_DISTANT_PAST,
+    .pre_vote_us = TIME_DISTANT_PAST,
+    .last_attempt_us = TIME_DISTANT_PAST,
+    .heartbeat_sent_us = TIME_DISTANT_PAST,
+    .drifted_us = TIME_DISTANT_PAST,
+    .revived_us = TIME_DISTANT_PAST,
 };
 
 void state_init(struct state *self, const struct trace_header *header) {
@@ -51,7 +51,7 @@ void state_init(struct state *self, const struct trace_header *header) {
     /* in_flight is the last member. */
     memset(self, 0, offsetof(struct state, in_flight));
     self->subject = header->subject;
-    self->has_many_leaders = subject->has_startup && programs_have_many_leaders(&header->programs);
+    self->is_multi_primary = subject->has_startup && programs_are_multi_primary(&header->programs);
     self->responds_synchronously = header->engine != ENGINE_THREADS;
     self->forwards_resign = subject->speaks_node_protocol && !program_is_for_maelstrom(header);
     self->elect = *elect;
@@ -69,19 +69,19 @@ void state_init(struct state *self, const struct trace_header *header) {
                 subject->reports_roles ? header->programs.voters : SET_EMPTY);
     if (subject->has_startup)
         voters_set_kinds(&self->voters, &header->programs.kinds);
-    self->version = 1;
+    self->membership_version = 1;
     self->availability.until_us = TIME_NEVER;
-    failovers_init(&self->availability.failovers, self->has_many_leaders);
+    failovers_init(&self->availability.failovers, self->is_multi_primary);
     self->ready_us = subject->has_startup ? TIME_NEVER : 0;
     self->separated_us = TIME_NEVER;
 
-    if (subject_trace_of(subject)->begin != NULL)
-        subject->trace->begin(self, header);
+    if (subject_trace_of(subject)->init_state != NULL)
+        subject->trace->init_state(self, header);
 }
 
 /* Clears the node's lease, so that its next one counts as an election. */
 static void lose_lease(struct state_node *node) {
-    node->lease_until_us = TIME_PAST;
+    node->lease_until_us = TIME_DISTANT_PAST;
     node->lease_term = 0;
     node->has_led = false;
 }
@@ -98,10 +98,10 @@ static void on_start(struct state *self, struct state_node *node, const struct e
     node->stop_cause = self->subject->is_polled ? STOP_EXIT : STOP_KILL;
     node->rejected_writes = previous.rejected_writes;
     node->term = self->subject->reports_roles ? previous.term : event->term;
-    node->started_empty = previous.is_wiped;
-    if (node->started_empty) {
+    node->started_with_empty_disk = previous.is_wiped;
+    if (node->started_with_empty_disk) {
         node->term = TERM_NONE;
-        failovers_on_wipe(&self->availability.failovers, self, event->node, event->t_us);
+        failovers_handle_wipe(&self->availability.failovers, self, event->node, event->t_us);
     }
 
     if (self->subject->has_vote_timeout && event->voted_for < self->elect.nodes)
@@ -140,7 +140,7 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
      * candidate. */
     if (self->subject->reports_roles && event->role == ROLE_LEADER &&
         node->role == ROLE_CANDIDATE && node->changed_us > self->disturbed_us &&
-        !voters_satisfy(&self->voters, event->node, possible_voters(self, event->node)))
+        !voters_is_majority(&self->voters, event->node, possible_voters(self, event->node)))
         self->minority_elects = true;
     if (self->subject->reports_roles)
         voters_set_role(&self->voters, event->node, event->role_name);
@@ -166,8 +166,9 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
 
     node->collected_votes = SET_EMPTY;
     node->resigned = event->reason == REASON_RESIGNED &&
-                     !rule_is_broken(self->elect.broken, RULE_RESIGNED_GOES_LAST);
-    if (!reason_is_step_down(event->reason) || rule_is_broken(self->elect.broken, RULE_RELEASE))
+                     !rule_is_broken(self->elect.broken_rules, RULE_RESIGNED_GOES_LAST);
+    if (!reason_is_step_down(event->reason) ||
+        rule_is_broken(self->elect.broken_rules, RULE_RELEASE))
         return;
 
     /* By rules 6 and 9 it may vote for others immediately, but starts no pre-vote before its own
@@ -182,11 +183,12 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
  * vote for another node ends the node's own pre-vote. */
 static void on_vote(struct state_node *node, const struct event *event, uint8_t leader) {
     /* Unless the vote only renews one that is still valid, an EVENT_FOLLOW comes next. */
-    node->follows_winner &= event->term == node->follows_term && event->t_us <= node->vote_until_us;
+    node->follows_elected &=
+        event->term == node->follows_term && event->t_us <= node->vote_until_us;
     node->term = event->term;
     node->voted_for = leader;
     node->vote_until_us = event->vote_until_us;
-    node->released_us = TIME_PAST;
+    node->released_us = TIME_DISTANT_PAST;
     if (node->drifted_us == event->t_us)
         return; /* a new clock rate only rescales the vote */
     node->heartbeat_us = event->t_us;
@@ -196,7 +198,7 @@ static void on_vote(struct state_node *node, const struct event *event, uint8_t 
     if (leader == event->node)
         return;
 
-    node->last_attempt_us = TIME_PAST;
+    node->last_attempt_us = TIME_DISTANT_PAST;
     node->resigned = false;
     state_end_pre_vote(node);
 }
@@ -209,8 +211,8 @@ static void on_voters(struct state *self, const struct event *event) {
 }
 
 /* Adopts a node's view of the voters once enough nodes share it. */
-static void settle_voters(struct state *self) {
-    const struct node_set proposers = voters_proposers(&self->voters);
+static void adopt_voter_views(struct state *self) {
+    const struct node_set proposers = voters_with_pending_view(&self->voters);
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (!set_has(proposers, i))
             continue;
@@ -231,7 +233,7 @@ static bool follows_elected_leader(const struct state *self, const struct state_
 }
 
 /* Applies an event that concerns only its own node, which must exist. */
-static void on_node(struct state *self, const struct event *event) {
+static void on_node_event(struct state *self, const struct event *event) {
     struct state_node *node = &self->node[event->node];
     const uint8_t leader = event->leader < self->elect.nodes ? event->leader : NODE_NONE;
     switch (event->kind) {
@@ -256,16 +258,16 @@ static void on_node(struct state *self, const struct event *event) {
         node->resigned = false;
         node->role = ROLE_FOLLOWER;
         node->follows = NODE_NONE;
-        node->vote_until_us = TIME_PAST;
-        node->heartbeat_us = TIME_PAST;
-        node->last_attempt_us = TIME_PAST;
+        node->vote_until_us = TIME_DISTANT_PAST;
+        node->heartbeat_us = TIME_DISTANT_PAST;
+        node->last_attempt_us = TIME_DISTANT_PAST;
         node->collected_votes = SET_EMPTY;
         node->changed_us = event->t_us;
         state_end_pre_vote(node);
         lose_lease(node);
         break;
     case EVENT_ERROR:
-        if (event->has_exited)
+        if (event->has_ended)
             node->stop_cause = STOP_EXIT;
         break;
     case EVENT_PAUSE:
@@ -306,12 +308,12 @@ static void on_node(struct state *self, const struct event *event) {
         node->votes = event->votes;
         node->follows = NODE_NONE;
         for (uint8_t i = 0; i < self->elect.nodes; i++)
-            self->node[i].follows_winner |= follows_elected_leader(self, &self->node[i]);
+            self->node[i].follows_elected |= follows_elected_leader(self, &self->node[i]);
         break;
     case EVENT_FOLLOW:
         node->follows = leader;
         node->follows_term = event->term;
-        node->follows_winner = follows_elected_leader(self, node);
+        node->follows_elected = follows_elected_leader(self, node);
         if (self->subject->reports_roles && leader != NODE_NONE) {
             /* Information from a third node is not a heartbeat.  If no message was seen, assume
              * that it came from the leader.  Use the arrival time, because a slow disk can delay
@@ -320,7 +322,7 @@ static void on_node(struct state *self, const struct event *event) {
                 node->heartbeat_us = event->t_us;
             else
                 node->heartbeat_us =
-                    node->last_sender == event->leader ? node->last_received_us : TIME_PAST;
+                    node->last_sender == event->leader ? node->last_received_us : TIME_DISTANT_PAST;
         }
         state_end_pre_vote(node);
         break;
@@ -351,11 +353,11 @@ void state_apply_event(struct state *self, const struct event *event) {
     const struct subject_trace *hooks = subject_trace_of(self->subject);
     struct availability *now = &self->availability;
     if (event->t_us >= now->until_us)
-        availability_expire(self, event->t_us, now);
+        availability_expire_leases(self, event->t_us, now);
 
     self->now_us = event->t_us;
-    if (hooks->fold != NULL)
-        hooks->fold(self, event);
+    if (hooks->apply_event != NULL)
+        hooks->apply_event(self, event);
 
     switch (event->kind) {
     case EVENT_SEND:
@@ -367,7 +369,7 @@ void state_apply_event(struct state *self, const struct event *event) {
         break;
     case EVENT_COMMAND:
         state_apply_command(self, &event->command);
-        failovers_on_command(&now->failovers, self, &event->command);
+        failovers_handle_command(&now->failovers, self, &event->command);
         break;
     case EVENT_VIOLATION:
         if (event->property < PROPERTY_COUNT)
@@ -377,31 +379,31 @@ void state_apply_event(struct state *self, const struct event *event) {
         self->members = event->members;
         self->joining = event->joining;
         self->leaving = event->leaving;
-        self->version = event->membership_version;
+        self->membership_version = event->membership_version;
         break;
     case EVENT_BUSY:
-        busy_event(&self->busy, event);
+        busy_handle_event(&self->busy, event);
         break;
     case EVENT_READY: /* startup time is not an outage */
         self->ready_us = event->t_us;
         *now = (struct availability){ .since_us = event->t_us,
                                       .counted_until_us = event->t_us,
                                       .leaders = now->leaders };
-        failovers_init(&now->failovers, self->has_many_leaders);
+        failovers_init(&now->failovers, self->is_multi_primary);
         availability_update(self, event->t_us, OUTAGE_START, NODE_NONE, now);
         break;
     default:
         if (event->node < self->elect.nodes)
-            on_node(self, event);
+            on_node_event(self, event);
     }
 
     if (causes[event->kind] != OUTAGE_START) {
         if (self->subject->reports_roles)
-            settle_voters(self);
+            adopt_voter_views(self);
         availability_update(self, event->t_us, causes[event->kind], event->node, now);
         if (hooks->leaders_changed != NULL)
             hooks->leaders_changed(self, event);
     }
 
-    self->events++;
+    self->event_count++;
 }

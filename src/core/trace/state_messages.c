@@ -14,7 +14,7 @@
 #include "core/trace/state.h"
 
 void state_end_pre_vote(struct state_node *node) {
-    node->pre_vote_us = TIME_PAST;
+    node->pre_vote_us = TIME_DISTANT_PAST;
     node->awaited_replies = SET_EMPTY;
 }
 
@@ -47,13 +47,13 @@ void state_apply_send(struct state *self, const struct event *event) {
 
     const int64_t latency_us =
         time_plus(self->elect.timers.hop_us, self->delay_us[event->from][event->to]);
-    struct state_message *flight = &self->in_flight[self->in_flight_count++];
-    *flight = state_message_from_event(event, self->events);
-    flight->due_us = time_plus(event->t_us, latency_us);
+    struct state_message *message = &self->in_flight[self->in_flight_count++];
+    *message = state_message_from_event(event, self->event_count);
+    message->due_us = time_plus(event->t_us, latency_us);
 
     /* In the built-in election, a forwarded message reveals nothing about its sender. */
     struct state_node *from = &self->node[event->from];
-    if (self->subject->names_messages) {
+    if (self->subject->has_message_types) {
         if (from->role == ROLE_LEADER)
             from->heartbeat_us = event->t_us;
     } else if (event->from == event->origin && event->message == MESSAGE_HEARTBEAT) {
@@ -65,41 +65,42 @@ void state_apply_send(struct state *self, const struct event *event) {
 
 /* Updates the receiver of a message.  For a program, records the sender.  A built-in node yields to
  * a higher-priority pre-vote, or collects a direct reply. */
-static void on_deliver(struct state *self, const struct state_message *flight) {
-    struct state_node *to = &self->node[flight->to];
-    const bool pre_vote = flight->message == MESSAGE_PRE_VOTE;
+static void on_deliver(struct state *self, const struct state_message *message) {
+    struct state_node *to = &self->node[message->to];
+    const bool pre_vote = message->message == MESSAGE_PRE_VOTE;
     /* A node that has resigned yields to every other node. */
     const bool has_priority =
-        flight->origin < flight->to || (to->resigned && flight->origin != flight->to);
-    if (self->subject->names_messages) {
-        if (to->follows == flight->from)
+        message->origin < message->to || (to->resigned && message->origin != message->to);
+    if (self->subject->has_message_types) {
+        if (to->follows == message->from)
             to->heartbeat_us = self->now_us;
-        to->last_sender = flight->from;
+        to->last_sender = message->from;
         to->last_received_us = self->now_us;
     } else if (pre_vote && has_priority) {
         /* It yields and waits for E, but only once for a broadcast pre-vote.  No node yields
          * without a quorum or with that rule broken. */
-        if (self->elect.policy == QUORUM_NONE || rule_is_broken(self->elect.broken, RULE_GIVE_WAY))
+        if (self->elect.policy == QUORUM_NONE ||
+            rule_is_broken(self->elect.broken_rules, RULE_GIVE_WAY))
             return;
         /* A node whose vote outlasts the grace period ignores the pre-vote. */
-        const int64_t grace_us = elect_pre_vote_grace_us(&self->elect, flight->to, to->role,
-                                                         flight->origin, flight->direct);
+        const int64_t grace_us = elect_pre_vote_grace_us(&self->elect, message->to, to->role,
+                                                         message->origin, message->direct);
         if (time_plus(self->now_us, grace_us) < to->vote_until_us)
             return;
 
         to->collected_votes = SET_EMPTY;
         /* Never shorten the wait: last_attempt_us can be in the future (see state_fold.c). */
-        if ((flight->direct && to->last_attempt_us != TIME_PAST) ||
+        if ((message->direct && to->last_attempt_us != TIME_DISTANT_PAST) ||
             self->now_us <= to->last_attempt_us)
             return;
 
         to->last_attempt_us = self->now_us;
         to->stepped_down = false;
-    } else if (!set_is_empty(state_collected_votes(self, flight))) {
-        to->collected_votes = set_union(to->collected_votes, flight->votes);
+    } else if (!set_is_empty(state_collected_votes(self, message))) {
+        to->collected_votes = set_union(to->collected_votes, message->votes);
         /* With a quorum the node becomes a candidate, and on_role() ends its pre-vote. */
         if (pre_vote && !state_is_quorum(self, to->collected_votes))
-            stop_waiting(to, flight->from);
+            stop_waiting(to, message->from);
     }
 }
 
@@ -120,7 +121,7 @@ void state_apply_arrival(struct state *self, const struct event *event) {
     /* A dropped pre-vote ends the wait for its reply, unless it is superseded or the hop is
      * retried. */
     if (event->kind != EVENT_DROP || event->message != MESSAGE_PRE_VOTE ||
-        self->subject->names_messages)
+        self->subject->has_message_types)
         return;
     if (event->origin >= self->elect.nodes || event->drop_reason == DROP_SUPERSEDED)
         return;

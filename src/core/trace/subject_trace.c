@@ -8,7 +8,7 @@
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
 
-const struct command_info *subjects_command(int n) {
+const struct command_info *subjects_command_at(int n) {
     const struct command_info *listed = NULL;
     int index = COMMAND_CUSTOM;
     if (n < index)
@@ -19,7 +19,7 @@ const struct command_info *subjects_command(int n) {
         if (row == NULL || row == listed)
             continue;
 
-        for (listed = row; row->word != NULL; row++) {
+        for (listed = row; row->keyword != NULL; row++) {
             if (index++ == n)
                 return row;
         }
@@ -28,7 +28,7 @@ const struct command_info *subjects_command(int n) {
     return NULL;
 }
 
-const struct event_info *subjects_event(int n) {
+const struct event_info *subjects_event_at(int n) {
     const struct event_info *listed = NULL;
     int index = EVENT_CUSTOM;
     if (n < index)

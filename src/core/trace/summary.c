@@ -37,20 +37,20 @@ struct summary summary_unmeasured(void) {
 static void fill_failovers(struct summary *self, const struct availability *availability,
                            int64_t now_us) {
     const struct failovers *failovers = &availability->failovers;
-    self->failovers = failovers->count;
+    self->failover_count = failovers->count;
     if (failovers->count > 0)
         self->failover_us = failovers->longest.length_us;
 
-    const int64_t due_us = failovers_due_us(failovers);
-    if (due_us != TIME_PAST)
-        self->failover_due_us = now_us - due_us;
+    const int64_t due_us = failovers_pending_since_us(failovers);
+    if (due_us != TIME_DISTANT_PAST)
+        self->failover_pending_us = now_us - due_us;
 
-    if (failovers->lost_us != TIME_PAST)
+    if (failovers->lost_us != TIME_DISTANT_PAST)
         self->leadership = LEADERSHIP_VACANT;
     else if (failovers->count > 0)
-        self->leadership = LEADERSHIP_MOVED;
+        self->leadership = LEADERSHIP_FAILED_OVER;
     else if (set_has(availability->leaders, failovers->first_leader))
-        self->leadership = LEADERSHIP_STAYED;
+        self->leadership = LEADERSHIP_UNCHANGED;
     else
         self->leadership = LEADERSHIP_UNKNOWN; /* its successor led before it had stopped */
 }
@@ -59,13 +59,13 @@ static void fill_failovers(struct summary *self, const struct availability *avai
 static struct summary measure(const struct summary_source *source, const struct state *state,
                               const struct availability *availability, int64_t now_us) {
     struct summary self = summary_unmeasured();
-    self.has_many_leaders = availability->failovers.has_many_leaders;
+    self.is_multi_primary = availability->failovers.is_multi_primary;
     self.source = source;
     self.leadership = LEADERSHIP_NEVER;
 
     if (state_is_ready(state) && availability->failovers.leader != NODE_NONE) {
         fill_failovers(&self, availability, now_us);
-        if (self.has_many_leaders && self.leadership != LEADERSHIP_VACANT)
+        if (self.is_multi_primary && self.leadership != LEADERSHIP_VACANT)
             self.leadership = LEADERSHIP_SHARED;
         self.claim_overlap_us = availability->overlap_us;
         self.is_ongoing[SUMMARY_SPLIT_BRAIN] = !set_is_empty(source->split_brain_at(state, now_us));
@@ -82,13 +82,14 @@ struct cpu_waits {
     int64_t length_us[SUMMARY_TIME_METRIC_COUNT], waited_us[SUMMARY_TIME_METRIC_COUNT];
 };
 
-/* Adds an interval.  Waits in the lead_us before it also count, because they may have caused it. */
+/* Adds an interval.  Waits in the lookback_us before it also count, because they may have caused
+ * it. */
 static void add_cpu_wait(struct cpu_waits *self, enum summary_metric metric, int64_t from_us,
-                         int64_t length_us, int64_t lead_us) {
+                         int64_t length_us, int64_t lookback_us) {
     if (length_us <= 0)
         return;
 
-    const int64_t cause_us = time_min(from_us, time_max(from_us - lead_us, self->ready_us));
+    const int64_t cause_us = time_min(from_us, time_max(from_us - lookback_us, self->ready_us));
     const int64_t waited_us = busy_waited_us(self->busy, cause_us, from_us + length_us);
     self->length_us[metric] += length_us;
     self->waited_us[metric] = time_plus(self->waited_us[metric], waited_us);
@@ -117,7 +118,7 @@ static struct cpu_waits find_cpu_waits(const struct summary_source *source,
     found.ready_us = state_is_ready(state) ? state->ready_us : 0;
 
     add_cpu_wait(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
-                 longest->is_by_fault ? 0 : failover_us);
+                 longest->is_caused_by_fault ? 0 : failover_us);
 
     if (source->list_intervals != NULL) {
         source->list_intervals(state, now_us, &(struct interval_listener){ on_interval, &found });
@@ -139,7 +140,7 @@ static void mark_busy(struct summary *self, const struct state *state,
     const struct cpu_waits found = find_cpu_waits(self->source, state, now, now_us);
     const int64_t run_us = now_us - found.ready_us;
     const int64_t in_run_us = busy_waited_us(&state->busy, found.ready_us, now_us);
-    self->cpu_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
+    self->cpu_wait_us = busy_waited_us(&state->busy, TIME_DISTANT_PAST, now_us);
 
     bool has_times = false;
     for (enum summary_metric metric = 0; metric < SUMMARY_TIME_METRIC_COUNT; metric++) {
@@ -169,9 +170,10 @@ struct summary summary_of(const struct state *state, int64_t now_us) {
     const struct availability availability = state_availability(state, now_us);
     struct summary self =
         summary_from_source(summary_source_of(state), state, &availability, now_us);
-    self.is_split_instantaneous =
-        self.split_brain_us == 0 && !self.is_ongoing[SUMMARY_SPLIT_BRAIN] &&
-        (state->violation_counts[PROPERTY_SINGLE_LEADER] > 0 || !set_is_empty(self.split_nodes));
+    self.is_split_instantaneous = self.split_brain_us == 0 &&
+                                  !self.is_ongoing[SUMMARY_SPLIT_BRAIN] &&
+                                  (state->violation_counts[PROPERTY_SINGLE_LEADER] > 0 ||
+                                   !set_is_empty(self.split_brain_nodes));
 
     if (subject_trace_of(state->subject)->measure_app != NULL)
         self.app = subject_trace_of(state->subject)->measure_app(state);
@@ -206,7 +208,7 @@ struct summary summary_of_app(const struct summary *self) {
 }
 
 bool summary_needed_no_failover(const struct summary *self) {
-    return self->leadership == LEADERSHIP_STAYED || self->leadership == LEADERSHIP_SHARED;
+    return self->leadership == LEADERSHIP_UNCHANGED || self->leadership == LEADERSHIP_SHARED;
 }
 
 bool summary_has_excess_claims(const struct summary *self) {
@@ -214,7 +216,7 @@ bool summary_has_excess_claims(const struct summary *self) {
 }
 
 int64_t summary_stale_leader_us(const struct summary *self) {
-    return summary_has_excess_claims(self) && !self->has_many_leaders ? self->claim_overlap_us : 0;
+    return summary_has_excess_claims(self) && !self->is_multi_primary ? self->claim_overlap_us : 0;
 }
 
 bool summary_downtime_is_provisional(const struct summary *self) {
@@ -232,7 +234,7 @@ struct short_text summary_time(int64_t us) {
     return us < US_PER_S ? short_time(us) : short_seconds(us);
 }
 
-static bool is_marked(const struct summary *self, enum summary_metric metric) {
+static bool has_busy_mark(const struct summary *self, enum summary_metric metric) {
     return metric < SUMMARY_TIME_METRIC_COUNT && self->is_busy[metric];
 }
 
@@ -246,10 +248,10 @@ static bool is_lower_bound(const struct summary *self, enum summary_metric metri
 
 struct short_text summary_cell(const struct summary *self, enum summary_metric metric) {
     const int64_t value = summary_value(self, metric);
-    if (is_marked(self, metric) || is_ongoing(self, metric) || is_lower_bound(self, metric))
+    if (has_busy_mark(self, metric) || is_ongoing(self, metric) || is_lower_bound(self, metric))
         return short_format("%s%s%s%s", is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
                             summary_time(value).data,
-                            is_marked(self, metric) ? SUMMARY_BUSY_MARK : "",
+                            has_busy_mark(self, metric) ? SUMMARY_BUSY_MARK : "",
                             is_ongoing(self, metric) ? SUMMARY_ONGOING_MARK : "");
     if (value != SUMMARY_UNMEASURED) {
         const bool is_time = metric < SUMMARY_TIME_METRIC_COUNT && value > 0;
@@ -259,7 +261,7 @@ struct short_text summary_cell(const struct summary *self, enum summary_metric m
     if (metric == SUMMARY_FAILOVER && summary_needed_no_failover(self))
         return short_format("none");
     if (metric == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_VACANT)
-        return short_format(SUMMARY_MORE_THAN "%s", summary_time(self->failover_due_us).data);
+        return short_format(SUMMARY_MORE_THAN "%s", summary_time(self->failover_pending_us).data);
     return short_format("-");
 }
 
@@ -270,19 +272,22 @@ void summary_describe_metric(const struct summary *self, enum summary_metric met
     const bool is_failover = metric == SUMMARY_FAILOVER;
 
     if (value > 0 && metric == SUMMARY_LOST_WRITES)
-        text_addf(out, "%s lost write%s", summary_cell(self, metric).data, plural((uint64_t)value));
+        text_appendf(out, "%s lost write%s", summary_cell(self, metric).data,
+                     plural((uint64_t)value));
     else if (value > 0 || (value == 0 && is_failover) || is_ongoing(self, metric))
-        text_addf(out, "%s %s%s%s", name, is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
-                  summary_time(value).data, is_marked(self, metric) ? SUMMARY_BUSY_MARK : "");
+        text_appendf(out, "%s %s%s%s", name, is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
+                     summary_time(value).data,
+                     has_busy_mark(self, metric) ? SUMMARY_BUSY_MARK : "");
     else if (metric == SUMMARY_SPLIT_BRAIN && self->is_split_instantaneous)
-        text_addf(out, "%s 0 s (%s)", name,
-                  set_is_empty(self->split_nodes) ? "two claimed to lead" : "for an instant");
+        text_appendf(out, "%s 0 s (%s)", name,
+                     set_is_empty(self->split_brain_nodes) ? "two claimed to lead"
+                                                           : "for an instant");
     else if (value == 0 || (is_failover && summary_needed_no_failover(self)))
-        text_addf(out, "no %s", name);
+        text_appendf(out, "no %s", name);
     else if (is_failover && self->leadership == LEADERSHIP_VACANT)
-        text_add(out, "no new leader");
+        text_append(out, "no new leader");
     else
-        text_addf(out, "%s not measured", name);
+        text_appendf(out, "%s not measured", name);
 }
 
 /* Writes a metric in compact form: "down 3.3s". */
@@ -290,74 +295,74 @@ static void describe_briefly(const struct summary *self, enum summary_metric met
                              struct text *out) {
     static const char *const names[SUMMARY_METRIC_COUNT] = { "failover", "down", "split", "lost" };
     const struct short_text cell = summary_cell(self, metric);
-    text_addf(out, "%s ", names[metric]);
+    text_appendf(out, "%s ", names[metric]);
 
     for (const char *at = cell.data; *at != '\0'; at++) {
         if (*at != ' ')
-            text_add_char(out, *at);
+            text_append_char(out, *at);
     }
 }
 
 static void describe_in_full(const struct summary *self, enum summary_metric metric,
                              struct text *out) {
     if (metric == SUMMARY_DOWNTIME && is_ongoing(self, metric) && self->downtime_us == 0) {
-        text_add(out, "no leader at the end");
+        text_append(out, "no leader at the end");
         return;
     }
 
     summary_describe_metric(self, metric, out);
     if (metric == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
-        text_add(out, " so far");
+        text_append(out, " so far");
     if (is_ongoing(self, metric))
-        text_add(out, " (" SUMMARY_ONGOING ")");
+        text_append(out, " (" SUMMARY_ONGOING ")");
 }
 
 static void describe_app(const struct app_summary *app, struct text *out) {
     if (app->downtime_us == 0)
-        text_add(out, "no " SUMMARY_APP_NAME);
+        text_append(out, "no " SUMMARY_APP_NAME);
     else
-        text_addf(out, SUMMARY_APP_NAME " %s%s%s", summary_time(app->downtime_us).data,
-                  app->is_busy ? SUMMARY_BUSY_MARK : "",
-                  app->is_ongoing ? " (" SUMMARY_ONGOING ")" : "");
+        text_appendf(out, SUMMARY_APP_NAME " %s%s%s", summary_time(app->downtime_us).data,
+                     app->is_busy ? SUMMARY_BUSY_MARK : "",
+                     app->is_ongoing ? " (" SUMMARY_ONGOING ")" : "");
 }
 
-static void add_jobs(int64_t count, const char *adjective, const char *separator,
-                     struct text *out) {
+static void append_job_count(int64_t count, const char *adjective, const char *separator,
+                             struct text *out) {
     if (count == 0)
-        text_addf(out, "%sno %s job", separator, adjective);
+        text_appendf(out, "%sno %s job", separator, adjective);
     else if (count > 0)
-        text_addf(out, "%s%s %s job%s", separator, short_count((uint64_t)count).data, adjective,
-                  plural((uint64_t)count));
+        text_appendf(out, "%s%s %s job%s", separator, short_count((uint64_t)count).data, adjective,
+                     plural((uint64_t)count));
 }
 
 void summary_describe_jobs(const struct summary *self, const char *separator, struct text *out) {
     if (self->jobs.applies) {
-        add_jobs(self->jobs.repeated, "repeated", separator, out);
-        add_jobs(self->jobs.skipped, "skipped", separator, out);
+        append_job_count(self->jobs.repeated, "repeated", separator, out);
+        append_job_count(self->jobs.skipped, "skipped", separator, out);
     } else if (self->app.has_jobs) {
-        add_jobs(self->app.lost_jobs, "lost", separator, out);
-        add_jobs(self->app.duplicate_jobs, "duplicate", separator, out);
+        append_job_count(self->app.lost_jobs, "lost", separator, out);
+        append_job_count(self->app.duplicate_jobs, "duplicate", separator, out);
     }
 }
 
 void summary_describe_app(const struct app_summary *self, struct text *out) {
     if (self->is_ongoing)
-        text_add(out, "your application had not recovered");
+        text_append(out, "your application had not recovered");
     else if (self->downtime_us == 0)
-        text_add(out, "your application had no downtime");
+        text_append(out, "your application had no downtime");
     else
-        text_addf(out, "your application had %s%s of downtime",
-                  summary_time(self->downtime_us).data, self->is_busy ? SUMMARY_BUSY_MARK : "");
+        text_appendf(out, "your application had %s%s of downtime",
+                     summary_time(self->downtime_us).data, self->is_busy ? SUMMARY_BUSY_MARK : "");
 
     if (self->lost_jobs > 0)
-        add_jobs(self->lost_jobs, "lost", ", ", out);
+        append_job_count(self->lost_jobs, "lost", ", ", out);
     if (self->duplicate_jobs > 0)
-        add_jobs(self->duplicate_jobs, "duplicate", ", ", out);
+        append_job_count(self->duplicate_jobs, "duplicate", ", ", out);
 }
 
 void summary_describe(const struct summary *self, unsigned style, struct text *out) {
     if (self->leadership == LEADERSHIP_NEVER) {
-        text_add(out, (style & SUMMARY_SHORT) != 0 ? "no leader yet" : "no leader was elected");
+        text_append(out, (style & SUMMARY_SHORT) != 0 ? "no leader yet" : "no leader was elected");
         return;
     }
 
@@ -366,7 +371,7 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
     const enum summary_metric end = with_lost ? SUMMARY_METRIC_COUNT : SUMMARY_TIME_METRIC_COUNT;
     for (enum summary_metric metric = 0; metric < end; metric++) {
         if (metric > 0)
-            text_add(out, separator);
+            text_append(out, separator);
         if ((style & SUMMARY_SHORT) != 0) {
             describe_briefly(self, metric, out);
             continue;
@@ -374,7 +379,7 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
 
         describe_in_full(self, metric, out);
         if (metric == SUMMARY_DOWNTIME && self->app.is_measured) {
-            text_add(out, separator);
+            text_append(out, separator);
             describe_app(&self->app, out);
         }
     }
@@ -390,23 +395,23 @@ void summary_describe_writes(const struct summary *self, struct text *out) {
     const struct short_text all = short_count(self->acknowledged_writes);
     const char *suffix = plural(self->acknowledged_writes);
     if (self->acknowledged_writes == 0)
-        text_add(out, "no write was acknowledged");
+        text_append(out, "no write was acknowledged");
     else if (self->stores_nothing)
-        text_addf(out, "%s request%s answered, no data stored", all.data, suffix);
+        text_appendf(out, "%s request%s answered, no data stored", all.data, suffix);
     else if (self->lost_writes == SUMMARY_UNMEASURED)
-        text_addf(out, "%s acknowledged write%s, not read back", all.data, suffix);
+        text_appendf(out, "%s acknowledged write%s, not read back", all.data, suffix);
     else
-        text_addf(out, "%s of %s acknowledged write%s lost",
-                  self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
-                  all.data, suffix);
+        text_appendf(out, "%s of %s acknowledged write%s lost",
+                     self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
+                     all.data, suffix);
 }
 
 void summary_describe_store(const struct summary *self, unsigned style, struct text *out) {
-    text_add(out, "the store: ");
+    text_append(out, "the store: ");
     summary_describe(self, style, out);
-    text_add(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
+    text_append(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
     if (self->lost_writes == SUMMARY_UNMEASURED)
-        text_add(out, "lost writes not checked");
+        text_append(out, "lost writes not checked");
     else
         summary_describe_writes(self, out);
 }
@@ -415,14 +420,15 @@ void summary_describe_claims(const struct summary *self, struct text *out) {
     if (self->claim_overlap_us == 0)
         return;
 
-    text_addf(out, "%s for %s",
-              self->has_many_leaders ? "primaries were partitioned" : "two nodes claimed to lead",
-              summary_time(self->claim_overlap_us).data);
+    text_appendf(out, "%s for %s",
+                 self->is_multi_primary ? "primaries were partitioned"
+                                        : "two nodes claimed to lead",
+                 summary_time(self->claim_overlap_us).data);
     if (!summary_has_excess_claims(self) || !self->counts_writes)
         return;
 
-    text_add(out, self->split_brain_us > 0 ? ", longer than both were seen to acknowledge writes"
-                                           : ", but were not both seen to acknowledge writes");
+    text_append(out, self->split_brain_us > 0 ? ", longer than both were seen to acknowledge writes"
+                                              : ", but were not both seen to acknowledge writes");
 }
 
 void summary_describe_busy(const struct summary *self, struct text *out) {
@@ -430,10 +436,10 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
         return;
 
     /* The simulator does not record the wait time. */
-    text_add(out, SUMMARY_BUSY_MARK " The machine was busy: the run waited ");
+    text_append(out, SUMMARY_BUSY_MARK " The machine was busy: the run waited ");
     if (self->cpu_wait_us > 0)
-        text_addf(out, "up to %s ", summary_time(self->cpu_wait_us).data);
-    text_add(out, "for a CPU. Repeat it on an idle machine.");
+        text_appendf(out, "up to %s ", summary_time(self->cpu_wait_us).data);
+    text_append(out, "for a CPU. Repeat it on an idle machine.");
 }
 
 /* ---- intervals ---- */

@@ -19,7 +19,7 @@ void summary_set_availability(struct summary *self, const struct availability *a
     self->is_ongoing[SUMMARY_DOWNTIME] = set_is_empty(availability->serving);
     self->longest_outage = availability->longest_outage;
     self->split_brain_us = availability->split_brain_us;
-    self->split_nodes = availability->split_brain_nodes;
+    self->split_brain_nodes = availability->split_brain_nodes;
 }
 
 static void measure_roles(struct summary *self, const struct state *state, int64_t now_us) {
@@ -31,7 +31,7 @@ static void measure_roles(struct summary *self, const struct state *state, int64
     if (can_observe_commits(state))
         return;
 
-    self->split_nodes = SET_EMPTY;
+    self->split_brain_nodes = SET_EMPTY;
     if (self->split_brain_us > 0)
         self->split_brain_us = SUMMARY_UNMEASURED;
 }

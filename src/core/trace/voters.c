@@ -43,15 +43,16 @@ static bool is_majority_of(struct node_set list, struct node_set votes) {
 }
 
 bool voters_are_specified(const struct voters *self) {
-    return !set_is_empty(self->list) ||
-           !set_equal(self->by_status[VOTER_STATUS_FULL], set_all(self->nodes));
+    return !set_is_empty(self->effective) ||
+           !set_equal(self->by_status[VOTER_STATUS_FULL], set_all(self->node_count));
 }
 
 struct node_set voters_current(const struct voters *self) {
-    if (!set_is_empty(self->list))
-        return self->list;
+    if (!set_is_empty(self->effective))
+        return self->effective;
 
-    const struct node_set stores = self->by_status[VOTER_STATUS_STORE], all = set_all(self->nodes);
+    const struct node_set stores = self->by_status[VOTER_STATUS_STORE],
+                          all = set_all(self->node_count);
     if (!set_is_empty(stores))
         return stores;
 
@@ -67,10 +68,10 @@ struct node_set voters_electable(const struct voters *self) {
     return set_is_empty(full) ? voters : full;
 }
 
-struct node_set voters_proposers(const struct voters *self) {
-    const struct voter_view settled = { .voters = self->list };
+struct node_set voters_with_pending_view(const struct voters *self) {
+    const struct voter_view settled = { .voters = self->effective };
     struct node_set found = SET_EMPTY;
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         if (!set_is_empty(self->view[i].voters) && !voter_view_equal(self->view[i], settled))
             found = set_with(found, i);
     }
@@ -85,19 +86,19 @@ struct node_set voters_counted_by(const struct voters *self, uint8_t node, struc
     return !set_is_empty(view.next) && is_majority_of(view.voters, votes) ? view.next : view.voters;
 }
 
-bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set votes) {
+bool voters_is_majority(const struct voters *self, uint8_t node, struct node_set votes) {
     return is_majority_of(voters_counted_by(self, node, votes), votes);
 }
 
 /* Returns true if the group is fully connected and is a majority for each proposer in it. */
 static bool is_viable_quorum(const struct voters *self, struct node_set group,
                              struct node_set proposers, const struct node_set blocked[]) {
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         if (!set_has(group, i))
             continue;
         if (!set_is_empty(set_intersect(blocked[i], group)))
             return false;
-        if (set_has(proposers, i) && !voters_satisfy(self, i, group))
+        if (set_has(proposers, i) && !voters_is_majority(self, i, group))
             return false;
     }
 
@@ -107,7 +108,7 @@ static bool is_viable_quorum(const struct voters *self, struct node_set group,
 bool voters_can_elect(const struct voters *self, struct node_set running,
                       const struct node_set blocked[]) {
     const struct node_set voters = voters_current(self), electable = voters_electable(self);
-    const struct node_set proposers = voters_proposers(self);
+    const struct node_set proposers = voters_with_pending_view(self);
     if (!is_majority_of(voters, running))
         return false;
 
@@ -125,13 +126,13 @@ bool voters_can_elect(const struct voters *self, struct node_set running,
 /* ---- changes ---- */
 
 void voters_init(struct voters *self, uint8_t nodes, struct node_set initial) {
-    *self = (struct voters){ .nodes = nodes, .initial = initial, .list = initial };
+    *self = (struct voters){ .node_count = nodes, .initial = initial, .effective = initial };
     self->by_status[VOTER_STATUS_FULL] = set_all(nodes);
 }
 
-void voters_set_kinds(struct voters *self, const struct kinds *kinds) {
+void voters_set_kinds(struct voters *self, const struct declared_kinds *kinds) {
     self->kinds = *kinds;
-    for (uint8_t node = 0; node < self->nodes; node++)
+    for (uint8_t node = 0; node < self->node_count; node++)
         voters_set_role(self, node, kind_names[kinds_of_node(kinds, node)]);
 }
 
@@ -155,9 +156,9 @@ void voters_set_role(struct voters *self, uint8_t node, const char *role) {
 }
 
 /* Returns the nodes whose view has these voters; with the empty set, those without a view. */
-static struct node_set holders_of(const struct voters *self, struct node_set list) {
+static struct node_set nodes_with_view(const struct voters *self, struct node_set list) {
     struct node_set found = SET_EMPTY;
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         if (set_equal(self->view[i].voters, list))
             found = set_with(found, i);
     }
@@ -166,19 +167,20 @@ static struct node_set holders_of(const struct voters *self, struct node_set lis
 
 /* On a tie, the current list stays. */
 static void adopt_most_common_view(struct voters *self) {
-    int most = set_is_empty(self->list) ? 0 : set_count(holders_of(self, self->list));
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    int most =
+        set_is_empty(self->effective) ? 0 : set_count(nodes_with_view(self, self->effective));
+    for (uint8_t i = 0; i < self->node_count; i++) {
         const struct node_set list = self->view[i].voters;
-        if (set_is_empty(list) || set_count(holders_of(self, list)) <= most)
+        if (set_is_empty(list) || set_count(nodes_with_view(self, list)) <= most)
             continue;
 
-        most = set_count(holders_of(self, list));
-        self->list = list;
+        most = set_count(nodes_with_view(self, list));
+        self->effective = list;
     }
 }
 
 void voters_set_view(struct voters *self, uint8_t node, struct voter_view view, bool is_forming) {
-    const struct node_set all = set_all(self->nodes);
+    const struct node_set all = set_all(self->node_count);
     self->view[node] =
         (struct voter_view){ set_intersect(view.voters, all), set_intersect(view.next, all) };
     self->outdated = set_without(self->outdated, node);
@@ -193,14 +195,14 @@ void voters_set_view(struct voters *self, uint8_t node, struct voter_view view, 
 
 void voters_try_adopt(struct voters *self, uint8_t node, struct node_set supporters) {
     const struct node_set list = self->view[node].voters, old = voters_current(self);
-    if (set_is_empty(list) || set_equal(list, self->list) || set_has(self->outdated, node))
+    if (set_is_empty(list) || set_equal(list, self->effective) || set_has(self->outdated, node))
         return;
 
-    const struct node_set sharers =
-        set_union(holders_of(self, list), set_intersect(supporters, holders_of(self, SET_EMPTY)));
+    const struct node_set sharers = set_union(
+        nodes_with_view(self, list), set_intersect(supporters, nodes_with_view(self, SET_EMPTY)));
     /* A node in joint consensus cannot elect a leader without the new voters either. */
     struct node_set bound = sharers;
-    for (uint8_t i = 0; i < self->nodes; i++) {
+    for (uint8_t i = 0; i < self->node_count; i++) {
         if (set_equal(self->view[i].next, list))
             bound = set_with(bound, i);
     }
@@ -208,6 +210,6 @@ void voters_try_adopt(struct voters *self, uint8_t node, struct node_set support
     if (!is_majority_of(list, sharers) || is_majority_of(old, set_minus(old, bound)))
         return;
 
-    self->outdated = set_minus(set_union(self->outdated, holders_of(self, old)), sharers);
-    self->list = list;
+    self->outdated = set_minus(set_union(self->outdated, nodes_with_view(self, old)), sharers);
+    self->effective = list;
 }

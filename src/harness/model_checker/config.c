@@ -28,7 +28,7 @@ const char *const bound_names[] = { BOUNDS(X) };
 #undef X
 
 /* Returns value * numerator / denominator, rounded up. */
-static int64_t scale(int64_t value, int64_t numerator, int64_t denominator) {
+static int64_t scale_round_up(int64_t value, int64_t numerator, int64_t denominator) {
     return (value * numerator + denominator - 1) / denominator;
 }
 
@@ -39,7 +39,7 @@ static int64_t scale(int64_t value, int64_t numerator, int64_t denominator) {
  * it could replace the older heartbeat forever.  If hops take time, N*d prevents that.  With d = 0,
  * H must exceed R, unless all nodes but one may be down (then no node waits all of R).
  */
-static struct timers derive(const struct explore_config *config, int64_t tick) {
+static struct timers derive_timers(const struct explore_config *config, int64_t tick) {
     const struct explore_ticks *ticks = &config->ticks;
     struct timers timers = {
         .hop_us = ticks->hop * tick,
@@ -62,32 +62,32 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
     /* A timeout outlasts a hop and its acknowledgement.  A lease outlasts the loss of one
      * heartbeat.  A pre-vote is back before the next one is sent. */
     if (timers.hop_timeout_us == 0)
-        timers.hop_timeout_us = scale(2 * timers.hop_us, fast, exact) + tick;
+        timers.hop_timeout_us = scale_round_up(2 * timers.hop_us, fast, exact) + tick;
     const int64_t timeout =
-        scale(timers.hop_timeout_us, exact, slow * tick) * tick; /* whole ticks */
-    timers.ring_us = nodes * timers.hop_us + unreachable * timeout;
-    const int64_t ring = scale(timers.ring_us, fast, exact);
+        scale_round_up(timers.hop_timeout_us, exact, slow * tick) * tick; /* whole ticks */
+    timers.round_us = nodes * timers.hop_us + unreachable * timeout;
+    const int64_t ring = scale_round_up(timers.round_us, fast, exact);
     const int64_t slack = unreachable < nodes - 1 && timers.hop_us == 0 ? tick : 0;
     /* `slack` is the extra tick that makes H longer than R, as explained above. */
-    const int64_t heartbeat = scale(timers.ring_us + slack, fast, exact);
+    const int64_t heartbeat = scale_round_up(timers.round_us + slack, fast, exact);
     if (timers.heartbeat_us == 0)
         timers.heartbeat_us = time_max(2 * tick, heartbeat);
     if (timers.lease_us == 0)
         timers.lease_us = 2 * timers.heartbeat_us + ring;
     if (timers.pre_vote_interval_us == 0)
-        timers.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
+        timers.pre_vote_interval_us = scale_round_up(ring + 1, 1, tick) * tick;
 
     timers.leader_write_us = timers.heartbeat_us;
 
     /* The membership delay, L/(1-rho) = 5L/4, must be a whole number; so must L/2, which is the
      * length of a vote when that rule is broken. */
     if (config->has_drift)
-        timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
-    if (rule_is_broken(config->elect.broken, RULE_LEASE_WITHIN_VOTES))
+        timers.lease_us = scale_round_up(timers.lease_us, 1, 4) * 4;
+    if (rule_is_broken(config->elect.broken_rules, RULE_LEASE_WITHIN_VOTES))
         timers.lease_us += timers.lease_us % 2;
     /* A vote on the fastest clock must outlast a lease on the slowest. */
     if (timers.vote_timeout_us == 0)
-        timers.vote_timeout_us = scale(timers.lease_us, fast, slow);
+        timers.vote_timeout_us = scale_round_up(timers.lease_us, fast, slow);
 
     return timers;
 }
@@ -101,18 +101,18 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
     /* If a broken rule lets a node return to an old term, the absolute values of terms matter. */
-    if (!terms_only_rise(self))
+    if (!has_monotonic_terms(self))
         self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
 
     /* The ring is in the order of the nodes' numbers. */
     elect_set_ring(&self->elect, order, self->elect.nodes);
 
     struct timers *timers = &self->elect.timers;
-    *timers = derive(self, tick);
+    *timers = derive_timers(self, tick);
     int64_t *const all[] = { &timers->hop_us,          &timers->hop_timeout_us,
                              &timers->heartbeat_us,    &timers->lease_us,
                              &timers->vote_timeout_us, &timers->pre_vote_interval_us,
-                             &timers->ring_us,         &timers->leader_write_us };
+                             &timers->round_us,        &timers->leader_write_us };
     int64_t longest_us = 0;
 
     for (size_t i = 0; i < COUNT_OF(all); i++) {
@@ -120,7 +120,8 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         longest_us = time_max(longest_us, *all[i]);
     }
 
-    self->is_safe_config = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
+    self->is_safe_config = self->elect.policy != QUORUM_NONE &&
+                           self->elect.broken_rules.bits == 0 &&
                            timers_satisfy(timers, INEQUALITY_VOTE_COVERS_LEASE);
     /* The join delay of a revived node and the membership delay must also fit into a packed
      * state. */
@@ -138,23 +139,23 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
  * is a mixed-radix number.
  */
 
-struct local_states {
+struct local_state_counts {
     uint64_t voted, all; /* local states of a follower that has voted; all local states */
 };
 
 /* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.  A
  * candidate has two ages, START_TERMS terms and any remaining vote time.  A follower has as many
  * states for each node that it may have voted for. */
-static struct local_states count_choices(const struct explore_config *config) {
+static struct local_state_counts count_local_states(const struct explore_config *config) {
     const uint64_t vote_ends =
         (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
     const uint64_t candidates = 2 * START_TERMS * vote_ends;
     const uint64_t voted = candidates * config->elect.nodes;
-    return (struct local_states){ voted, 2 + voted + candidates };
+    return (struct local_state_counts){ voted, 2 + voted + candidates };
 }
 
 uint64_t explore_initial_state_count(const struct explore_config *config) {
-    const uint64_t choices = count_choices(config).all;
+    const uint64_t choices = count_local_states(config).all;
     uint64_t count = config->has_drift ? UINT64_C(1) << config->elect.nodes : 1;
     for (int i = 0; config->has_arbitrary_start && i < config->elect.nodes; i++) {
         if (count > UINT64_MAX / choices)
@@ -175,7 +176,7 @@ static uint64_t pop_digit(uint64_t *number, uint64_t radix) {
 void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *index,
                                  struct elect *elect) {
     /* First come the two states that have never voted, then the followers, then the candidates. */
-    const struct local_states choices = count_choices(config);
+    const struct local_state_counts choices = count_local_states(config);
     uint64_t choice = pop_digit(index, choices.all);
     /* *elect is a node that has just started, at time 0; choice 0 leaves it so. */
     if (choice == 1)

@@ -24,7 +24,7 @@
 #include "core/network/node_clock.h"
 
 enum {
-    FLIGHTS_MAX = 48, /* a move that needs more is counted, but not explored */
+    INFLIGHT_MAX = 48, /* a move that needs more is counted, but not explored */
     GRANTS_MAX = 16,
     MOVES_MAX = 255,
     MOVE_EVENTS_MAX = 64,
@@ -35,7 +35,7 @@ enum {
 enum explore_node_status { EXPLORE_NODE_DOWN, EXPLORE_NODE_UP, EXPLORE_NODE_PAUSED };
 
 /* A message in flight. */
-struct flight {
+struct inflight_message {
     struct message message;
     uint8_t to;
     uint8_t ticks_left; /* until it must arrive */
@@ -51,7 +51,7 @@ struct grants {
     struct {
         uint32_t term;
         uint8_t node;
-    } v[GRANTS_MAX];
+    } items[GRANTS_MAX];
 };
 
 struct explore_node {
@@ -68,14 +68,14 @@ struct explore_state {
     const struct explore_config *config; /* borrowed */
     int64_t now_us;
     uint32_t last_id;
-    uint8_t flight_count;
-    bool overflow; /* a capacity was exceeded: the state is invalid */
+    uint8_t inflight_count;
+    bool has_overflowed; /* a capacity was exceeded: the state is invalid */
     uint8_t faults_left[BOUND_COUNT];
     struct node_set blocked[EXPLORE_NODES_MAX]; /* [from]: the nodes it cannot reach */
     struct fence fence;
-    struct membership_manager active;
+    struct membership_manager active_list;
     struct grants grants;
-    struct flight flight[FLIGHTS_MAX];
+    struct inflight_message inflight[INFLIGHT_MAX];
     struct explore_node node[EXPLORE_NODES_MAX];
 };
 
@@ -101,13 +101,13 @@ static inline bool has_fixed_quorum(const struct explore_config *config) {
 
 /* Returns true unless a broken rule lets a node return to an old term.  Old terms can then be
  * forgotten. */
-static inline bool terms_only_rise(const struct explore_config *config) {
-    return !rule_is_broken(config->elect.broken, RULE_STABLE_STORAGE) &&
-           !rule_is_broken(config->elect.broken, RULE_TERM_ORDER) &&
-           !rule_is_broken(config->elect.broken, RULE_REPLY_TERM);
+static inline bool has_monotonic_terms(const struct explore_config *config) {
+    return !rule_is_broken(config->elect.broken_rules, RULE_STABLE_STORAGE) &&
+           !rule_is_broken(config->elect.broken_rules, RULE_TERM_ORDER) &&
+           !rule_is_broken(config->elect.broken_rules, RULE_REPLY_TERM);
 }
 
-static inline bool faults_are_spent(const struct explore_state *self) {
+static inline bool is_fault_budget_exhausted(const struct explore_state *self) {
     static const uint8_t none[BOUND_COUNT];
     return memcmp(self->faults_left, none, sizeof none) == 0;
 }
@@ -115,11 +115,11 @@ static inline bool faults_are_spent(const struct explore_state *self) {
 /* Returns the faults that can still occur while a message is in flight, as a bit per enum bound. */
 static inline unsigned possible_mid_tick_faults(const struct explore_state *self) {
     unsigned bits = 0;
-    if (faults_are_spent(self))
+    if (is_fault_budget_exhausted(self))
         return 0;
     for (int i = 0; i < BOUND_COUNT; i++)
         bits |= (unsigned)(self->faults_left[i] > 0) << i;
-    if (!self->config->faults_between_ticks || self->config->ticks.hop > 0)
+    if (!self->config->faults_only_between_ticks || self->config->ticks.hop > 0)
         return bits;
     return bits & (1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES | 1u << BOUND_LATE);
 }
@@ -130,9 +130,10 @@ static inline bool has_one_cut_left(const struct explore_state *self) {
     return self->faults_left[BOUND_CUTS] == 1 && memcmp(self->blocked, none, sizeof none) == 0;
 }
 
-static inline bool has_flight(const struct explore_state *self, uint8_t from, uint8_t to) {
-    for (int i = 0; i < self->flight_count; i++) {
-        if (self->flight[i].message.from == from && self->flight[i].to == to)
+static inline bool has_inflight_message(const struct explore_state *self, uint8_t from,
+                                        uint8_t to) {
+    for (int i = 0; i < self->inflight_count; i++) {
+        if (self->inflight[i].message.from == from && self->inflight[i].to == to)
             return true;
     }
     return false;

@@ -27,13 +27,13 @@
 
 /* ---- listing moves ---- */
 
-struct moves {
+struct move_list {
     const struct explore_state *state;
     struct move *out;
     int count;
 };
 
-static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) {
+static void add_move(struct move_list *moves, enum move_kind kind, uint8_t a, uint8_t b) {
     REQUIRE(moves->count < MOVES_MAX);
     moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
 }
@@ -41,64 +41,65 @@ static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) 
 /* Returns true if flight `at` can be delivered now.  Flights are sorted by link, and only the first
  * on a link can arrive.  Any late message can, but only the first of equal ones is listed. */
 static bool can_arrive(const struct explore_state *self, int at) {
-    const struct flight *flight = &self->flight[at];
+    const struct inflight_message *flight = &self->inflight[at];
     if (self->node[flight->to].status != EXPLORE_NODE_UP)
         return false;
     if (at == 0)
         return true;
 
-    const struct flight *before = flight - 1;
+    const struct inflight_message *before = flight - 1;
     if (!flight->is_late)
         return before->message.from != flight->message.from || before->to != flight->to;
-    return !before->is_late || reduce_flight_key(self, before) != reduce_flight_key(self, flight);
+    return !before->is_late ||
+           reduce_inflight_key(self, before) != reduce_inflight_key(self, flight);
 }
 
 /* Adds the delivery of flight `at` and each fault that can affect it.  Faults are chosen at
  * delivery time, since choosing earlier makes no difference. */
-static void add_message_moves(struct moves *moves, uint8_t at) {
+static void add_message_moves(struct move_list *moves, uint8_t at) {
     const struct explore_state *self = moves->state;
-    const struct flight *flight = &self->flight[at];
+    const struct inflight_message *flight = &self->inflight[at];
     const struct message *message = &flight->message;
     /* Also true for direct messages, but no node waits for those, so the test below fails. */
     const bool needs_ack = message->kind != MESSAGE_ACKNOWLEDGEMENT;
     const bool may_lose = self->faults_left[BOUND_LOSSES] > 0,
                may_delay = self->faults_left[BOUND_LATE] > 0;
-    add(moves, MOVE_DELIVER, at, 0);
+    add_move(moves, MOVE_DELIVER, at, 0);
 
     /* An acknowledgement that is delivered immediately is never in flight, so its faults are chosen
      * here.  On a cut link it is lost anyway. */
     if (needs_ack && (may_lose || may_delay) &&
         !set_has(self->blocked[flight->to], message->from) &&
-        reduce_ack_ends_wait(self, message->from, message)) {
+        reduce_ack_completes_hop(self, message->from, message)) {
         if (may_lose)
-            add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
+            add_move(moves, MOVE_DELIVER_LOST_ACK, at, 0);
         if (may_delay)
-            add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
+            add_move(moves, MOVE_DELIVER_LATE_ACK, at, 0);
     }
 
     /* A late message gets no second fault. */
     if (flight->is_late)
         return; /* an unbounded delay subsumes a loss */
     if (may_lose)
-        add(moves, MOVE_LOSE, at, 0);
+        add_move(moves, MOVE_LOSE, at, 0);
     if (may_delay)
-        add(moves, MOVE_DELAY, at, 0);
+        add_move(moves, MOVE_DELAY, at, 0);
     if (needs_ack && self->faults_left[BOUND_DUPLICATES] > 0)
-        add(moves, MOVE_DUPLICATE, at, 0);
+        add_move(moves, MOVE_DUPLICATE, at, 0);
 }
 
 /* Adds the one-way link cuts.  `due` means that an event must happen before time advances.  `idle
  * cuts`: within a tick, a link is cut only if that drops a message or its acknowledgement.  An
  * earlier cut has the same effect then, or none until time advances. */
-static void add_cuts(struct moves *moves, bool due) {
+static void add_cuts(struct move_list *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes;
     const bool every = !due || !has_reduction(self->config, REDUCE_CUTS);
     /* A link is busy if a message is in flight on it, or will be acknowledged over it. */
     struct node_set busy[EXPLORE_NODES_MAX] = { 0 }; /* [from] */
-    for (int i = 0; i < self->flight_count; i++) {
-        const struct message *message = &self->flight[i].message;
-        const uint8_t from = message->from, to = self->flight[i].to;
+    for (int i = 0; i < self->inflight_count; i++) {
+        const struct message *message = &self->inflight[i].message;
+        const uint8_t from = message->from, to = self->inflight[i].to;
         busy[from] = set_with(busy[from], to);
         if (message->kind != MESSAGE_ACKNOWLEDGEMENT && !message->direct)
             busy[to] = set_with(busy[to], from);
@@ -109,13 +110,13 @@ static void add_cuts(struct moves *moves, bool due) {
             if (from == to || set_has(self->blocked[from], to))
                 continue;
             if (every || set_has(busy[from], to))
-                add(moves, MOVE_CUT, from, to);
+                add_move(moves, MOVE_CUT, from, to);
         }
     }
 }
 
 /* Adds the node and link faults that the budget allows, and the repairs, which are free. */
-static void add_faults(struct moves *moves, bool due) {
+static void add_faults(struct move_list *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes, *left = self->faults_left;
     bool cut = false;
@@ -124,31 +125,31 @@ static void add_faults(struct moves *moves, bool due) {
         const struct explore_node *node = &self->node[i];
         cut |= !set_is_empty(self->blocked[i]);
         if (node->status == EXPLORE_NODE_DOWN)
-            add(moves, MOVE_REVIVE, i, 0);
+            add_move(moves, MOVE_REVIVE, i, 0);
         else if (left[BOUND_KILLS] > 0)
-            add(moves, MOVE_KILL, i, 0);
+            add_move(moves, MOVE_KILL, i, 0);
         if (node->status == EXPLORE_NODE_PAUSED)
-            add(moves, MOVE_RESUME, i, 0);
+            add_move(moves, MOVE_RESUME, i, 0);
         if (node->status != EXPLORE_NODE_UP)
             continue;
 
         const bool leads = elect_is_leader(&node->elect, local_us(self, i));
         if (left[BOUND_RESIGNS] > 0 && leads)
-            add(moves, MOVE_RESIGN, i, 0);
+            add_move(moves, MOVE_RESIGN, i, 0);
         if (left[BOUND_PAUSES] > 0)
-            add(moves, MOVE_PAUSE, i, 0);
+            add_move(moves, MOVE_PAUSE, i, 0);
         /* Only a leader writes, so only it can pause between testing its lease and writing. */
         if (left[BOUND_PAUSES] > 0 && leads)
-            add(moves, MOVE_PAUSE_BEFORE_WRITE, i, 0);
+            add_move(moves, MOVE_PAUSE_BEFORE_WRITE, i, 0);
     }
 
     if (cut)
-        add(moves, MOVE_HEAL, 0, 0);
+        add_move(moves, MOVE_HEAL, 0, 0);
     /* A partition begins only while no link is cut; one move heals all links. */
     if (!cut && left[BOUND_PARTITIONS] > 0) {
         /* Every group that contains node 0, except the whole ring. */
         for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
-            add(moves, MOVE_PARTITION, group, 0);
+            add_move(moves, MOVE_PARTITION, group, 0);
     }
 
     if (left[BOUND_CUTS] > 0)
@@ -157,12 +158,12 @@ static void add_faults(struct moves *moves, bool due) {
 
 /* Returns the number of ticks to advance: one, or with `time jump` all ticks until the next event,
  * if no fault can begin or end meanwhile.  At most 100, to fit into a move. */
-static uint8_t ticks_to_pass(const struct explore_state *self) {
+static uint8_t ticks_to_advance(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     const int64_t tick_us = self->config->tick_us;
-    if (!has_reduction(self->config, REDUCE_JUMP) || self->flight_count > 0)
+    if (!has_reduction(self->config, REDUCE_JUMP) || self->inflight_count > 0)
         return 1;
-    if (!faults_are_spent(self))
+    if (!is_fault_budget_exhausted(self))
         return 1;
 
     /* Jump only if all nodes are up and connected: a revive, resume or heal could come in any
@@ -172,50 +173,50 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
         const struct explore_node *node = &self->node[i];
         if (node->status != EXPLORE_NODE_UP || !set_is_empty(self->blocked[i]))
             return 1;
-        const int64_t due_us = elect_deadline(&node->elect, config);
-        next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
+        const int64_t due_us = elect_deadline_us(&node->elect, config);
+        next_us = time_min(next_us, node_clock_to_cluster(&node->clock, due_us));
     }
 
     /* The next change of the active list is due, too.  The result is rounded up to whole ticks. */
     if (config->policy == QUORUM_ACTIVE)
-        next_us = time_min(next_us, membership_next_change_us(&self->active));
+        next_us = time_min(next_us, membership_next_change_us(&self->active_list));
     return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
 }
 
 int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
     const struct elect_config *config = &self->config->elect;
-    struct moves moves = { .state = self, .out = out };
+    struct move_list moves = { .state = self, .out = out };
     bool late = false, due = false; /* due: an event must happen before time advances */
-    for (uint8_t i = 0; i < self->flight_count; i++) {
+    for (uint8_t i = 0; i < self->inflight_count; i++) {
         if (!can_arrive(self, i))
             continue;
 
         add_message_moves(&moves, i);
-        if (self->flight[i].is_late)
+        if (self->inflight[i].is_late)
             late = true;
-        else if (self->flight[i].ticks_left == 0)
+        else if (self->inflight[i].ticks_left == 0)
             due = true;
     }
 
     for (uint8_t i = 0; i < config->nodes; i++) {
         if (self->node[i].status != EXPLORE_NODE_UP)
             continue;
-        if (elect_deadline(&self->node[i].elect, config) > local_us(self, i))
+        if (elect_deadline_us(&self->node[i].elect, config) > local_us(self, i))
             continue;
-        add(&moves, MOVE_TIMER, i, 0);
+        add_move(&moves, MOVE_TIMER, i, 0);
         due = true;
     }
 
     if (config->policy == QUORUM_ACTIVE &&
-        membership_next_change_us(&self->active) <= self->now_us) {
-        add(&moves, MOVE_UPDATE_MEMBERS, 0, 0);
+        membership_next_change_us(&self->active_list) <= self->now_us) {
+        add_move(&moves, MOVE_UPDATE_MEMBERS, 0, 0);
         due = true;
     }
 
     /* For the recovery check, advancing time while a message is delayed counts as a fault. */
     if (!due)
-        add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
-    if (!due || !self->config->faults_between_ticks)
+        add_move(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_advance(self), 0);
+    if (!due || !self->config->faults_only_between_ticks)
         add_faults(&moves, due);
     return due ? partial_order_reduce(self, out, moves.count) : moves.count;
 }
@@ -231,7 +232,7 @@ struct move_context {
 };
 
 /* Appends an event to the log of the move, for the caller to fill in. */
-static struct event *next_event(const struct move_context *context) {
+static struct event *append_event(const struct move_context *context) {
     REQUIRE(context->log->count < MOVE_EVENTS_MAX);
     return &context->log->event[context->log->count++];
 }
@@ -239,71 +240,73 @@ static struct event *next_event(const struct move_context *context) {
 /* ---- messages ---- */
 
 /* Logs a send if all events are logged.  copy_of is the id of the duplicated message, or 0. */
-static void log_send(const struct move_context *context, const struct flight *flight,
+static void log_send(const struct move_context *context, const struct inflight_message *flight,
                      uint32_t copy_of) {
     if (!context->log->logs_all)
         return;
 
-    struct event *event = next_event(context);
+    struct event *event = append_event(context);
     make_event_send(event, context->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to },
                     &context->state->node[flight->message.origin].clock);
-    event->copy_of = copy_of;
+    event->duplicate_of = copy_of;
 }
 
-static void log_deliver(const struct move_context *context, const struct flight *flight) {
+static void log_deliver(const struct move_context *context, const struct inflight_message *flight) {
     if (!context->log->logs_all)
         return;
-    make_event_deliver(next_event(context), context->state->now_us, &flight->message,
+    make_event_deliver(append_event(context), context->state->now_us, &flight->message,
                        (struct envelope){ flight->id, flight->to });
 }
 
-static void log_drop(const struct move_context *context, const struct flight *flight,
+static void log_drop(const struct move_context *context, const struct inflight_message *flight,
                      enum drop_reason reason) {
     if (!context->log->logs_all)
         return;
 
     /* The drop is an event of the receiver. */
-    make_event_drop(next_event(context), context->state->now_us, &flight->message,
+    make_event_drop(append_event(context), context->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to }, flight->to, reason);
 }
 
 /* Inserts a flight at index `at`, or sets `overflow` if there is no space. */
-static void insert_flight(struct explore_state *self, int at, const struct flight *flight) {
-    if (self->flight_count == FLIGHTS_MAX) {
-        self->overflow = true;
+static void insert_inflight(struct explore_state *self, int at,
+                            const struct inflight_message *flight) {
+    if (self->inflight_count == INFLIGHT_MAX) {
+        self->has_overflowed = true;
         return;
     }
 
-    for (int i = self->flight_count++; i > at; i--)
-        self->flight[i] = self->flight[i - 1];
-    self->flight[at] = *flight;
+    for (int i = self->inflight_count++; i > at; i--)
+        self->inflight[i] = self->inflight[i - 1];
+    self->inflight[at] = *flight;
 }
 
 /* Removes the flight at this index; the others keep their order. */
-static void remove_flight(struct explore_state *self, int at) {
-    self->flight_count--;
-    for (int i = at; i < self->flight_count; i++)
-        self->flight[i] = self->flight[i + 1];
+static void remove_inflight(struct explore_state *self, int at) {
+    self->inflight_count--;
+    for (int i = at; i < self->inflight_count; i++)
+        self->inflight[i] = self->inflight[i + 1];
 }
 
 /* Drops messages to `to`.  With DROP_DOWN, drops all but the late ones and ignores `from`.
  * Otherwise the link from `from` was cut. */
-static void drop_flights(const struct move_context *context, uint8_t from, uint8_t to,
-                         enum drop_reason reason) {
-    for (int i = 0; i < context->state->flight_count; i++) {
-        const struct flight *flight = &context->state->flight[i];
+static void drop_inflight(const struct move_context *context, uint8_t from, uint8_t to,
+                          enum drop_reason reason) {
+    for (int i = 0; i < context->state->inflight_count; i++) {
+        const struct inflight_message *flight = &context->state->inflight[i];
         /* A cut also drops late messages. */
         const bool hit = reason == DROP_DOWN ? !flight->is_late : flight->message.from == from;
         if (flight->to != to || !hit)
             continue;
         log_drop(context, flight, reason);
-        remove_flight(context->state, i--);
+        remove_inflight(context->state, i--);
     }
 }
 
 /* Delivers an acknowledgement immediately if a reduction allows it.  Returns true if it did. */
-static bool try_deliver_ack(const struct move_context *context, const struct flight *ack) {
+static bool try_deliver_ack(const struct move_context *context,
+                            const struct inflight_message *ack) {
     if (ack->is_late || !reduce_ack_is_immediate(context->state, ack->to, &ack->message))
         return false;
     log_deliver(context, ack);
@@ -320,26 +323,26 @@ static void send(const struct move_context *context, uint8_t from, uint8_t to,
                  const struct message *message) {
     struct explore_state *state = context->state;
     const bool ack = message->kind == MESSAGE_ACKNOWLEDGEMENT;
-    struct flight flight = { .message = *message,
-                             .to = to,
-                             .ticks_left = state->config->ticks.hop,
-                             .is_late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
-                             .id = ++state->last_id };
+    struct inflight_message flight = { .message = *message,
+                                       .to = to,
+                                       .ticks_left = state->config->ticks.hop,
+                                       .is_late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
+                                       .id = ++state->last_id };
     int queued = 0; /* only a paused node's messages pile up */
-    for (int i = 0; state->node[to].status == EXPLORE_NODE_PAUSED && i < state->flight_count; i++)
-        queued += state->flight[i].to == to && !state->flight[i].is_late;
+    for (int i = 0; state->node[to].status == EXPLORE_NODE_PAUSED && i < state->inflight_count; i++)
+        queued += state->inflight[i].to == to && !state->inflight[i].is_late;
 
     log_send(context, &flight, 0);
     if (set_has(state->blocked[from], to))
         log_drop(context, &flight, DROP_PARTITION);
     else if (state->node[to].status == EXPLORE_NODE_DOWN)
         log_drop(context, &flight, DROP_DOWN);
-    else if (queued >= state->config->channel)
+    else if (queued >= state->config->queue_capacity)
         log_drop(context, &flight, DROP_FULL);
     else if (ack && context->kind == MOVE_DELIVER_LOST_ACK)
         log_drop(context, &flight, DROP_LOSS);
     else if (!ack || !try_deliver_ack(context, &flight))
-        insert_flight(state, state->flight_count, &flight);
+        insert_inflight(state, state->inflight_count, &flight);
 }
 
 /* ---- steps of a node ---- */
@@ -356,16 +359,16 @@ static struct leader_write begin_leader_write(const struct move_context *context
     leader_write_init(&write_schedule);
     REQUIRE(leader_write_step(&write_schedule, &state->config->elect, &state->node[node].elect,
                               local_us(state, node), &write));
-    write.count = count;
-    make_event_leader_write(next_event(context), state->now_us, &write);
+    write.number = count;
+    make_event_leader_write(append_event(context), state->now_us, &write);
     return write;
 }
 
 /* Applies the write to the shared resource, whose fence rejects terms below the highest it has
  * seen. */
 static void finish_leader_write(const struct move_context *context, struct leader_write write) {
-    const bool accepted = fence_accepts(&context->state->fence, write.term);
-    make_event_write(next_event(context), context->state->now_us, &write, accepted,
+    const bool accepted = fence_try_write(&context->state->fence, write.term);
+    make_event_write(append_event(context), context->state->now_us, &write, accepted,
                      context->state->fence.highest_token);
 }
 
@@ -395,8 +398,8 @@ bool explore_forges_heartbeat(const struct effects *effects, uint8_t node,
 
 /* Passes one input to the node's real election code, sends its messages and logs its events.
  * `message` is NULL except for INPUT_MESSAGE. */
-static void step(const struct move_context *context, uint8_t node, enum input_kind kind,
-                 const struct message *message) {
+static void step_node(const struct move_context *context, uint8_t node, enum input_kind kind,
+                      const struct message *message) {
     struct explore_state *state = context->state;
     struct elect *elect = &state->node[node].elect;
     struct input input = { .kind = kind,
@@ -434,15 +437,15 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
          * abandoned hop of the node itself gets id 0. */
         const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
         const bool is_own_hop = effect->message.from == node; /* a replay recovers these ids */
-        (void)make_event_effect(next_event(context), state->now_us, effect, node,
+        (void)make_event_effect(append_event(context), state->now_us, effect, node,
                                 &state->node[node].clock,
-                                uses_active_list ? state->active.version : 0,
+                                uses_active_list ? state->active_list.version : 0,
                                 (struct envelope){ is_own_hop ? 0 : context->cause_id, node });
         if (effect->kind != EFFECT_LEASE)
             continue;
 
         /* The active list remembers the highest term granted, and lets no other node have it. */
-        membership_record_grant(&state->active, effect->term);
+        membership_record_grant(&state->active_list, effect->term);
         leased = true;
     }
 
@@ -453,11 +456,11 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
 }
 
 static void deliver(struct move_context *context, int at) {
-    const struct flight flight = context->state->flight[at];
-    remove_flight(context->state, at);
+    const struct inflight_message flight = context->state->inflight[at];
+    remove_inflight(context->state, at);
     log_deliver(context, &flight);
     context->cause_id = flight.id;
-    step(context, flight.to, INPUT_MESSAGE, &flight.message);
+    step_node(context, flight.to, INPUT_MESSAGE, &flight.message);
 }
 
 /* Starts a node's election: with the term and vote that it had stored if it is revived, else
@@ -478,10 +481,10 @@ static void start_node(const struct move_context *context, uint8_t node, bool re
 static void update_active_list(const struct move_context *context) {
     struct explore_state *state = context->state;
     bool changed = false;
-    for (; membership_advance(&state->active, state->now_us); changed = true)
-        make_event_membership(next_event(context), state->now_us, &state->active);
+    for (; membership_advance(&state->active_list, state->now_us); changed = true)
+        make_event_membership(append_event(context), state->now_us, &state->active_list);
     if (!changed)
-        make_event_membership(next_event(context), state->now_us, &state->active);
+        make_event_membership(append_event(context), state->now_us, &state->active_list);
 }
 
 /* ---- faults ---- */
@@ -498,13 +501,13 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     struct explore_node *node = &state->node[at];
     const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
     /* Every fault here clears a pending write, except the pause that creates one. */
-    const bool held_write = node->has_pending_write;
+    const bool had_pending_write = node->has_pending_write;
     node->has_pending_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
 
     if (context->log->logs_all) {
         struct command command = command_for(commands[context->kind], set_of(at));
         command.before_write = node->has_pending_write;
-        make_event_command(next_event(context), state->now_us, &command);
+        make_event_command(append_event(context), state->now_us, &command);
     }
 
     if (context->kind == MOVE_KILL) {
@@ -514,35 +517,35 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
         node->status = EXPLORE_NODE_DOWN;
         node->elect.pending_hop_count = 0;
         node->elect.role = ROLE_FOLLOWER;
-        make_event(next_event(context), state->now_us, EVENT_STOP, at);
-        drop_flights(context, NODE_NONE, at, DROP_DOWN);
+        make_event(append_event(context), state->now_us, EVENT_STOP, at);
+        drop_inflight(context, NODE_NONE, at, DROP_DOWN);
         if (uses_active_list) {
-            membership_on_kill(&state->active, at, state->now_us);
+            membership_handle_kill(&state->active_list, at, state->now_us);
             update_active_list(context);
         }
     } else if (context->kind == MOVE_REVIVE) {
         start_node(context, at, true);
-        make_event_start(next_event(context), state->now_us, &node->elect, &node->clock,
+        make_event_start(append_event(context), state->now_us, &node->elect, &node->clock,
                          START_REVIVED);
         if (uses_active_list) {
-            membership_on_revive(&state->active, at, state->now_us);
+            membership_handle_revive(&state->active_list, at, state->now_us);
             update_active_list(context);
         }
     } else if (context->kind == MOVE_RESIGN) {
-        step(context, at, INPUT_RESIGN, NULL);
+        step_node(context, at, INPUT_RESIGN, NULL);
     } else if (context->kind == MOVE_RESUME) {
         if (context->log->logs_all)
-            make_event(next_event(context), state->now_us, EVENT_RESUME, at);
+            make_event(append_event(context), state->now_us, EVENT_RESUME, at);
         node->status = EXPLORE_NODE_UP;
         /* Write 1 was made when the lease was granted, so the delayed write is number 2. */
-        const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
-        if (held_write)
+        const struct leader_write write = { .node = at, .term = node->write_term, .number = 2 };
+        if (had_pending_write)
             finish_leader_write(context, write);
     } else {
         /* The two kinds of pause. */
         node->write_term = node->has_pending_write ? begin_leader_write(context, at, 2).term : 0;
         if (context->log->logs_all)
-            make_event(next_event(context), state->now_us, EVENT_PAUSE, at);
+            make_event(append_event(context), state->now_us, EVENT_PAUSE, at);
         node->status = EXPLORE_NODE_PAUSED;
     }
 }
@@ -552,13 +555,13 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
 static void apply_link_fault(const struct move_context *context, struct move move) {
     struct explore_state *state = context->state;
     const uint8_t nodes = state->config->elect.nodes;
-    const struct node_set group = { move.a };
+    const struct node_set group = { move.operand };
     if (context->log->logs_all) {
         struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
 
         if (move.kind == MOVE_CUT) {
             command = (struct command){
-                .kind = COMMAND_CUT, .from = move.a, .to = move.b, .one_way = true
+                .kind = COMMAND_CUT, .from = move.operand, .to = move.receiver, .one_way = true
             };
         } else if (move.kind == MOVE_PARTITION) {
             command.kind = COMMAND_PARTITION;
@@ -567,7 +570,7 @@ static void apply_link_fault(const struct move_context *context, struct move mov
             command.group[1] = set_minus(set_all(nodes), group);
         }
 
-        make_event_command(next_event(context), state->now_us, &command);
+        make_event_command(append_event(context), state->now_us, &command);
     }
 
     if (move.kind == MOVE_HEAL) {
@@ -577,12 +580,12 @@ static void apply_link_fault(const struct move_context *context, struct move mov
 
     for (uint8_t from = 0; from < nodes; from++) {
         for (uint8_t to = 0; to < nodes; to++) {
-            const bool cut = move.kind == MOVE_CUT ? from == move.a && to == move.b
+            const bool cut = move.kind == MOVE_CUT ? from == move.operand && to == move.receiver
                                                    : set_has(group, from) != set_has(group, to);
             if (!cut)
                 continue;
             state->blocked[from] = set_with(state->blocked[from], to);
-            drop_flights(context, from, to, DROP_PARTITION);
+            drop_inflight(context, from, to, DROP_PARTITION);
         }
     }
 }
@@ -590,16 +593,16 @@ static void apply_link_fault(const struct move_context *context, struct move mov
 /* ---- dispatch ---- */
 
 /* Advances the cluster time and each node's clock, and counts down the messages in flight. */
-static void pass_time(struct explore_state *self, int ticks) {
+static void advance_time(struct explore_state *self, int ticks) {
     self->now_us += ticks * self->config->tick_us;
     for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
         struct node_clock *clock = &self->node[i].clock;
-        clock->local_us = node_clock_local(clock, self->now_us);
+        clock->local_us = node_clock_to_local(clock, self->now_us);
         clock->cluster_us = self->now_us;
     }
 
-    for (int i = 0; i < self->flight_count; i++) {
-        struct flight *flight = &self->flight[i];
+    for (int i = 0; i < self->inflight_count; i++) {
+        struct inflight_message *flight = &self->inflight[i];
         flight->ticks_left = flight->ticks_left > ticks ? (uint8_t)(flight->ticks_left - ticks) : 0;
     }
 }
@@ -613,8 +616,8 @@ static void deliver_reducible_messages(struct move_context *context) {
     reduce_safe_hops(state);
 
     /* `unused messages`: those that their receiver will drop without any effect. */
-    for (int i = 0; i < state->flight_count; i++) {
-        if (reduce_is_unused_message(state, &state->flight[i]))
+    for (int i = 0; i < state->inflight_count; i++) {
+        if (reduce_is_unused_message(state, &state->inflight[i]))
             deliver(context, i--);
     }
 
@@ -622,10 +625,10 @@ static void deliver_reducible_messages(struct move_context *context) {
     if (possible_mid_tick_faults(state) != 0)
         return;
 
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct flight *flight = &state->flight[i];
+    for (int i = 0; i < state->inflight_count; i++) {
+        const struct inflight_message *flight = &state->inflight[i];
         if (flight->message.kind == MESSAGE_ACKNOWLEDGEMENT && try_deliver_ack(context, flight))
-            remove_flight(state, i--);
+            remove_inflight(state, i--);
     }
 }
 
@@ -648,7 +651,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
     /* Under other policies the membership is always all nodes. */
     if (config->policy == QUORUM_ACTIVE)
-        context.membership = membership_snapshot(&self->active);
+        context.membership = membership_snapshot(&self->active_list);
     else
         context.membership = (struct membership){ .members = set_all(config->nodes) };
 
@@ -661,31 +664,31 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     case MOVE_DELIVER:
     case MOVE_DELIVER_LOST_ACK:
     case MOVE_DELIVER_LATE_ACK:
-        deliver(&context, move.a);
+        deliver(&context, move.operand);
         break;
     case MOVE_TIMER:
-        step(&context, move.a, INPUT_TIME, NULL);
+        step_node(&context, move.operand, INPUT_TIME, NULL);
         break;
     case MOVE_UPDATE_MEMBERS:
         update_active_list(&context);
         break;
     case MOVE_TICK:
     case MOVE_TICK_LATE:
-        pass_time(self, move.a);
+        advance_time(self, move.operand);
         break;
     case MOVE_DELAY:
-        self->flight[move.a].is_late = true;
+        self->inflight[move.operand].is_late = true;
         break;
     case MOVE_LOSE:
-        log_drop(&context, &self->flight[move.a], DROP_LOSS);
-        remove_flight(self, move.a);
+        log_drop(&context, &self->inflight[move.operand], DROP_LOSS);
+        remove_inflight(self, move.operand);
         break;
     case MOVE_DUPLICATE: {
         /* The copy goes right behind the original, on the same link. */
-        struct flight copy = self->flight[move.a];
+        struct inflight_message copy = self->inflight[move.operand];
         copy.id = ++self->last_id;
-        insert_flight(self, move.a + 1, &copy);
-        log_send(&context, &copy, self->flight[move.a].id);
+        insert_inflight(self, move.operand + 1, &copy);
+        log_send(&context, &copy, self->inflight[move.operand].id);
         break;
     }
     case MOVE_PARTITION:
@@ -694,7 +697,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         apply_link_fault(&context, move);
         break;
     default:
-        apply_node_fault(&context, move.a);
+        apply_node_fault(&context, move.operand);
         break;
     }
 
@@ -711,25 +714,25 @@ void explore_initial_state(struct explore_state *self, const struct explore_conf
     self->config = config;
     self->grants.highest_node = NODE_NONE;
     memcpy(self->faults_left, config->bound, sizeof self->faults_left);
-    membership_init(&self->active, elect->nodes, &elect->timers, elect->broken);
+    membership_init(&self->active_list, elect->nodes, &elect->timers, elect->broken_rules);
     log->count = 0;
     log->has_forged_heartbeat = false;
     if (log->logs_all && elect->policy == QUORUM_ACTIVE)
         update_active_list(&context);
 
     for (uint8_t i = 0; config->has_drift && i < elect->nodes; i++, index /= 2)
-        self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
+        self->node[i].clock.drift_ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
     for (uint8_t i = 0; i < elect->nodes; i++) {
         struct explore_node *node = &self->node[i];
         start_node(&context, i, false);
 
         /* Leave the first tick empty, so that faults can precede the first election. */
-        if (config->faults_between_ticks)
+        if (config->faults_only_between_ticks)
             node->elect.vote_until_us += config->unit_us;
         if (config->has_arbitrary_start)
             explore_set_arbitrary_state(config, &index, &node->elect);
 
-        make_event_start(next_event(&context), 0, &node->elect, &node->clock, START_FIRST);
+        make_event_start(append_event(&context), 0, &node->elect, &node->clock, START_FIRST);
     }
 }
 
@@ -737,7 +740,8 @@ void explore_copy(struct explore_state *to, const struct explore_state *from) {
     /* This relies on the layout: flight[] and node[] are the last members of a state, `elect` is
      * the last of a node, and waiting[] the last of that. */
     memcpy(to, from,
-           offsetof(struct explore_state, flight) + from->flight_count * sizeof from->flight[0]);
+           offsetof(struct explore_state, inflight) +
+               from->inflight_count * sizeof from->inflight[0]);
     for (int i = 0; i < from->config->elect.nodes; i++) {
         const struct explore_node *node = &from->node[i];
         memcpy(&to->node[i], node,

@@ -37,9 +37,9 @@ enum move_kind {
 };
 
 struct move {
-    uint8_t kind; /* enum move_kind */
-    uint8_t a;    /* an index into flight[], a node, ticks, or a group of nodes as bits */
-    uint8_t b;    /* MOVE_CUT: the receiver */
+    uint8_t kind;     /* enum move_kind */
+    uint8_t operand;  /* an index into flight[], a node, ticks, or a group of nodes as bits */
+    uint8_t receiver; /* MOVE_CUT: the receiver */
 };
 
 /* The events of one move. */

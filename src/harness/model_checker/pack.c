@@ -33,7 +33,7 @@
 /* NIBBLE_NONE is "no node" in four bits.  UNPACK_AT_TICKS is the time of an unpacked state. */
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
 /* First byte of a node: the status takes two bits, the role the next two. */
-enum { ROLE_SHIFT = 2, FOLLOWS = 16, HOLDS_WRITE = 32, FAST_CLOCK = 64, HAS_PRE_VOTE = 128 };
+enum { ROLE_SHIFT = 2, FOLLOWS = 16, HAS_PENDING_WRITE = 32, FAST_CLOCK = 64, HAS_PRE_VOTE = 128 };
 enum { RESIGNED = 128 }; /* in the byte with the set of replies */
 enum { JOINS = 128 };    /* in a change of the active list */
 enum { LATE = 128 };     /* in place of a message's remaining ticks */
@@ -99,7 +99,7 @@ static void find_term_range(struct packer *packer) {
 
     /* If a broken rule lets a node return to an old term, any write may still be too low. */
     packer->is_fence_relevant =
-        packer->lowest < state->fence.highest_token || !terms_only_rise(packer->config);
+        packer->lowest < state->fence.highest_token || !has_monotonic_terms(packer->config);
     if (packer->is_fence_relevant)
         include_term(packer, state->fence.highest_token);
 
@@ -108,10 +108,10 @@ static void find_term_range(struct packer *packer) {
             include_message_terms(packer, &node->elect.pending_hops[i].message);
     }
 
-    for (int i = 0; i < state->flight_count; i++)
-        include_message_terms(packer, &state->flight[i].message);
+    for (int i = 0; i < state->inflight_count; i++)
+        include_message_terms(packer, &state->inflight[i].message);
     for (int i = 0; i < state->grants.count; i++)
-        include_term(packer, state->grants.v[i].term);
+        include_term(packer, state->grants.items[i].term);
     /* The highest grant is stored separately, and exists only if it has a node. */
     if (state->grants.highest_node != NODE_NONE)
         include_term(packer, state->grants.highest_term);
@@ -121,7 +121,7 @@ static void find_term_range(struct packer *packer) {
 }
 
 /* Returns a term shifted into four bits.  0 means "none" and stays 0. */
-static unsigned term_of(const struct packer *packer, uint32_t term) {
+static unsigned packed_term(const struct packer *packer, uint32_t term) {
     return term == 0 ? 0 : (term - packer->shift) & 15;
 }
 
@@ -145,14 +145,15 @@ static inline uint8_t *put_remaining(uint8_t *at, int64_t left_us) {
 static uint8_t *put_content(const struct packer *packer, uint8_t *at, const struct message *message,
                             struct message_digest digest) {
     if (message->kind == MESSAGE_RESIGNATION)
-        return put(at, term_of(packer, message->term));
+        return put(at, packed_term(packer, message->term));
 
     at = put(at, digest.votes);
     if (message->kind != MESSAGE_HEARTBEAT)
         return at;
 
-    at = put(at, term_of(packer, message->term) << 4 | term_of(packer, message->needed_term));
-    return put(at, digest.lease_left);
+    at = put(at,
+             packed_term(packer, message->term) << 4 | packed_term(packer, message->needed_term));
+    return put(at, digest.lease_left_units);
 }
 
 /* Writes a node: flags, term, vote and its expiry; then, unless it is down, the timers of its role
@@ -166,28 +167,29 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
      * DRIFT_PPM fast or slow, so one bit suffices. */
     const int64_t now_us = node->clock.local_us;
     const bool up = node->status != EXPLORE_NODE_DOWN, is_free = elect_can_vote(elect, now_us);
-    const bool has_pre_vote = up && elect->last_pre_vote_us != TIME_PAST;
+    const bool has_pre_vote = up && elect->last_pre_vote_us != TIME_DISTANT_PAST;
     at = put(at, (unsigned)node->status | (unsigned)elect->role << ROLE_SHIFT |
                      (up && elect->is_following && !is_free ? FOLLOWS : 0u) |
-                     (node->has_pending_write ? HOLDS_WRITE : 0u) |
-                     (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (has_pre_vote ? HAS_PRE_VOTE : 0u));
-    at = put(at, term_of(packer, elect->hard_state.term) << 4 |
+                     (node->has_pending_write ? HAS_PENDING_WRITE : 0u) |
+                     (node->clock.drift_ppm > 0 ? FAST_CLOCK : 0u) |
+                     (has_pre_vote ? HAS_PRE_VOTE : 0u));
+    at = put(at, packed_term(packer, elect->hard_state.term) << 4 |
                      (elect->hard_state.voted_for & NIBBLE_NONE));
     at = put_remaining(at, is_free ? 0 : elect->vote_until_us - now_us);
     if (!up)
         return at;
 
     if (has_pre_vote) {
-        /* elect_pre_vote_deadline() is the later of the vote's expiry and the end of the pre-vote
-         * interval, plus the node's slot.  If another node's resignation may end the vote early,
-         * the wait must exclude the vote, so subtract longer_us, the time by which the vote
+        /* elect_pre_vote_deadline_us() is the later of the vote's expiry and the end of the
+         * pre-vote interval, plus the node's slot.  If another node's resignation may end the vote
+         * early, the wait must exclude the vote, so subtract longer_us, the time by which the vote
          * outlasts the interval. */
         const bool releases = !is_free && elect->hard_state.voted_for != elect->id &&
                               packer->config->bound[BOUND_RESIGNS] > 0;
         const int64_t longer_us = releases ? elect->vote_until_us - elect->last_pre_vote_us -
                                                  config->timers.pre_vote_interval_us
                                            : 0;
-        at = put_remaining(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) -
+        at = put_remaining(at, elect_pre_vote_deadline_us(elect, config) - time_max(0, longer_us) -
                                    now_us);
     }
 
@@ -196,8 +198,8 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
      * bits each. */
     at = put(at, elect->collected_votes.bits | (elect->resigned ? RESIGNED : 0u));
     if (node->has_pending_write)
-        at = put(at, term_of(packer, node->write_term));
-    at = put(at, elect->pending_hop_count | (unsigned)elect->backoff << 4);
+        at = put(at, packed_term(packer, node->write_term));
+    at = put(at, elect->pending_hop_count | (unsigned)elect->backoff_exponent << 4);
 
     if (elect->role != ROLE_FOLLOWER) {
         at = put_remaining(at, elect->next_heartbeat_us + heartbeat_horizon_us(config) - now_us);
@@ -208,7 +210,7 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         at = put_remaining(at, elect->candidate_since_us + config->timers.lease_us - now_us);
     } else if (elect->role == ROLE_LEADER) {
         at = put_remaining(at, elect->lease_until_us - now_us);
-        at = put(at, term_of(packer, elect->lease_term));
+        at = put(at, packed_term(packer, elect->lease_term));
         if (config->policy == QUORUM_ACTIVE)
             at = put(at, node->members.bits);
     }
@@ -227,9 +229,10 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
 
 /* Writes a message in flight: its kind, link, origin, hop position and timing, and its content
  * unless it is an acknowledgement. */
-static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struct flight *flight) {
+static uint8_t *put_inflight(const struct packer *packer, uint8_t *at,
+                             const struct inflight_message *flight) {
     const struct message *message = &flight->message;
-    const struct message_digest digest = reduce_flight_digest(packer->state, flight);
+    const struct message_digest digest = reduce_inflight_digest(packer->state, flight);
     /* Two bits of kind and three for each end of the link; then three of origin and five of hop
      * position. */
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
@@ -237,7 +240,7 @@ static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struc
     if (has_message_delay(packer->config))
         at = put(at, flight->is_late ? LATE : flight->ticks_left);
     if (has_slow_hops(packer->config))
-        at = put(at, digest.age);
+        at = put(at, digest.age_units);
 
     return message->kind == MESSAGE_ACKNOWLEDGEMENT ? at : put_content(packer, at, message, digest);
 }
@@ -248,16 +251,16 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     REQUIRE(config->unit_us == EXPLORE_UNIT_US);
 
     /* The move that led here needed more flights or grants than a state can hold. */
-    if (state->overflow)
+    if (state->has_overflowed)
         return 0;
 
     find_term_range(&scanned);
     const struct packer packer = scanned;
     /* Terms that are further apart than the user's bound (at most 14) are not explored. */
-    if (packer.highest - packer.shift > config->term_spread)
+    if (packer.highest - packer.shift > config->max_term_spread)
         return 0;
 
-    uint8_t *at = put(out, state->flight_count);
+    uint8_t *at = put(out, state->inflight_count);
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)
             at = put(at, state->faults_left[i]);
@@ -267,8 +270,8 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
         at = put(at, state->blocked[i].bits);
 
     if (config->elect.policy == QUORUM_ACTIVE) {
-        const struct membership_manager *active = &state->active;
-        const bool changed = active->changed_us != TIME_PAST;
+        const struct membership_manager *active = &state->active_list;
+        const bool changed = active->changed_us != TIME_DISTANT_PAST;
         at = put(at, active->members.bits);
         at = put_remaining(
             at, changed ? active->changed_us + active->change_delay_us - state->now_us : 0);
@@ -286,21 +289,22 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     const uint8_t *first = at;
 
     for (int i = 0; i < grants->count; i++) {
-        const unsigned byte = term_of(&packer, grants->v[i].term) << 4 | grants->v[i].node;
+        const unsigned byte =
+            packed_term(&packer, grants->items[i].term) << 4 | grants->items[i].node;
         uint8_t *place = at++;
         for (; place > first && place[-1] > byte; place--)
             *place = place[-1];
         *place = (uint8_t)byte;
     }
 
-    at =
-        put(at, term_of(&packer, grants->highest_term) << 4 | (grants->highest_node & NIBBLE_NONE));
-    at = put(at, packer.is_fence_relevant ? term_of(&packer, state->fence.highest_token) : 0);
+    at = put(at, packed_term(&packer, grants->highest_term) << 4 |
+                     (grants->highest_node & NIBBLE_NONE));
+    at = put(at, packer.is_fence_relevant ? packed_term(&packer, state->fence.highest_token) : 0);
 
     for (int i = 0; i < config->elect.nodes; i++)
         at = put_node(&packer, at, &state->node[i]);
-    for (int i = 0; i < state->flight_count; i++)
-        at = put_flight(&packer, at, &state->flight[i]);
+    for (int i = 0; i < state->inflight_count; i++)
+        at = put_inflight(&packer, at, &state->inflight[i]);
     ENSURE(at - out <= PACK_BYTES_MAX);
     return (size_t)(at - out);
 }
@@ -324,7 +328,7 @@ static int64_t get_deadline(struct unpacker *unpacker) {
 }
 
 /* Returns the node in the low four bits, or NODE_NONE. */
-static uint8_t node_of(unsigned byte) {
+static uint8_t unpack_node_id(unsigned byte) {
     return (byte & 15) == NIBBLE_NONE ? NODE_NONE : byte & 15;
 }
 
@@ -356,24 +360,25 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
      * written. */
     memset(node, 0, offsetof(struct explore_node, elect.pending_hops));
     node->status = (enum explore_node_status)(flags & 3);
-    node->has_pending_write = (flags & HOLDS_WRITE) != 0;
+    node->has_pending_write = (flags & HAS_PENDING_WRITE) != 0;
     node->clock =
         (struct node_clock){ .cluster_us = unpacker->now_us, .local_us = unpacker->now_us };
     if (unpacker->config->has_drift)
-        node->clock.ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
+        node->clock.drift_ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
 
     elect->id = node_id;
-    elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted_for = node_of(vote) };
-    elect->lease_until_us = TIME_PAST;
-    elect->candidate_since_us = TIME_PAST;
-    elect->next_heartbeat_us = TIME_PAST;
-    elect->last_pre_vote_us = TIME_PAST;
-    elect->vote_until_us = TIME_PAST;
+    elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted_for = unpack_node_id(vote) };
+    elect->lease_until_us = TIME_DISTANT_PAST;
+    elect->candidate_since_us = TIME_DISTANT_PAST;
+    elect->next_heartbeat_us = TIME_DISTANT_PAST;
+    elect->last_pre_vote_us = TIME_DISTANT_PAST;
+    elect->vote_until_us = TIME_DISTANT_PAST;
     if ((flags & HAS_PRE_VOTE) != 0) { /* backdate it so that the wait ends at the deadline */
-        /* elect_pre_vote_deadline() adds a fixed wait to last_pre_vote_us, as long as vote_until_us
-         * is still TIME_PAST.  So with 0 it returns that wait. */
+        /* elect_pre_vote_deadline_us() adds a fixed wait to last_pre_vote_us, as long as
+         * vote_until_us is still TIME_DISTANT_PAST.  So with 0 it returns that wait. */
         elect->last_pre_vote_us = 0;
-        elect->last_pre_vote_us = get_deadline(unpacker) - elect_pre_vote_deadline(elect, config);
+        elect->last_pre_vote_us =
+            get_deadline(unpacker) - elect_pre_vote_deadline_us(elect, config);
     }
 
     if (vote_until_us > unpacker->now_us)
@@ -393,7 +398,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     elect->pending_hop_count = hops & 15;
     /* `hop` is the last hop number used, so new hops get numbers above the waiting ones. */
     elect->last_hop = elect->pending_hop_count;
-    elect->backoff = (uint8_t)(hops >> 4);
+    elect->backoff_exponent = (uint8_t)(hops >> 4);
 
     if (elect->role != ROLE_FOLLOWER) {
         elect->next_heartbeat_us = get_deadline(unpacker) - heartbeat_horizon_us(config);
@@ -424,15 +429,15 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     }
 }
 
-/* Reads a message in flight, as put_flight() wrote it. */
-static void get_flight(struct unpacker *unpacker, struct flight *flight) {
+/* Reads a message in flight, as put_inflight() wrote it. */
+static void get_inflight(struct unpacker *unpacker, struct inflight_message *flight) {
     const unsigned packed_link = get(unpacker), packed_ids = get(unpacker);
     const unsigned ticks_left = has_message_delay(unpacker->config) ? get(unpacker) : 0;
     const int64_t age_us = has_slow_hops(unpacker->config) ? get(unpacker) * EXPLORE_UNIT_US : 0;
     struct message *message = &flight->message;
-    *flight = (struct flight){ .to = packed_link & 7,
-                               .ticks_left = ticks_left & (LATE - 1),
-                               .is_late = ticks_left == LATE };
+    *flight = (struct inflight_message){ .to = packed_link & 7,
+                                         .ticks_left = ticks_left & (LATE - 1),
+                                         .is_late = ticks_left == LATE };
     message->kind = (enum message_kind)(packed_link >> 6);
     message->from = packed_link >> 3 & 7;
     message->origin = (uint8_t)(packed_ids >> 5);
@@ -450,10 +455,10 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     struct unpacker unpacker = { config, data, data + bytes, UNPACK_AT_TICKS * config->tick_us };
     /* The arrays of flights and nodes come last in a state; only their elements in use are
      * written. */
-    memset(out, 0, offsetof(struct explore_state, flight));
+    memset(out, 0, offsetof(struct explore_state, inflight));
     out->config = config;
     out->now_us = unpacker.now_us;
-    out->flight_count = (uint8_t)get(&unpacker);
+    out->inflight_count = (uint8_t)get(&unpacker);
 
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)
@@ -463,13 +468,13 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         out->blocked[i].bits = (uint16_t)get(&unpacker);
 
-    struct membership_manager *active = &out->active;
-    membership_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken);
+    struct membership_manager *active = &out->active_list;
+    membership_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken_rules);
     if (config->elect.policy == QUORUM_ACTIVE) {
         active->members.bits = (uint16_t)get(&unpacker);
         const int64_t held_us = get_deadline(&unpacker);
         active->changed_us =
-            held_us > unpacker.now_us ? held_us - active->change_delay_us : TIME_PAST;
+            held_us > unpacker.now_us ? held_us - active->change_delay_us : TIME_DISTANT_PAST;
         active->pending_count = (uint8_t)get(&unpacker);
 
         for (int i = 0; i < active->pending_count; i++) {
@@ -484,20 +489,20 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     grants->count = (uint8_t)get(&unpacker);
     for (int i = 0; i < grants->count; i++) {
         const unsigned grant = get(&unpacker);
-        grants->v[i].term = grant >> 4;
-        grants->v[i].node = grant & 15;
+        grants->items[i].term = grant >> 4;
+        grants->items[i].node = grant & 15;
     }
 
     const unsigned highest = get(&unpacker);
     grants->highest_term = highest >> 4;
-    grants->highest_node = node_of(highest);
+    grants->highest_node = unpack_node_id(highest);
     /* The active list has its own copy of the highest term granted, which is packed only once. */
     membership_record_grant(active, grants->highest_term);
     out->fence.highest_token = get(&unpacker);
 
     for (uint8_t i = 0; i < config->elect.nodes; i++)
         get_node(&unpacker, &out->node[i], i);
-    for (int i = 0; i < out->flight_count; i++)
-        get_flight(&unpacker, &out->flight[i]);
+    for (int i = 0; i < out->inflight_count; i++)
+        get_inflight(&unpacker, &out->inflight[i]);
     ENSURE(unpacker.at == unpacker.end);
 }

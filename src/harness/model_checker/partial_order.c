@@ -43,7 +43,7 @@
 #include "core/election/rules.h"
 
 /* Actors are the nodes by their numbers, then the healer of links; ACTORS counts them. */
-enum { HEALER = EXPLORE_NODES_MAX, ACTORS };
+enum { ACTOR_NETWORK = EXPLORE_NODES_MAX, ACTOR_COUNT };
 #define TERM_RAISED UINT32_MAX /* stands for any higher term of a resent heartbeat */
 
 struct dependency_scan {
@@ -55,7 +55,7 @@ struct dependency_scan {
 
     uint8_t source; /* the node whose messages are being followed */
     /* [actor]: the actors that any set containing it must include. */
-    struct node_set depends_on[ACTORS];
+    struct node_set depends_on[ACTOR_COUNT];
     struct node_set visible_first; /* actors whose next step may be visible to an invariant */
     struct node_set visible_later; /* actors that may cause a visible step of any node */
 };
@@ -85,12 +85,12 @@ static void add_link_dependencies(struct dependency_scan *self, uint8_t from, ui
     if (is_first && (!up || (full && self->may_cut)))
         *source_dependencies = set_with(*source_dependencies, to);
     /* On a cut link, the healer decides whether the message is lost. */
-    if (!set_has(self->state->blocked[from], to) || self->state->config->faults_between_ticks)
+    if (!set_has(self->state->blocked[from], to) || self->state->config->faults_only_between_ticks)
         return;
 
-    self->depends_on[HEALER] = set_with(self->depends_on[HEALER], self->source);
+    self->depends_on[ACTOR_NETWORK] = set_with(self->depends_on[ACTOR_NETWORK], self->source);
     if (is_first)
-        *source_dependencies = set_with(*source_dependencies, HEALER);
+        *source_dependencies = set_with(*source_dependencies, ACTOR_NETWORK);
 }
 
 static void follow_receive(struct dependency_scan *self, struct message message, uint8_t at,
@@ -100,7 +100,7 @@ static void follow_receive(struct dependency_scan *self, struct message message,
  * it.  If links change only between ticks, a cut link stops it. */
 static void follow_send(struct dependency_scan *self, struct message message, uint8_t from,
                         uint8_t to, bool is_first) {
-    if (self->state->config->faults_between_ticks && set_has(self->state->blocked[from], to))
+    if (self->state->config->faults_only_between_ticks && set_has(self->state->blocked[from], to))
         return;
 
     const bool ends = reduce_message_is_ignored(self->state, &message, to);
@@ -141,7 +141,7 @@ static void follow_originate(struct dependency_scan *self, struct message messag
     }
 }
 
-static struct message heartbeat(uint8_t origin, uint32_t term) {
+static struct message make_heartbeat(uint8_t origin, uint32_t term) {
     return (struct message){ .kind = MESSAGE_HEARTBEAT, .origin = origin, .term = term };
 }
 
@@ -150,7 +150,7 @@ static struct message heartbeat(uint8_t origin, uint32_t term) {
  * term or may be in this tick. */
 static bool may_raise_term(const struct dependency_scan *self, const struct message *message) {
     const struct explore_state *state = self->state;
-    const uint32_t granted = state->active.granted_term;
+    const uint32_t granted = state->active_list.granted_term;
     if (message->term == TERM_RAISED)
         return false; /* it already goes to every node */
     /* In an unsafe config, be conservative. */
@@ -180,7 +180,7 @@ static void follow_receive(struct dependency_scan *self, struct message message,
         const bool rejects =
             message.term < hard_state.term ||
             (message.term == hard_state.term && message.origin != hard_state.voted_for);
-        if (is_heartbeat && rejects && !reduce_stays_bound(self->state, at) &&
+        if (is_heartbeat && rejects && !reduce_vote_outlasts_tick(self->state, at) &&
             message.needed_term <= hard_state.term)
             message.needed_term = hard_state.term + 1;
         follow_send(self, message, at, message.direct ? message.origin : config->elect.next[at],
@@ -189,9 +189,10 @@ static void follow_receive(struct dependency_scan *self, struct message message,
         /* The pre-vote has returned, so the node sends heartbeats (rule 5): directly after a direct
          * pre-vote, and round the ring otherwise or if all nodes may have replied. */
         const bool ring = !message.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
-        follow_originate(self, heartbeat(at, hard_state.term + 1), ring, message.direct, is_first);
+        follow_originate(self, make_heartbeat(at, hard_state.term + 1), ring, message.direct,
+                         is_first);
     } else if (may_raise_term(self, &message)) {
-        follow_originate(self, heartbeat(at, TERM_RAISED), true, true, is_first);
+        follow_originate(self, make_heartbeat(at, TERM_RAISED), true, true, is_first);
     }
 }
 
@@ -206,11 +207,12 @@ static void follow_timers(struct dependency_scan *self) {
     const struct message pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = at };
     /* retry: the node has sent or yielded to a pre-vote since it last voted, so its next pre-vote
      * is direct. */
-    const bool up = node->status == EXPLORE_NODE_UP, retry = elect->last_pre_vote_us != TIME_PAST;
+    const bool up = node->status == EXPLORE_NODE_UP,
+               retry = elect->last_pre_vote_us != TIME_DISTANT_PAST;
 
     /* A node that is not up acts in this tick only if it can be revived or resumed within it.  That
      * move precedes its messages, so `up` is passed as is_first below. */
-    if (!up && config->faults_between_ticks)
+    if (!up && config->faults_only_between_ticks)
         return;
     if (!up && !config->is_safe_config)
         mark_visible(self, true);
@@ -232,13 +234,13 @@ static void follow_timers(struct dependency_scan *self) {
     }
 
     /* The timer of its role: for a heartbeat, for stepping down, or for a pre-vote. */
-    if (elect_role_deadline(elect, &config->elect) > now_us)
+    if (elect_role_deadline_us(elect, &config->elect) > now_us)
         return;
 
     /* A candidate or leader sends a heartbeat round the ring, and also directly while it has direct
      * replies.  A node whose vote has expired may also send a pre-vote. */
     if (elect->role != ROLE_FOLLOWER)
-        follow_originate(self, heartbeat(at, elect->hard_state.term), true,
+        follow_originate(self, make_heartbeat(at, elect->hard_state.term), true,
                          !set_is_empty(elect->collected_votes), up);
     if (elect_can_vote(elect, now_us))
         follow_originate(self, pre_vote, !retry || !config->is_safe_config, retry, up);
@@ -248,9 +250,9 @@ static void follow_timers(struct dependency_scan *self) {
  * this tick, then takes the transitive closure. */
 static void compute_dependencies(struct dependency_scan *self) {
     const struct explore_state *state = self->state;
-    const struct flight *begin = state->flight, *end = begin + state->flight_count;
+    const struct inflight_message *begin = state->inflight, *end = begin + state->inflight_count;
     const uint8_t nodes = state->config->elect.nodes;
-    for (const struct flight *flight = begin; flight < end; flight++)
+    for (const struct inflight_message *flight = begin; flight < end; flight++)
         self->in_flight_from[flight->to] =
             set_with(self->in_flight_from[flight->to], flight->message.from);
 
@@ -264,7 +266,7 @@ static void compute_dependencies(struct dependency_scan *self) {
 
     for (self->source = 0; self->source < nodes; self->source++)
         follow_timers(self);
-    for (const struct flight *flight = begin; flight < end; flight++) {
+    for (const struct inflight_message *flight = begin; flight < end; flight++) {
         const struct message *message = &flight->message;
         const uint8_t from = message->from, at = flight->to;
         self->source = at;
@@ -272,7 +274,7 @@ static void compute_dependencies(struct dependency_scan *self) {
          * paused for the whole tick. */
         if (message->kind == MESSAGE_ACKNOWLEDGEMENT)
             continue;
-        if (state->node[at].status != EXPLORE_NODE_UP && state->config->faults_between_ticks)
+        if (state->node[at].status != EXPLORE_NODE_UP && state->config->faults_only_between_ticks)
             continue;
 
         /* Only the first message on a link can arrive in the receiver's next step.  The order of
@@ -289,15 +291,15 @@ static void compute_dependencies(struct dependency_scan *self) {
 
     /* Each actor depends on itself, and visible steps keep their order. */
     struct node_set *needs = self->depends_on;
-    for (uint8_t i = 0; i < ACTORS; i++) {
+    for (uint8_t i = 0; i < ACTOR_COUNT; i++) {
         needs[i] = set_with(needs[i], i);
         if (set_has(self->visible_first, i))
             needs[i] = set_union(needs[i], self->visible_later);
     }
 
     /* Transitive closure (Warshall's algorithm). */
-    for (uint8_t via = 0; via < ACTORS; via++) {
-        for (uint8_t i = 0; i < ACTORS; i++) {
+    for (uint8_t via = 0; via < ACTOR_COUNT; via++) {
+        for (uint8_t i = 0; i < ACTOR_COUNT; i++) {
             if (set_has(needs[i], via))
                 needs[i] = set_union(needs[i], needs[via]);
         }
@@ -316,10 +318,10 @@ static bool can_predict_tick(const struct explore_state *self) {
         return false;
 
     /* A node might become free to send a pre-vote in any step. */
-    if (reduce_may_release_vote(self) || rule_is_broken(config->broken, RULE_VOTE_TIMEOUT))
+    if (reduce_may_release_vote(self) || rule_is_broken(config->broken_rules, RULE_VOTE_TIMEOUT))
         return false;
     /* A late message may arrive at any time. */
-    if (self->flight_count > 0 && self->flight[self->flight_count - 1].is_late)
+    if (self->inflight_count > 0 && self->inflight[self->inflight_count - 1].is_late)
         return false;
     if (config->policy != QUORUM_ACTIVE)
         return true;
@@ -331,20 +333,21 @@ static bool can_predict_tick(const struct explore_state *self) {
             return false;
     }
 
-    return membership_next_change_us(&self->active) > self->now_us;
+    return membership_next_change_us(&self->active_list) > self->now_us;
 }
 
 /* Returns the actor of a move.  A message belongs to its receiver, and so does a cut that drops
  * one.  A cut of an empty link can only drop an acknowledgement, so it belongs to the sender. */
 static uint8_t actor_of(const struct explore_state *state, struct move move) {
     if (move.kind == MOVE_HEAL)
-        return HEALER;
+        return ACTOR_NETWORK;
     if (move.kind == MOVE_CUT)
-        return has_flight(state, move.a, move.b) ? move.b : move.a;
+        return has_inflight_message(state, move.operand, move.receiver) ? move.receiver
+                                                                        : move.operand;
     /* The kinds from MOVE_KILL on that can occur here name a node in `a`, as a timer does; the
      * others have the index of a flight there. */
     const bool of_node = move.kind == MOVE_TIMER || move.kind >= MOVE_KILL;
-    return of_node ? move.a : state->flight[move.a].to;
+    return of_node ? move.operand : state->inflight[move.operand].to;
 }
 
 int partial_order_reduce(const struct explore_state *state, struct move *moves, int count) {
@@ -368,7 +371,7 @@ int partial_order_reduce(const struct explore_state *state, struct move *moves, 
     compute_dependencies(&self);
 
     /* `actors` now becomes the chosen set.  It stays all of them unless a set has fewer moves. */
-    int fewest = count, kept = 0;
+    int fewest = count, selected_count = 0;
     for (int i = 0; i < count; i++) {
         /* A set needs a move that is due; faults and repairs are optional. */
         if (moves[i].kind >= MOVE_FIRST_FAULT)
@@ -386,8 +389,8 @@ int partial_order_reduce(const struct explore_state *state, struct move *moves, 
 
     for (int i = 0; i < count; i++) {
         if (set_has(actors, actor[i]))
-            moves[kept++] = moves[i];
+            moves[selected_count++] = moves[i];
     }
 
-    return kept;
+    return selected_count;
 }

@@ -39,12 +39,12 @@
 #include "core/network/node_clock.h"
 
 /* Returns the sender of the hop that this message is or acknowledges. */
-static uint8_t hop_sender(const struct flight *flight) {
+static uint8_t hop_sender(const struct inflight_message *flight) {
     return flight->message.kind == MESSAGE_ACKNOWLEDGEMENT ? flight->to : flight->message.from;
 }
 
 /* Returns the index of a hop in the node's waiting list, or -1. */
-static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop) {
+static int find_pending_hop(const struct explore_state *self, uint8_t node, uint32_t hop) {
     const struct elect *elect = &self->node[node].elect; /* empty if the node is down */
     for (int i = 0; i < elect->pending_hop_count; i++) {
         if (elect->pending_hops[i].message.hop == hop)
@@ -53,7 +53,7 @@ static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop
     return -1;
 }
 
-static bool hop_is_overdue(const struct explore_state *self, uint8_t node) {
+static bool has_overdue_hop(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     for (int i = 0; i < elect->pending_hop_count; i++) {
         if (elect->pending_hops[i].deadline_us <= local_us(self, node))
@@ -68,8 +68,8 @@ bool reduce_may_release_vote(const struct explore_state *self) {
     if (self->config->bound[BOUND_RESIGNS] == 0)
         return false;
 
-    for (int i = 0; i < self->flight_count; i++) {
-        if (self->flight[i].message.kind == MESSAGE_RESIGNATION)
+    for (int i = 0; i < self->inflight_count; i++) {
+        if (self->inflight[i].message.kind == MESSAGE_RESIGNATION)
             return true;
     }
 
@@ -92,18 +92,18 @@ static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     const int64_t now_us = local_us(self, node);
     /* With a backoff, a timely acknowledgement would also reset that, which is a further effect. */
-    if (self->node[node].status != EXPLORE_NODE_UP || elect->backoff > 0)
+    if (self->node[node].status != EXPLORE_NODE_UP || elect->backoff_exponent > 0)
         return false;
 
     /* The delivery is a step, in which the role timer (stepping down, a heartbeat, a pre-vote)
      * would fire before an overdue hop is abandoned. */
-    if (hop_is_overdue(self, node) && elect_role_deadline(elect, config) <= now_us)
+    if (has_overdue_hop(self, node) && elect_role_deadline_us(elect, config) <= now_us)
         return false;
 
     /* A slow acknowledgement raises the backoff and a timely one resets it, so order matters. */
-    for (int i = 0; has_slow_hops(self->config) && i < self->flight_count; i++) {
-        const struct message *message = &self->flight[i].message;
-        if (hop_sender(&self->flight[i]) != node || message->direct)
+    for (int i = 0; has_slow_hops(self->config) && i < self->inflight_count; i++) {
+        const struct message *message = &self->inflight[i].message;
+        if (hop_sender(&self->inflight[i]) != node || message->direct)
             continue;
         if (message->hop_sent_us < now_us - config->timers.hop_timeout_us)
             return false;
@@ -112,8 +112,8 @@ static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
     return true;
 }
 
-bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
-                          const struct message *hop) {
+bool reduce_ack_completes_hop(const struct explore_state *self, uint8_t node,
+                              const struct message *hop) {
     const struct explore_config *config = self->config;
     const unsigned faults = possible_mid_tick_faults(self);
     if (!has_reduction(config, REDUCE_ACKS))
@@ -121,15 +121,15 @@ bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
     if ((faults & (1u << BOUND_PAUSES | 1u << BOUND_PARTITIONS)) != 0)
         return false;
 
-    const int at = find_hop(self, node, hop->hop);
+    const int at = find_pending_hop(self, node, hop->hop);
     if (at < 0 || !is_ready_for_ack(self, node))
         return false;
 
     const struct pending_hop *wait = &self->node[node].elect.pending_hops[at];
     /* A remaining cut is allowed only if it is the last, no link is cut yet, and the reverse link
      * is empty. */
-    if ((faults & 1u << BOUND_CUTS) != 0 &&
-        (config->ticks.hop > 0 || !has_one_cut_left(self) || has_flight(self, wait->to, node)))
+    if ((faults & 1u << BOUND_CUTS) != 0 && (config->ticks.hop > 0 || !has_one_cut_left(self) ||
+                                             has_inflight_message(self, wait->to, node)))
         return false;
 
     /* The wait must outlast the acknowledgement's delay of up to ticks.hop ticks.  Twice that
@@ -145,33 +145,33 @@ static bool may_be_delayed(const struct explore_state *self) {
 
 bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
                              const struct message *hop) {
-    if (reduce_ack_ends_wait(self, node, hop))
+    if (reduce_ack_completes_hop(self, node, hop))
         return true;
     /* It must be within the timeout, so that it cannot raise the node's backoff. */
     return has_reduction(self->config, REDUCE_UNUSED_ACKS) && !may_be_delayed(self) &&
            local_us(self, node) - hop->hop_sent_us <= self->config->elect.timers.hop_timeout_us &&
-           find_hop(self, node, hop->hop) < 0 && is_ready_for_ack(self, node);
+           find_pending_hop(self, node, hop->hop) < 0 && is_ready_for_ack(self, node);
 }
 
-bool reduce_stays_bound(const struct explore_state *self, uint8_t node) {
+bool reduce_vote_outlasts_tick(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     const int64_t now_us = local_us(self, node);
     if (self->node[node].status != EXPLORE_NODE_UP || elect_can_vote(elect, now_us))
         return false;
     return elect->role == ROLE_FOLLOWER ||
-           elect_role_deadline(elect, &self->config->elect) > now_us;
+           elect_role_deadline_us(elect, &self->config->elect) > now_us;
 }
 
 bool reduce_message_is_ignored(const struct explore_state *self, const struct message *message,
                                uint8_t node) {
     const struct elect_config *config = &self->config->elect;
     const struct elect *elect = &self->node[node].elect;
-    if (self->node[node].status != EXPLORE_NODE_UP || config->broken.bits != 0)
+    if (self->node[node].status != EXPLORE_NODE_UP || config->broken_rules.bits != 0)
         return false;
 
     /* Any step would fire a timer that is due. */
-    const bool bound = reduce_stays_bound(self, node), returned = message->origin == node;
-    if (!bound && elect_role_deadline(elect, config) <= local_us(self, node))
+    const bool bound = reduce_vote_outlasts_tick(self, node), returned = message->origin == node;
+    if (!bound && elect_role_deadline_us(elect, config) <= local_us(self, node))
         return false;
 
     const uint32_t term = elect->hard_state.term;
@@ -196,7 +196,8 @@ bool reduce_message_is_ignored(const struct explore_state *self, const struct me
            (message->needed_term <= term && (old || (follower && message->term == term)));
 }
 
-bool reduce_is_unused_message(const struct explore_state *self, const struct flight *flight) {
+bool reduce_is_unused_message(const struct explore_state *self,
+                              const struct inflight_message *flight) {
     const struct message *message = &flight->message;
     if (message->kind == MESSAGE_ACKNOWLEDGEMENT || flight->is_late)
         return false;
@@ -238,14 +239,14 @@ static bool has_safe_hops(const struct explore_state *self, uint8_t node) {
 void reduce_safe_hops(struct explore_state *self) {
     const struct explore_config *config = self->config;
     const unsigned faults = possible_mid_tick_faults(self);
-    struct flight *const end = self->flight + self->flight_count;
+    struct inflight_message *const end = self->inflight + self->inflight_count;
     if (!has_reduction(config, REDUCE_SAFE_HOPS) || config->ticks.hop > 0)
         return;
     /* Any fault but a kill could lose or delay the acknowledgement. */
     if ((faults & ~(1u << BOUND_KILLS)) != 0)
         return;
 
-    for (const struct flight *flight = self->flight; flight < end; flight++) {
+    for (const struct inflight_message *flight = self->inflight; flight < end; flight++) {
         const uint8_t sender = hop_sender(flight);
         struct elect *elect = &self->node[sender].elect;
         /* A direct message has no wait, a late one may not arrive in this tick, and a sender that
@@ -260,7 +261,7 @@ void reduce_safe_hops(struct explore_state *self) {
         if (flight->to != sender && (faults != 0 || !is_reliable(self, sender, flight->to)))
             continue;
 
-        const int at = find_hop(self, sender, flight->message.hop);
+        const int at = find_pending_hop(self, sender, flight->message.hop);
         if (at < 0 || elect->pending_hops[at].deadline_us <= local_us(self, sender))
             continue;
 
@@ -278,17 +279,17 @@ void reduce_safe_hops(struct explore_state *self) {
 
     /* Without slow hops there are no backoffs or send times to discard.  While any fault remains, a
      * later hop may be slow, so both still matter. */
-    if (!has_slow_hops(config) || !faults_are_spent(self))
+    if (!has_slow_hops(config) || !is_fault_budget_exhausted(self))
         return;
 
     for (uint8_t node = 0; node < config->elect.nodes; node++) {
-        uint8_t *backoff = &self->node[node].elect.backoff;
+        uint8_t *backoff = &self->node[node].elect.backoff_exponent;
         if (*backoff > 0 && has_safe_hops(self, node))
             *backoff = 0;
     }
 
     /* The send time of a hop only affects its sender's backoff, so reset it to now. */
-    for (struct flight *flight = self->flight; flight < end; flight++) {
+    for (struct inflight_message *flight = self->inflight; flight < end; flight++) {
         const uint8_t sender = hop_sender(flight);
         const int64_t now_us = local_us(self, sender);
         if (flight->message.direct || flight->message.hop_sent_us == now_us)
@@ -311,7 +312,7 @@ struct message_digest reduce_message_digest(const struct explore_state *state,
     const bool may_grant =
         origin->role != ROLE_FOLLOWER && origin->hard_state.term == message->term;
     /* A broken rule may let the origin return to that term; then the heartbeat still matters. */
-    if (!may_grant && terms_only_rise(config))
+    if (!may_grant && has_monotonic_terms(config))
         return (struct message_digest){ 0 };
 
     /* A lease counts from the sending of its heartbeat (sent_us), on the clock of its origin. */
@@ -324,12 +325,12 @@ struct message_digest reduce_message_digest(const struct explore_state *state,
     const int64_t units =
         config->unit_us == EXPLORE_UNIT_US ? left_us / EXPLORE_UNIT_US : left_us / config->unit_us;
     REQUIRE(units <= UINT8_MAX);
-    digest.lease_left = (uint8_t)units;
+    digest.lease_left_units = (uint8_t)units;
     return digest;
 }
 
-struct message_digest reduce_flight_digest(const struct explore_state *state,
-                                           const struct flight *flight) {
+struct message_digest reduce_inflight_digest(const struct explore_state *state,
+                                             const struct inflight_message *flight) {
     const struct explore_config *config = state->config;
     const struct message *message = &flight->message;
     const uint8_t sender = hop_sender(flight);
@@ -338,38 +339,41 @@ struct message_digest reduce_flight_digest(const struct explore_state *state,
         digest = reduce_message_digest(state, message);
 
     /* Positions count from 1; a hop that no node waits for gets 0. */
-    digest.position =
-        message->direct ? POSITION_DIRECT : (uint8_t)(find_hop(state, sender, message->hop) + 1);
+    digest.position = message->direct
+                          ? POSITION_DIRECT
+                          : (uint8_t)(find_pending_hop(state, sender, message->hop) + 1);
     if (message->direct || !has_slow_hops(config))
         return digest;
 
     /* The backoff is capped at the heartbeat interval, so longer delays are equivalent. */
     const int64_t age_us = local_us(state, sender) - message->hop_sent_us;
-    digest.age = (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
+    digest.age_units =
+        (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
     return digest;
 }
 
-uint64_t reduce_flight_key(const struct explore_state *state, const struct flight *flight) {
+uint64_t reduce_inflight_key(const struct explore_state *state,
+                             const struct inflight_message *flight) {
     const struct message *message = &flight->message;
-    const struct message_digest digest = reduce_flight_digest(state, flight);
+    const struct message_digest digest = reduce_inflight_digest(state, flight);
     /* The widths suffice for the explorer's five nodes.  Of terms only the low 12 bits are used:
      * those of one state lie close together. */
     return (uint64_t)message->from << 60 | (uint64_t)flight->to << 56 |
            (uint64_t)message->kind << 54 | (uint64_t)message->origin << 50 |
            (uint64_t)(message->term & 4095) << 38 | (uint64_t)(message->needed_term & 4095) << 26 |
            (uint64_t)(digest.votes & 31) << 21 | (uint64_t)digest.position << 16 |
-           (uint64_t)digest.age << 8 | digest.lease_left;
+           (uint64_t)digest.age_units << 8 | digest.lease_left_units;
 }
 
 /* ---- normal form ---- */
 
 /* Messages are sorted by link, and keep their order on it.  Late ones come last, by content. */
-static bool sorts_after(const struct explore_state *self, const struct flight *a,
-                        const struct flight *b) {
+static bool sorts_after(const struct explore_state *self, const struct inflight_message *a,
+                        const struct inflight_message *b) {
     if (a->is_late != b->is_late)
         return a->is_late;
     if (a->is_late)
-        return reduce_flight_key(self, a) > reduce_flight_key(self, b);
+        return reduce_inflight_key(self, a) > reduce_inflight_key(self, b);
     return (a->message.from << 4 | a->to) > (b->message.from << 4 | b->to);
 }
 
@@ -383,8 +387,8 @@ static bool vote_matters(const struct explore_state *self, const struct explore_
 
     const struct explore_node *leader = &self->node[down_node->elect.hard_state.voted_for];
     return leader->elect.role != ROLE_LEADER ||
-           node_clock_cluster(&leader->clock, leader->elect.lease_until_us) <=
-               node_clock_cluster(&down_node->clock, down_node->elect.vote_until_us);
+           node_clock_to_cluster(&leader->clock, leader->elect.lease_until_us) <=
+               node_clock_to_cluster(&down_node->clock, down_node->elect.vote_until_us);
 }
 
 void reduce_normalize(struct explore_state *self) {
@@ -393,7 +397,7 @@ void reduce_normalize(struct explore_state *self) {
         struct explore_node *node = &self->node[n];
         struct pending_hop *list = node->elect.pending_hops;
         if (node->status == EXPLORE_NODE_DOWN && !vote_matters(self, node))
-            node->elect.vote_until_us = TIME_PAST;
+            node->elect.vote_until_us = TIME_DISTANT_PAST;
 
         /* `order of hops`: insertion sort by kind and origin, the order in which the node abandons
          * overdue hops anyway. */
@@ -407,11 +411,11 @@ void reduce_normalize(struct explore_state *self) {
         }
     }
 
-    for (int i = 1; i < self->flight_count; i++) {
-        const struct flight flight = self->flight[i];
+    for (int i = 1; i < self->inflight_count; i++) {
+        const struct inflight_message flight = self->inflight[i];
         int at = i;
-        for (; at > 0 && sorts_after(self, &self->flight[at - 1], &flight); at--)
-            self->flight[at] = self->flight[at - 1];
-        self->flight[at] = flight;
+        for (; at > 0 && sorts_after(self, &self->inflight[at - 1], &flight); at--)
+            self->inflight[at] = self->inflight[at - 1];
+        self->inflight[at] = flight;
     }
 }

@@ -17,30 +17,31 @@ struct message_digest {
     uint16_t votes;
     /* Of the hop in its sender's waiting list, from 1; 0: absent; or POSITION_DIRECT. */
     uint8_t position;
-    uint8_t age;        /* units since the hop was sent, capped at the heartbeat interval */
-    uint8_t lease_left; /* heartbeat: units for which it can still grant a lease */
+    uint8_t age_units;        /* units since the hop was sent, capped at the heartbeat interval */
+    uint8_t lease_left_units; /* heartbeat: units for which it can still grant a lease */
 };
 
 /* Returns the votes and remaining lease time of a pre-vote, heartbeat or resignation; `position`
- * and `age` are 0.  A heartbeat's digest is empty once its origin has stepped down or left that
- * term. */
+ * and `age_units` are 0.  A heartbeat's digest is empty once its origin has stepped down or left
+ * that term. */
 struct message_digest reduce_message_digest(const struct explore_state *state,
                                             const struct message *message);
 
 /* Returns the full digest of a message in flight, which may be an acknowledgement. */
-struct message_digest reduce_flight_digest(const struct explore_state *state,
-                                           const struct flight *flight);
+struct message_digest reduce_inflight_digest(const struct explore_state *state,
+                                             const struct inflight_message *flight);
 
 /* Returns a sort key for messages in flight.  Equivalent messages have equal keys. */
-uint64_t reduce_flight_key(const struct explore_state *state, const struct flight *flight);
+uint64_t reduce_inflight_key(const struct explore_state *state,
+                             const struct inflight_message *flight);
 
 /* `safe hops`: discards waits and backoffs that cannot have any effect. */
 void reduce_safe_hops(struct explore_state *self);
 
 /* `acks`: returns true if the acknowledgement of a hop can immediately end a wait of its sender,
  * `node`.  `hop` is the sent message or its acknowledgement; only its hop number is read. */
-bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
-                          const struct message *hop);
+bool reduce_ack_completes_hop(const struct explore_state *self, uint8_t node,
+                              const struct message *hop);
 
 /* `acks` and `unused acks`: returns true if the acknowledgement of `hop` can be delivered to `node`
  * immediately. */
@@ -49,7 +50,7 @@ bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
 
 /* Returns true if the node's vote lasts for the rest of this tick, barring a resignation.  A
  * candidate or leader whose timer is due may step down, which ends its vote for itself. */
-bool reduce_stays_bound(const struct explore_state *self, uint8_t node);
+bool reduce_vote_outlasts_tick(const struct explore_state *self, uint8_t node);
 
 /* Returns true if the node ignores this message at any point in this tick, provided that no
  * resignation arrives and the node does not restart first.  False is always safe, and is returned
@@ -58,7 +59,8 @@ bool reduce_message_is_ignored(const struct explore_state *self, const struct me
                                uint8_t node);
 
 /* `unused messages`: returns true if the message has no effect and can be delivered immediately. */
-bool reduce_is_unused_message(const struct explore_state *self, const struct flight *flight);
+bool reduce_is_unused_message(const struct explore_state *self,
+                              const struct inflight_message *flight);
 
 /* Returns true if a vote may end early, because a leader has resigned or still may. */
 bool reduce_may_release_vote(const struct explore_state *self);

@@ -23,11 +23,11 @@
 #include <xxhash.h>
 
 enum {
-    FIRST_SLOTS = 1 << 16,
-    HUGE_PAGE = 1 << 21,
-    PAGES_MAX = 1 << 15, /* 64 GB, enough for the highest state number */
-    BATCH = 128,         /* successors that a worker collects before it inserts them */
-    PREFETCH = 16,       /* prefetch distance, in elements */
+    INITIAL_SLOTS = 1 << 16,
+    HUGE_PAGE_BYTES = 1 << 21,
+    PAGES_MAX = 1 << 15,    /* 64 GB, enough for the highest state number */
+    BATCH_SIZE = 128,       /* successors that a worker collects before it inserts them */
+    PREFETCH_DISTANCE = 16, /* prefetch distance, in elements */
     NUMBERS_PER_RESERVATION = 256,
     EDGES_PER_RESERVATION = 1 << 14,
     EXTRA_STATES = 250000, /* to look for a shorter path after simulate() succeeds */
@@ -58,24 +58,24 @@ uint64_t search_fingerprint(const void *state, size_t bytes) {
 
 /* Stops the search; the first limit reached is the one reported.  Requires the lock, or that no
  * other thread runs. */
-static void reach_limit(struct search *self, enum search_limit limit) {
-    if (self->stats.limit == LIMIT_NONE)
-        self->stats.limit = limit;
-    self->stop = true;
+static void stop_at_limit(struct search *self, enum search_limit limit) {
+    if (self->stats.limit_reached == LIMIT_NONE)
+        self->stats.limit_reached = limit;
+    self->should_stop = true;
 }
 
-bool search_poll(struct search *self) {
+bool search_check_limits(struct search *self) {
     const struct search_limits *limits = self->limits;
-    const size_t bytes =
-        (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
-    if (bytes > self->stats.bytes)
-        self->stats.bytes = bytes;
+    const size_t bytes = (size_t)self->page_count * HUGE_PAGE_BYTES +
+                         (self->model->memory_bytes != NULL ? *self->model->memory_bytes : 0);
+    if (bytes > self->stats.peak_memory_bytes)
+        self->stats.peak_memory_bytes = bytes;
     if (search_is_interrupted(limits))
-        reach_limit(self, LIMIT_INTERRUPT);
+        stop_at_limit(self, LIMIT_INTERRUPT);
     if (bytes > limits->memory_max_bytes)
-        reach_limit(self, LIMIT_MEMORY);
+        stop_at_limit(self, LIMIT_MEMORY);
 
-    return self->stats.limit == LIMIT_NONE;
+    return self->stats.limit_reached == LIMIT_NONE;
 }
 
 /* ---- blocks ---- */
@@ -107,28 +107,29 @@ static struct search_block *blocks_pop(struct block_queue *self) {
 /* Returns a spare block, splitting a new huge page into blocks if there is none.  Returns NULL at a
  * limit.  Requires the lock. */
 static struct search_block *new_block(struct search *self) {
-    if (self->spare.first != NULL)
-        return blocks_pop(&self->spare);
-    uint8_t *page = self->pages < self->pages_max ? aligned_alloc(HUGE_PAGE, HUGE_PAGE) : NULL;
+    if (self->free_blocks.first != NULL)
+        return blocks_pop(&self->free_blocks);
+    uint8_t *page =
+        self->page_count < self->pages_max ? aligned_alloc(HUGE_PAGE_BYTES, HUGE_PAGE_BYTES) : NULL;
     if (page == NULL) {
-        reach_limit(self, LIMIT_MEMORY);
+        stop_at_limit(self, LIMIT_MEMORY);
         return NULL;
     }
 #if defined(__linux__) && defined(MADV_HUGEPAGE)
     /* Random access to gigabytes is bound by TLB misses. */
-    (void)madvise(page, HUGE_PAGE, MADV_HUGEPAGE);
+    (void)madvise(page, HUGE_PAGE_BYTES, MADV_HUGEPAGE);
 #endif
     /* pointers[] begins with the pages, for search_close() to free. */
-    self->pointers[self->pages++] = page;
-    for (size_t at = 0; at < HUGE_PAGE; at += BLOCK_BYTES) {
+    self->pointers[self->page_count++] = page;
+    for (size_t at = 0; at < HUGE_PAGE_BYTES; at += BLOCK_BYTES) {
         struct search_block *block = (void *)(page + at);
         block->next = NULL;
-        blocks_append(&self->spare, &(struct block_queue){ block, block });
+        blocks_append(&self->free_blocks, &(struct block_queue){ block, block });
     }
-    return search_poll(self) ? blocks_pop(&self->spare) : NULL;
+    return search_check_limits(self) ? blocks_pop(&self->free_blocks) : NULL;
 }
 
-bool search_grow(struct search *self, enum search_array array, uint32_t count) {
+bool search_grow_array(struct search *self, enum search_array array, uint32_t count) {
     while ((uint64_t)self->block_count[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
         struct search_block *block = new_block(self);
         if (block == NULL)
@@ -149,14 +150,14 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
     const bool numbers = array == ARRAY_FINGERPRINTS;
     /* With at most 2^31 state numbers, the table's size still fits into 32 bits. */
     if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
-        reach_limit(self, LIMIT_STATES);
+        stop_at_limit(self, LIMIT_STATES);
 
     /* range.end <= range.next if the sum has wrapped.  Liveness data exists only if edges are
      * recorded. */
-    const bool is_reserved =
-        range.end > range.next && search_grow(self, array, range.end) &&
-        (!numbers || search_grow(self, ARRAY_PARENTS, range.end)) &&
-        (!numbers || !self->model->records_edges || search_grow(self, ARRAY_LIVENESS, range.end));
+    const bool is_reserved = range.end > range.next && search_grow_array(self, array, range.end) &&
+                             (!numbers || search_grow_array(self, ARRAY_PARENTS, range.end)) &&
+                             (!numbers || !self->model->records_edges ||
+                              search_grow_array(self, ARRAY_LIVENESS, range.end));
     if (is_reserved) {
         *out = range;
         self->reserved[array] = range.end;
@@ -170,22 +171,23 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
 static bool enqueue(struct search *self, struct block_queue *queue, struct queued_state record,
                     const uint8_t *state) {
     const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
-    if (queue->first == NULL || sizeof *queue->last + queue->last->used + bytes > BLOCK_BYTES) {
+    if (queue->first == NULL ||
+        sizeof *queue->last + queue->last->used_bytes + bytes > BLOCK_BYTES) {
         pthread_mutex_lock(&self->lock);
         struct search_block *block = new_block(self);
         pthread_mutex_unlock(&self->lock);
         if (block == NULL)
             return false;
 
-        block->used = 0;
-        block->done = 0;
+        block->used_bytes = 0;
+        block->expanded_bytes = 0;
         blocks_append(queue, &(struct block_queue){ block, block });
     }
 
-    uint8_t *at = queue->last->data + queue->last->used;
+    uint8_t *at = queue->last->data + queue->last->used_bytes;
     memcpy(at, &record, sizeof record);
     memcpy(at + sizeof record, state, record.bytes);
-    queue->last->used += bytes;
+    queue->last->used_bytes += bytes;
     return true;
 }
 
@@ -193,7 +195,7 @@ static bool enqueue(struct search *self, struct block_queue *queue, struct queue
 
 /* The high bits of a fingerprint choose its slot; the slot holds some of the low ones. */
 static uint32_t first_slot(const struct search *self, uint64_t fingerprint) {
-    return (uint32_t)((fingerprint >> 32) * self->slots >> 32);
+    return (uint32_t)((fingerprint >> 32) * self->slot_count >> 32);
 }
 
 static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
@@ -204,9 +206,9 @@ static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
 static bool needs_larger_table(const struct search *self) {
     /* A batch can exceed BATCH by the successors of one state, and numbers are reserved
      * NUMBERS_PER_RESERVATION at a time.  The limit is 80 % of the slots. */
-    const uint64_t more = BATCH + self->model->successors_max + NUMBERS_PER_RESERVATION;
-    return self->reserved[ARRAY_FINGERPRINTS] + (uint64_t)self->threads * more >
-           self->slots / 10 * 8;
+    const uint64_t more = BATCH_SIZE + self->model->successors_max + NUMBERS_PER_RESERVATION;
+    return self->reserved[ARRAY_FINGERPRINTS] + (uint64_t)self->thread_count * more >
+           self->slot_count / 10 * 8;
 }
 
 /* Grows the table by 50% until it is large enough, and rehashes the fingerprints.  Requires that no
@@ -219,17 +221,18 @@ static void grow_table(struct search *self) {
     for (uint32_t i = 0; i < self->block_count[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
     while (needs_larger_table(self))
-        self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
-    if (!search_grow(self, ARRAY_SLOTS, self->slots))
+        self->slot_count += self->slot_count == 0 ? INITIAL_SLOTS : self->slot_count / 2;
+    if (!search_grow_array(self, ARRAY_SLOTS, self->slot_count))
         return;
 
     /* Enough low bits for any number + 1, since there are fewer numbers than slots. */
-    self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
+    self->number_mask = UINT32_MAX >> __builtin_clz(self->slot_count);
 
-    /* This can take long, so the limits are checked every POLL_STEPS states. */
+    /* This can take long, so the limits are checked every LIMIT_CHECK_INTERVAL states. */
     const uint32_t numbers = self->reserved[ARRAY_FINGERPRINTS];
-    for (uint32_t i = 0; i < numbers && (i % POLL_STEPS != 0 || search_poll(self)); i++) {
-        const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
+    for (uint32_t i = 0;
+         i < numbers && (i % LIMIT_CHECK_INTERVAL != 0 || search_check_limits(self)); i++) {
+        const uint32_t ahead = i + 2 * PREFETCH_DISTANCE < numbers ? i + 2 * PREFETCH_DISTANCE : i;
         __builtin_prefetch(
             search_at(self, ARRAY_SLOTS, first_slot(self, fingerprint_of(self, ahead))));
         const uint64_t fingerprint = fingerprint_of(self, i);
@@ -238,7 +241,7 @@ static void grow_table(struct search *self) {
 
         uint32_t at = first_slot(self, fingerprint);
         while (*slot_at(self, at) != 0)
-            at = at + 1 == self->slots ? 0 : at + 1;
+            at = at + 1 == self->slot_count ? 0 : at + 1;
         const uint32_t slot = ((uint32_t)fingerprint & ~self->number_mask) | (i + 1);
         atomic_store_explicit(slot_at(self, at), slot, memory_order_relaxed);
     }
@@ -246,14 +249,15 @@ static void grow_table(struct search *self) {
 
 /* Looks up a state without locking, inserts it if it is new, and returns its number.  A new state
  * gets the worker's next number, which must be reserved. */
-static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
+static uint32_t insert_state(struct search_worker *worker, uint64_t fingerprint) {
     const struct search *self = worker->search;
     const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
     /* The table always has an empty slot (see needs_larger_table()), so the loop ends.  The
      * fingerprint is stored before the slot is claimed, so that other threads can compare it
      * immediately.  If the claim fails, `slot` is the winner's value, which may be the same
      * state. */
-    for (uint32_t at = first_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
+    for (uint32_t at = first_slot(self, fingerprint);;
+         at = at + 1 == self->slot_count ? 0 : at + 1) {
         uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
         if (slot == 0) {
             uint64_t *stored_fingerprint =
@@ -304,13 +308,13 @@ static bool add_edge(struct search_worker *worker, struct state_liveness *from, 
 static bool insert_batch(struct search_worker *worker, uint64_t *added) {
     struct search *self = worker->search;
     const struct model *model = self->model;
-    const struct successor *next = worker->batch.next, *end = next + worker->batch.count;
+    const struct successor *next = worker->batch.items, *end = next + worker->batch.count;
 
     for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
-        /* If the slot of a later successor has its tag, fetch the fingerprint that insert() will
-         * compare. */
-        if (end - next > PREFETCH) {
-            const uint64_t ahead = next[PREFETCH].fingerprint;
+        /* If the slot of a later successor has its tag, fetch the fingerprint that insert_state()
+         * will compare. */
+        if (end - next > PREFETCH_DISTANCE) {
+            const uint64_t ahead = next[PREFETCH_DISTANCE].fingerprint;
             const uint32_t slot = *slot_at(self, first_slot(self, ahead));
             if (slot != 0 && (slot ^ (uint32_t)ahead) <= self->number_mask)
                 __builtin_prefetch(
@@ -332,7 +336,7 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
             !reserve(self, ARRAY_FINGERPRINTS, NUMBERS_PER_RESERVATION, numbers))
             return false;
 
-        const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
+        const uint32_t unused = numbers->next, number = insert_state(worker, next->fingerprint);
         /* The state is new if it got the next unused number. */
         if (number == unused) {
             ++*added;
@@ -356,7 +360,7 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
 }
 
 /* Empties the batch, adds it to the statistics and checks the limits. */
-static void flush(struct search_worker *worker) {
+static void flush_batch(struct search_worker *worker) {
     struct search *self = worker->search;
     const struct search_limits *limits = self->limits;
     struct search_stats *stats = &self->stats;
@@ -372,11 +376,11 @@ static void flush(struct search_worker *worker) {
         stats->overflows += batch->overflows;
     }
 
-    /* A limit that search_poll() has reached takes precedence. */
-    if (!search_poll(self) || !inserted)
-        reach_limit(self, LIMIT_MEMORY);
+    /* A limit that search_check_limits() has reached takes precedence. */
+    if (!search_check_limits(self) || !inserted)
+        stop_at_limit(self, LIMIT_MEMORY);
     if (stats->states >= self->states_max)
-        reach_limit(self, LIMIT_STATES);
+        stop_at_limit(self, LIMIT_STATES);
     if (needs_larger_table(self))
         self->needs_resize = true;
 
@@ -385,10 +389,10 @@ static void flush(struct search_worker *worker) {
     const uint64_t states_left = self->states_max - snapshot.states;
     pthread_mutex_unlock(&self->lock);
 
-    worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
-    *batch = (struct successors){ .next = batch->next, .states = batch->states };
+    worker->batch_max = states_left < BATCH_SIZE ? (size_t)states_left : BATCH_SIZE;
+    *batch = (struct successors){ .items = batch->items, .states = batch->states };
     /* Only the first worker, which is the calling thread, reports progress. */
-    if (worker == self->worker && limits->progress != NULL)
+    if (worker == self->workers && limits->progress != NULL)
         limits->progress(&snapshot);
 }
 
@@ -397,10 +401,10 @@ static void flush(struct search_worker *worker) {
 static void finish_successors(struct search_worker *worker, const struct successors *before,
                               uint32_t parent) {
     const struct search *self = worker->search;
-    const uint8_t *state = before->states + before->used;
-    struct successor *next = before->next + before->count;
+    const uint8_t *state = before->states + before->used_bytes;
+    struct successor *next = before->items + before->count;
 
-    for (const struct successor *end = before->next + worker->batch.count; next < end; next++) {
+    for (const struct successor *end = before->items + worker->batch.count; next < end; next++) {
         next->parent = parent;
         next->fingerprint = search_fingerprint(state, next->bytes);
         __builtin_prefetch(search_at(self, ARRAY_SLOTS, first_slot(self, next->fingerprint)));
@@ -409,11 +413,12 @@ static void finish_successors(struct search_worker *worker, const struct success
 
     /* If the model's memory grew, it queried a node program, which may have been slow.  Flush now
      * to check the limits and report progress. */
-    const bool grown = self->model->bytes != NULL && *self->model->bytes != worker->model_bytes;
+    const bool grown =
+        self->model->memory_bytes != NULL && *self->model->memory_bytes != worker->model_bytes;
     if (grown)
-        worker->model_bytes = *self->model->bytes;
+        worker->model_bytes = *self->model->memory_bytes;
     if (grown || worker->batch.count >= worker->batch_max)
-        flush(worker);
+        flush_batch(worker);
 }
 
 /* ---- levels ---- */
@@ -434,8 +439,8 @@ static void report_violation(struct search *self, uint32_t rank, uint32_t state)
 
     pthread_mutex_unlock(&self->lock);
     /* The rest of the level could hold a violation of lower rank. */
-    if (!self->model->finish_level)
-        self->stop = true;
+    if (!self->model->finishes_level)
+        self->should_stop = true;
 }
 
 /* Expands the states in a block, and defers those that the model can expand only on a single
@@ -445,16 +450,16 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
     const struct model *model = self->model;
     struct successors *batch = &worker->batch;
 
-    while (block->done < block->used && !self->stop && !self->needs_resize) {
+    while (block->expanded_bytes < block->used_bytes && !self->should_stop && !self->needs_resize) {
         struct queued_state record;
-        memcpy(&record, block->data + block->done, sizeof record);
-        const uint8_t *state = block->data + block->done + sizeof record;
-        block->done += (uint32_t)sizeof record + record.bytes;
+        memcpy(&record, block->data + block->expanded_bytes, sizeof record);
+        const uint8_t *state = block->data + block->expanded_bytes + sizeof record;
+        block->expanded_bytes += (uint32_t)sizeof record + record.bytes;
 
         batch->violation_rank = 0;
         const struct successors before = *batch;
-        const bool is_exclusive = self->threads == 1;
-        const enum expansion expansion =
+        const bool is_exclusive = self->thread_count == 1;
+        const enum expand_result expansion =
             model->expand(model->context, state, record.bytes, is_exclusive, batch);
         if (expansion == EXPANDED) {
             if (batch->violation_rank != 0)
@@ -467,10 +472,10 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
          * access. */
         *batch = before;
         if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
-            self->stop = true;
+            self->should_stop = true;
     }
 
-    flush(worker);
+    flush_batch(worker);
 }
 
 /* The body of a thread: expands blocks of the level until none is left, the search stops or the
@@ -480,15 +485,15 @@ static void *worker_main(void *argument) {
     struct search *self = worker->search;
     pthread_mutex_lock(&self->lock);
 
-    while (self->level.first != NULL && !self->stop && !self->needs_resize) {
+    while (self->level.first != NULL && !self->should_stop && !self->needs_resize) {
         struct search_block *block = blocks_pop(&self->level);
         pthread_mutex_unlock(&self->lock);
         expand_block(worker, block);
         pthread_mutex_lock(&self->lock);
         struct block_queue current = { block, block };
 
-        if (block->done == block->used) {
-            blocks_append(&self->spare, &current);
+        if (block->expanded_bytes == block->used_bytes) {
+            blocks_append(&self->free_blocks, &current);
         } else { /* back to the front */
             blocks_append(&current, &self->level);
             self->level = current;
@@ -505,12 +510,12 @@ static void *worker_main(void *argument) {
  * EXTRA_STATES more states. */
 static void expand_level(struct search *self, int threads, bool should_simulate) {
     const struct search_stats before = self->stats;
-    self->threads = threads;
-    for (; self->level.first != NULL && !self->stop; should_simulate = false) {
+    self->thread_count = threads;
+    for (; self->level.first != NULL && !self->should_stop; should_simulate = false) {
         grow_table(self);
         /* The calling thread is worker 0.  `started` ends one past the last running worker. */
-        struct search_worker *started = self->worker + 1;
-        while (started < self->worker + threads &&
+        struct search_worker *started = self->workers + 1;
+        while (started < self->workers + threads &&
                pthread_create(&started->thread, NULL, worker_main, started) == 0) {
             started++;
         }
@@ -522,52 +527,53 @@ static void expand_level(struct search *self, int threads, bool should_simulate)
             pthread_mutex_unlock(&self->lock);
         }
 
-        worker_main(self->worker);
-        while (--started > self->worker)
+        worker_main(self->workers);
+        while (--started > self->workers)
             pthread_join(started->thread, NULL);
     }
 }
 
 /* Inserts the initial states, then expands levels until there is no new state, a violation is found
  * or the search is stopped. */
-static void search(struct search *self) {
+static void breadth_first_search(struct search *self) {
     const struct model *model = self->model;
     const int jobs = self->limits->jobs;
-    struct search_worker *first = self->worker;
-    self->threads = 1;
+    struct search_worker *first = self->workers;
+    self->thread_count = 1;
     grow_table(self);
 
     /* The "parent" of an initial state is its index. */
-    for (uint32_t i = 0; i < model->initial_state_count && !self->stop; i++) {
+    for (uint32_t i = 0; i < model->initial_state_count && !self->should_stop; i++) {
         const struct successors before = first->batch;
         model->initial_state(model->context, i, &first->batch);
         /* The model has added exactly one successor.  Mark it as a fault, so that it gets no
          * edge. */
-        before.next[before.count].is_fault = true;
+        before.items[before.count].is_fault = true;
         finish_successors(first, &before, i);
         if (self->needs_resize)
             grow_table(self);
     }
 
-    flush(first);
-    /* search_path() recognizes initial states by their numbers below this. */
-    self->initial_numbers = first->numbers.next;
+    flush_batch(first);
+    /* search_build_path() recognizes initial states by their numbers below this. */
+    self->initial_number_end = first->numbers.next;
 
     /* The number of states before the current level. */
     uint64_t expanded = 0;
-    while (self->stats.states > expanded && self->stats.violation_rank == 0 && !self->stop) {
+    while (self->stats.states > expanded && self->stats.violation_rank == 0 && !self->should_stop) {
         /* A small level is not worth the threads. */
-        const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
+        const bool parallel =
+            jobs > 1 && self->stats.states - expanded >= model->parallel_min_states;
         expanded = self->stats.states;
         self->stats.depth = self->level_depth++;
         if (parallel && model->prepare != NULL && !model->prepare(model->context))
             break;
 
         for (int i = 0; i < jobs; i++)
-            blocks_append(&self->level, &self->worker[i].found);
+            blocks_append(&self->level, &self->workers[i].found);
         expand_level(self, parallel ? jobs : 1, model->simulate != NULL);
         for (int i = 0; i < jobs; i++)
-            blocks_append(&self->level, &self->worker[i].deferred);
+            blocks_append(&self->level, &self->workers[i].deferred);
 
         /* The deferred states, on one thread. */
         expand_level(self, 1, false);
@@ -582,17 +588,18 @@ struct search *search_run(const struct model *model, const struct search_limits 
 
     /* The struct is followed by the pointers to all pages and, for each array, enough block
      * pointers for the whole memory limit. */
-    size_t pages = limits->memory_max_bytes / HUGE_PAGE;
+    size_t pages = limits->memory_max_bytes / HUGE_PAGE_BYTES;
     if (pages > PAGES_MAX)
         pages = PAGES_MAX;
-    const size_t blocks = pages * (HUGE_PAGE / BLOCK_BYTES); /* few pointers are ever touched */
+    const size_t blocks =
+        pages * (HUGE_PAGE_BYTES / BLOCK_BYTES); /* few pointers are ever touched */
     struct search *self = malloc(sizeof *self + (pages + ARRAY_COUNT * blocks) * sizeof(uint8_t *));
     if (self == NULL)
         return NULL;
 
     struct search_worker workers[SEARCH_JOBS_MAX] = { 0 };
     *self = (struct search){
-        .model = model, .limits = limits, .worker = workers, .pages_max = (uint32_t)pages
+        .model = model, .limits = limits, .workers = workers, .pages_max = (uint32_t)pages
     };
     for (size_t i = 0; i < ARRAY_COUNT; i++)
         self->block[i] = self->pointers + pages + i * blocks;
@@ -602,24 +609,24 @@ struct search *search_run(const struct model *model, const struct search_limits 
     bool ready = true;
     /* A batch is flushed only between states, so it needs space for the successors of one more.
      * Most of that is never touched. */
-    const size_t capacity = BATCH + model->successors_max;
+    const size_t capacity = BATCH_SIZE + model->successors_max;
     for (int i = 0; i < limits->jobs; i++) {
-        struct search_worker *worker = &self->worker[i];
+        struct search_worker *worker = &self->workers[i];
         worker->search = self;
-        worker->batch.next = malloc(capacity * sizeof *worker->batch.next);
-        worker->batch.states = malloc(capacity * model->bytes_max);
-        ready = ready && worker->batch.next != NULL && worker->batch.states != NULL;
+        worker->batch.items = malloc(capacity * sizeof *worker->batch.items);
+        worker->batch.states = malloc(capacity * model->state_bytes_max);
+        ready = ready && worker->batch.items != NULL && worker->batch.states != NULL;
     }
 
     if (ready)
-        search(self);
+        breadth_first_search(self);
 
     for (int i = 0; i < limits->jobs; i++) {
-        free(workers[i].batch.next);
+        free(workers[i].batch.items);
         free(workers[i].batch.states);
     }
 
-    self->worker = NULL;
+    self->workers = NULL;
     *stats = self->stats;
     if (ready)
         return self;
@@ -631,25 +638,25 @@ struct search *search_run(const struct model *model, const struct search_limits 
 void search_close(struct search *self) {
     if (self == NULL)
         return;
-    for (uint32_t i = 0; i < self->pages; i++)
+    for (uint32_t i = 0; i < self->page_count; i++)
         free(self->pointers[i]);
     pthread_mutex_destroy(&self->lock);
     free(self);
 }
 
-bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
+bool search_build_path(const struct search *self, uint32_t state, struct search_path *out) {
     /* The parents are followed twice: to count the steps, and to collect the fingerprints. */
     uint32_t at = state;
-    for (out->length = 0; at >= self->initial_numbers; out->length++)
+    for (out->length = 0; at >= self->initial_number_end; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
-    out->start = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
+    out->initial_index = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     /* Allocate one more, so that an empty path does not yield NULL. */
-    out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
-    if (out->fingerprint == NULL)
+    out->fingerprints = calloc(out->length + 1, sizeof *out->fingerprints);
+    if (out->fingerprints == NULL)
         return false;
 
     for (uint32_t i = out->length; i-- > 0;) {
-        out->fingerprint[i] = fingerprint_of(self, state);
+        out->fingerprints[i] = fingerprint_of(self, state);
         state = *(const uint32_t *)search_at(self, ARRAY_PARENTS, state);
     }
 

@@ -33,7 +33,7 @@
 #include "core/trace/property.h"
 
 enum {
-    PARALLEL_MIN = 1024,         /* smaller levels are expanded by one thread */
+    PARALLEL_MIN_STATES = 1024,  /* smaller levels are expanded by one thread */
     SHRINK_STATES_MAX = 1000000, /* for a search that only shrinks a path */
     SHRINK_WALK_STATES = 50000,  /* likewise for a walk, which needs many incomplete searches */
 };
@@ -51,13 +51,13 @@ static void add_successor(struct explore_state *state, struct move move, struct 
     reduce_normalize(state);
 
     /* The state is packed straight into the batch, where successors_add() expects it. */
-    struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used),
+    struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used_bytes),
                               .is_fault = move.kind >= MOVE_FIRST_FAULT,
-                              .ticks = move.kind == MOVE_TICK ? move.a : 0 };
+                              .ticks = move.kind == MOVE_TICK ? move.operand : 0 };
     /* It could not be packed: it has too many messages or grants, or its terms are too far
      * apart. */
     if (next.bytes == 0) {
-        if (state->overflow)
+        if (state->has_overflowed)
             out->overflows++;
         else
             out->beyond_term_bound++;
@@ -91,7 +91,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     struct explore_state state, after;
     struct move moves[MOVES_MAX];
     struct move_log log;
-    struct safety_checker resumed, checker;
+    struct safety_checker restored, checker;
     bool has_checker = false; /* most moves need none */
     log.logs_all = false;
     unpack_state(packed, bytes, config, &state);
@@ -102,11 +102,11 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
         explore_apply(&after, moves[i], &log);
         if (log.count > 0 || log.has_forged_heartbeat) {
             if (!has_checker)
-                state_checker_restore(&resumed, &state);
+                state_checker_restore(&restored, &state);
 
             has_checker = true;
             /* Each move gets a fresh copy of the used part of the checker. */
-            memcpy(&checker, &resumed, safety_checker_bytes(config->elect.nodes));
+            memcpy(&checker, &restored, safety_checker_bytes(config->elect.nodes));
             if (state_checker_check_move(&checker, &after, &log, violation)) {
                 /* The violating move is counted, but leads to no state.  All violations have the
                  * same rank, 1. */
@@ -121,8 +121,8 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
 }
 
 /* Adds the successors of a packed state.  No data is shared between threads. */
-static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
-                             struct successors *out) {
+static enum expand_result expand(void *context, const uint8_t *state, size_t bytes,
+                                 bool is_exclusive, struct successors *out) {
     struct violation violation;
     (void)is_exclusive;
     add_successors(context, state, bytes, out, &violation);
@@ -135,8 +135,8 @@ struct model election_model(struct explore_config *config) {
     return (struct model){ .context = config,
                            .initial_state_count = (uint32_t)explore_initial_state_count(config),
                            .successors_max = MOVES_MAX,
-                           .bytes_max = PACK_BYTES_MAX,
-                           .parallel_min = PARALLEL_MIN,
+                           .state_bytes_max = PACK_BYTES_MAX,
+                           .parallel_min_states = PARALLEL_MIN_STATES,
                            .records_edges = config->checks_liveness,
                            .initial_state = initial_state,
                            .expand = expand };
@@ -156,19 +156,19 @@ static bool find_moves(const struct search_path *states, uint32_t fault_free_fro
 
     /* `state` is the current packed state, and `buffer` holds its successors back to back.  Only
      * the config of *path is read. */
-    struct successors out = { .next = next, .states = state };
+    struct successors out = { .items = next, .states = state };
     *path = (struct explore_path){ .config = path->config,
-                                   .initial_index = states->start,
+                                   .initial_index = states->initial_index,
                                    .loop_start = -1 };
     initial_state(&path->config, path->initial_index, &out);
-    size_t bytes = out.used;
+    size_t bytes = out.used_bytes;
 
     for (uint32_t i = 0; i < EXPLORE_PATH_MAX; i++) {
-        out = (struct successors){ .next = next, .states = buffer };
+        out = (struct successors){ .items = next, .states = buffer };
         add_successors(&path->config, state, bytes, &out, &path->violation);
         /* The violating move is the last that add_successors() has added. */
         if (out.violation_rank != 0)
-            path->move[path->length++] = (uint8_t)(out.count - 1);
+            path->move_indexes[path->length++] = (uint8_t)(out.count - 1);
         if (i == states->length)
             break;
 
@@ -176,12 +176,12 @@ static bool find_moves(const struct search_path *states, uint32_t fault_free_fro
         const uint8_t *at = buffer;
         uint8_t move = 0;
         while ((i >= fault_free_from && next[move].is_fault) ||
-               search_fingerprint(at, next[move].bytes) != states->fingerprint[i]) {
+               search_fingerprint(at, next[move].bytes) != states->fingerprints[i]) {
             at += next[move++].bytes;
             ENSURE(move < out.count);
         }
 
-        path->move[path->length++] = move;
+        path->move_indexes[path->length++] = move;
         bytes = next[move].bytes;
         memcpy(state, at, bytes);
     }
@@ -194,37 +194,37 @@ static bool find_moves(const struct search_path *states, uint32_t fault_free_fro
  * *out.  Returns false if out of memory. */
 static bool check_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
-    struct livelock livelock;
+    struct liveness_violation livelock;
 
     /* The maximum term spread is not a chosen bound, so exceeding it without a fault is a
      * violation. */
-    search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
-                    &livelock);
+    search_check_liveness(search, path->config.max_term_spread == EXPLORE_TERMS_MAX, &out->liveness,
+                          &livelock);
     out->stats = search->stats;
-    const bool violated = out->liveness.is_checked && livelock.kind != LIVELOCK_NONE;
+    const bool violated = out->liveness.is_checked && livelock.kind != LIVENESS_OK;
     const bool found = !violated || find_moves(&livelock.path, livelock.fault_free_from, path);
-    free(livelock.path.fingerprint);
+    free(livelock.path.fingerprints);
     if (!violated)
         return true;
 
-    out->violated = true;
+    out->is_violated = true;
 
     struct violations violations = { 0 };
     struct text text = violations_add(&violations, PROPERTY_RECOVERY, "without any further fault ");
     /* A path that was truncated at EXPLORE_PATH_MAX steps may have lost its loop. */
     path->loop_start = livelock.loop_start < path->length ? livelock.loop_start : -1;
-    path->has_unbounded_terms = livelock.kind == LIVELOCK_UNBOUNDED_TERMS;
-    if (livelock.kind == LIVELOCK_SLOW) {
-        text_addf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
-                  out->liveness.ticks_max, out->liveness.bound_ticks);
+    path->has_unbounded_terms = livelock.kind == LIVENESS_UNBOUNDED_TERMS;
+    if (livelock.kind == LIVENESS_SLOW) {
+        text_appendf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
+                     out->liveness.longest_recovery_ticks, out->liveness.bound_ticks);
     } else if (path->has_unbounded_terms) {
-        text_add(&text, "a term rises without bound");
+        text_append(&text, "a term rises without bound");
     } else {
-        text_addf(&text, "the last %d steps can repeat %s",
-                  (int)livelock.path.length - livelock.loop_start,
-                  livelock.kind == LIVELOCK_LEADERLESS
-                      ? "for ever, and agreement on a leader never lasts"
-                      : "any number of times, and agreement can still be lost");
+        text_appendf(&text, "the last %d steps can repeat %s",
+                     (int)livelock.path.length - livelock.loop_start,
+                     livelock.kind == LIVENESS_LEADERLESS
+                         ? "for ever, and agreement on a leader never lasts"
+                         : "any number of times, and agreement can still be lost");
     }
 
     path->violation = violations.items[0];
@@ -235,7 +235,7 @@ bool explore_run(const struct explore_config *config, const struct search_limits
                  struct explore_result *out) {
     *out = (struct explore_result){ .path = { .config = *config, .loop_start = -1 } };
     struct explore_config fixed = *config; /* the path changes while threads run */
-    struct walks walks = { .result = out, .interrupted = limits->interrupted };
+    struct walks walks = { .result = out, .is_interrupted = limits->is_interrupted };
     struct model model = election_model(&fixed);
     /* A fixed seed makes the walks deterministic. */
     rng_init(&walks.rng, 0);
@@ -246,12 +246,12 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     bool done = search != NULL;
     if (done && out->stats.violation_rank != 0) {
         struct search_path states;
-        out->violated = true;
+        out->is_violated = true;
         out->stats.depth++; /* the violating move counts */
-        done = search_path(search, out->stats.violating_state, &states) &&
+        done = search_build_path(search, out->stats.violating_state, &states) &&
                find_moves(&states, states.length, &out->path);
-        free(states.fingerprint);
-    } else if (done && config->checks_liveness && out->stats.limit == LIMIT_NONE) {
+        free(states.fingerprints);
+    } else if (done && config->checks_liveness && out->stats.limit_reached == LIMIT_NONE) {
         done = check_liveness(search, out);
     }
 
@@ -265,17 +265,17 @@ bool explore_run(const struct explore_config *config, const struct search_limits
  * absolute times and terms.
  */
 
-/* LOOP_ROUNDS: how often a loop is shown, so that it outlasts any bound on recovery.
- * SHOWN_TERM_RISE: see truncate_unbounded_terms().  IDS_MAX: messages with higher ids are not
- * marked as overtaken. */
-enum { LOOP_ROUNDS = 30, SHOWN_TERM_RISE = 2, IDS_MAX = 4096 };
+/* LOOP_REPETITIONS: how often a loop is shown, so that it outlasts any bound on recovery.
+ * SHOWN_TERM_RISE: see truncate_unbounded_terms().  MESSAGE_IDS_MAX: messages with higher ids are
+ * not marked as overtaken. */
+enum { LOOP_REPETITIONS = 30, SHOWN_TERM_RISE = 2, MESSAGE_IDS_MAX = 4096 };
 
 struct replay {
     const struct explore_path *path;
     struct explore_state state;
     struct move_log log;
     char heading[1024];
-    bool overtaken[IDS_MAX];                                  /* by message id */
+    bool overtaken[MESSAGE_IDS_MAX];                          /* by message id */
     uint64_t delivered[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX]; /* the highest id on each link */
     /* [from][kind][origin]: the last attempt to forward a message */
     struct envelope attempt[EXPLORE_NODES_MAX][MESSAGE_COUNT][EXPLORE_NODES_MAX];
@@ -290,7 +290,7 @@ static void complete_event(struct replay *self, struct event *event) {
         uint64_t *highest = &self->delivered[event->from][event->to];
         if (event->id > *highest)
             *highest = event->id;
-        else if (event->id < IDS_MAX)
+        else if (event->id < MESSAGE_IDS_MAX)
             self->overtaken[event->id] = true;
     }
 
@@ -298,13 +298,13 @@ static void complete_event(struct replay *self, struct event *event) {
         return;
 
     const bool send = event->kind == EVENT_SEND;
-    if (send && event->id < IDS_MAX)
+    if (send && event->id < MESSAGE_IDS_MAX)
         event->reordered = self->overtaken[event->id];
     if (event->direct)
         return; /* such a hop is not waited for */
     /* A duplicate is not a new attempt.  A drop without an id is a node abandoning its own hop. */
     struct envelope *attempt = &self->attempt[event->from][event->message][event->origin];
-    if (send && event->copy_of == 0)
+    if (send && event->duplicate_of == 0)
         *attempt = (struct envelope){ event->id, event->to };
 
     if (!send && event->id == 0) {
@@ -314,7 +314,7 @@ static void complete_event(struct replay *self, struct event *event) {
 }
 
 /* Makes a move, and describes it in `heading`. */
-static void make_move(struct replay *self, struct move move, struct text *heading) {
+static void apply_and_describe_move(struct replay *self, struct move move, struct text *heading) {
     static const char *const outcomes[MOVE_COUNT] = {
         [MOVE_DELIVER] = " arrives",
         [MOVE_DELIVER_LOST_ACK] = " arrives; its acknowledgement is lost",
@@ -327,29 +327,29 @@ static void make_move(struct replay *self, struct move move, struct text *headin
 
     /* These moves act on flight `a`.  Describe it as a send event before the move removes it. */
     if (outcomes[move.kind] != NULL) {
-        const struct flight *flight = &state->flight[move.a];
+        const struct inflight_message *flight = &state->inflight[move.operand];
         struct event event;
         make_event_send(&event, state->now_us, &flight->message,
                         (struct envelope){ flight->id, flight->to },
                         &state->node[flight->message.origin].clock);
         event_describe(&event, &state->config->elect, heading);
-        text_add(heading, outcomes[move.kind]);
+        text_append(heading, outcomes[move.kind]);
     }
 
     explore_apply(state, move, &self->log);
 
     if (move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE)
-        text_add(heading, "time passes");
+        text_append(heading, "time passes");
     if (move.kind == MOVE_TICK_LATE)
-        text_add(heading, ", a message is still delayed");
+        text_append(heading, ", a message is still delayed");
     if (move.kind == MOVE_TIMER)
-        text_addf(heading, "%s's timer fires", node_name(move.a));
+        text_appendf(heading, "%s's timer fires", node_name(move.operand));
     if (move.kind == MOVE_UPDATE_MEMBERS)
-        text_add(heading, "the membership changes");
+        text_append(heading, "the membership changes");
 
     /* A fault of nodes or links logs its command first, which serves as the heading. */
     if (self->log.count > 0 && self->log.event[0].kind == EVENT_COMMAND) {
-        text_add(heading, "--- ");
+        text_append(heading, "--- ");
         command_print(&self->log.event[0].command, heading);
     }
 }
@@ -365,8 +365,8 @@ static bool replay_step(struct replay *self, int number) {
         memset(self->delivered, 0, sizeof self->delivered);
         self->log.logs_all = true;
         explore_initial_state(&self->state, &path->config, path->initial_index, &self->log);
-        text_add(&heading,
-                 path->config.has_arbitrary_start ? "arbitrary states" : "all nodes start");
+        text_append(&heading,
+                    path->config.has_arbitrary_start ? "arbitrary states" : "all nodes start");
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;
@@ -375,9 +375,9 @@ static bool replay_step(struct replay *self, int number) {
             at = path->loop_start + (at - path->loop_start) % (path->length - path->loop_start);
 
         const int count = explore_enabled_moves(&self->state, moves);
-        REQUIRE(path->move[at] < count);
-        make_move(self, moves[path->move[at]], &heading);
-        fault = moves[path->move[at]].kind >= MOVE_FIRST_FAULT;
+        REQUIRE(path->move_indexes[at] < count);
+        apply_and_describe_move(self, moves[path->move_indexes[at]], &heading);
+        fault = moves[path->move_indexes[at]].kind >= MOVE_FIRST_FAULT;
     }
 
     reduce_normalize(&self->state);
@@ -391,7 +391,7 @@ void explore_replay(const struct explore_path *path,
     struct replay replay = { .path = path };
     const int period = path->loop_start >= 0 ? path->length - path->loop_start : 0;
     int length = path->length, last_fault_step = 0;
-    for (int i = 1; i < LOOP_ROUNDS && length + period <= EXPLORE_PATH_MAX; i++)
+    for (int i = 1; i < LOOP_REPETITIONS && length + period <= EXPLORE_PATH_MAX; i++)
         length += period;
 
     /* A first pass finds the last fault and the overtaken messages. */
@@ -445,7 +445,7 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
      * A walk comes from a ring too large for that, so its nodes are reduced first. */
     struct explore_path *best = &result->path;
     const enum property property = best->violation.property;
-    const bool is_from_walk = best->is_from_walk;
+    const bool is_from_walk = best->is_from_simulation;
     struct search_limits shrink_limits = *limits;
     shrink_limits.states_max = is_from_walk ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
     shrink_limits.jobs = 1; /* deterministic */
@@ -476,7 +476,8 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
              * pack. */
             if (!explore_configure(&config, EXPLORE_UNIT_US))
                 continue;
-            if (!explore_run(&config, &shrink_limits, &attempt_result) || !attempt_result.violated)
+            if (!explore_run(&config, &shrink_limits, &attempt_result) ||
+                !attempt_result.is_violated)
                 continue;
             if (attempt_result.path.violation.property != property)
                 continue;

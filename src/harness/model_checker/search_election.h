@@ -22,21 +22,21 @@ struct explore_path {
     int length;
     int loop_start;           /* recovery violation: the moves from here on repeat forever; or -1 */
     bool has_unbounded_terms; /* recovery violation: terms rise forever */
-    bool is_from_walk;        /* found by a random walk, so not necessarily shortest */
+    bool is_from_simulation;  /* found by a random walk, so not necessarily shortest */
     uint8_t unused_faults[BOUND_COUNT]; /* only for a walk */
-    uint8_t move[EXPLORE_PATH_MAX];
+    uint8_t move_indexes[EXPLORE_PATH_MAX];
 };
 
 struct explore_result {
     struct search_stats stats;
     struct explore_liveness {
         bool is_checked;
-        uint64_t one_way_states;   /* require a leader, but not that all nodes acknowledge it */
-        uint64_t undecided_states; /* have a path that leaves the bounds */
-        int ticks_max;             /* the longest recovery */
-        int bound_ticks;           /* the time allowed for that recovery */
+        uint64_t one_way_states;    /* require a leader, but not that all nodes acknowledge it */
+        uint64_t undecided_states;  /* have a path that leaves the bounds */
+        int longest_recovery_ticks; /* the longest recovery */
+        int bound_ticks;            /* the time allowed for that recovery */
     } liveness;
-    bool violated;
+    bool is_violated;
     struct explore_path path; /* if violated */
 };
 

@@ -18,7 +18,7 @@
 
 enum {
     BLOCK_BYTES = 1 << 14,
-    POLL_STEPS = 1 << 18, /* loop iterations between calls of search_poll() */
+    LIMIT_CHECK_INTERVAL = 1 << 18, /* loop iterations between calls of search_check_limits() */
 };
 
 /* Bits of `flags` in struct successor and struct state_liveness. */
@@ -58,7 +58,7 @@ static const uint8_t element_bytes[ARRAY_COUNT] = {
 struct block_queue {
     struct search_block {
         struct search_block *next;
-        uint32_t used, done; /* bytes written; bytes expanded */
+        uint32_t used_bytes, expanded_bytes; /* bytes written; bytes expanded */
         uint8_t data[];
     } * first, *last;
 };
@@ -67,12 +67,12 @@ struct search {
     const struct model *model;
     const struct search_limits *limits;
     uint8_t **block[ARRAY_COUNT]; /* per array; stored in `pointers` */
-    uint32_t slots, number_mask;
-    uint32_t initial_numbers;     /* initial states have numbers below this */
-    struct search_worker *worker; /* one per job; the first is the calling thread */
-    int threads;                  /* working on this level */
-    uint32_t level_depth;         /* of the states being generated */
-    atomic_bool stop;
+    uint32_t slot_count, number_mask;
+    uint32_t initial_number_end;   /* initial states have numbers below this */
+    struct search_worker *workers; /* one per job; the first is the calling thread */
+    int thread_count;              /* working on this level */
+    uint32_t level_depth;          /* of the states being generated */
+    atomic_bool should_stop;
     atomic_bool needs_resize; /* the table must grow before any thread continues */
     uint8_t padding[64]; /* avoids false sharing between the read-only and the written members */
 
@@ -81,9 +81,9 @@ struct search {
     uint64_t states_max;            /* the limit, lowered once simulate() finds a violation */
     uint32_t reserved[ARRAY_COUNT]; /* elements reserved by workers */
     uint32_t block_count[ARRAY_COUNT];
-    uint32_t pages, pages_max;
+    uint32_t page_count, pages_max;
     struct block_queue level; /* not yet taken by a worker */
-    struct block_queue spare;
+    struct block_queue free_blocks;
     uint8_t *pointers[]; /* to pages_max huge pages, then to the blocks of the arrays */
 };
 

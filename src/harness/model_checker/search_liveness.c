@@ -28,8 +28,8 @@ enum {
     UNSTABLE = 1 << 30,        /* can reach a leaderless state */
     CAN_EXIT_BOUNDS = 1 << 29, /* can leave the bounds */
     ON_CYCLE = 1 << 28,
-    QUEUED = 1 << 27,   /* by find_cycle() */
-    TICKS = QUEUED - 1, /* the longest time until agreement lasts */
+    QUEUED = 1 << 27,        /* by find_cycle() */
+    TICKS_MASK = QUEUED - 1, /* the longest time until agreement lasts */
 };
 
 static uint32_t *status_of(const struct search *self, uint32_t state) {
@@ -57,7 +57,7 @@ static struct dfs_frame *frame_at(const struct search *self, uint32_t position) 
 static bool push(struct search *self, uint32_t position, uint32_t state, uint32_t caller) {
     const bool fits =
         position < self->block_count[ARRAY_FRAMES] * (BLOCK_BYTES / sizeof(struct dfs_frame));
-    if (!fits && !search_grow(self, ARRAY_FRAMES, position + 1))
+    if (!fits && !search_grow_array(self, ARRAY_FRAMES, position + 1))
         return false;
 
     const uint8_t flags = liveness_of(self, state)->flags;
@@ -74,15 +74,15 @@ static void finish_component(struct search *self, uint32_t first, uint32_t last)
     uint32_t result = frame_at(self, first)->result;
     /* Merge only the flags.  Several states form a cycle, which has no meaningful time. */
     for (uint32_t i = first; i < last; i++)
-        result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
+        result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS_MASK;
     /* From a stable state agreement lasts already, so its recovery takes no time. */
     if ((result & UNSTABLE) == 0)
-        result &= ~(uint32_t)TICKS;
+        result &= ~(uint32_t)TICKS_MASK;
 
     for (uint32_t i = first; i <= last; i++) {
         *status_of(self, frame_at(self, i)->state) = DONE | result;
-        if (++self->stats.liveness_checked % POLL_STEPS == 0 && search_poll(self) &&
-            self->limits->progress != NULL)
+        if (++self->stats.liveness_checked_states % LIMIT_CHECK_INTERVAL == 0 &&
+            search_check_limits(self) && self->limits->progress != NULL)
             self->limits->progress(&self->stats);
     }
 }
@@ -93,7 +93,8 @@ static void visit_from(struct search *self, uint32_t root) {
     uint32_t top = 1; /* the last position in use */
     /* `position` is the current frame, and 0 once the root has returned.  A frame that has returned
      * stays on the stack until its component is complete. */
-    for (uint32_t position = push(self, top, root, 0) ? top : 0; position != 0 && !self->stop;) {
+    for (uint32_t position = push(self, top, root, 0) ? top : 0;
+         position != 0 && !self->should_stop;) {
         struct dfs_frame *frame = frame_at(self, position);
         const struct state_liveness *liveness = liveness_of(self, frame->state);
         /* Mark the state as on the stack.  After the loop, `status` is 0 only if an edge leads to
@@ -115,9 +116,9 @@ static void visit_from(struct search *self, uint32_t root) {
             }
 
             /* The edge leads to a finished state: keep the longest time, and inherit its flags. */
-            const uint32_t ticks = (status + edge.ticks) & TICKS;
-            if (ticks > (frame->result & TICKS))
-                frame->result = (frame->result & ~(uint32_t)TICKS) | ticks;
+            const uint32_t ticks = (status + edge.ticks) & TICKS_MASK;
+            if (ticks > (frame->result & TICKS_MASK))
+                frame->result = (frame->result & ~(uint32_t)TICKS_MASK) | ticks;
             frame->result |= status & (UNSTABLE | CAN_EXIT_BOUNDS);
         }
 
@@ -140,10 +141,10 @@ static void visit_from(struct search *self, uint32_t root) {
     }
 }
 
-/* Fills in the statistics.  Returns the state that exceeds its bound most (LIVELOCK_SLOW), or else
+/* Fills in the statistics.  Returns the state that exceeds its bound most (LIVENESS_SLOW), or else
  * the one with the longest recovery and, among those, the tightest bound. */
 static uint32_t find_slowest(const struct search *self, struct explore_liveness *stats,
-                             struct livelock *out) {
+                             struct liveness_violation *out) {
     uint32_t slowest = STATE_NONE;
     int excess = 0, tightest = 0;
 
@@ -160,19 +161,20 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
             continue;
         }
 
-        const int ticks = (int)(status & TICKS), bound = liveness->bound_ticks;
+        const int ticks = (int)(status & TICKS_MASK), bound = liveness->bound_ticks;
         if (ticks - bound > excess) {
             excess = ticks - bound;
-            out->kind = LIVELOCK_SLOW;
+            out->kind = LIVENESS_SLOW;
             slowest = state;
         }
 
         /* Keep the longest recovery, breaking ties by the lowest bound.  It is the result only
          * while no state exceeds its bound. */
-        if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest))
+        if (ticks < stats->longest_recovery_ticks ||
+            (ticks == stats->longest_recovery_ticks && bound >= tightest))
             continue;
 
-        stats->ticks_max = ticks;
+        stats->longest_recovery_ticks = ticks;
         tightest = bound;
         if (excess == 0)
             slowest = state;
@@ -184,15 +186,15 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
 /* Returns a state on a cycle of unstable states, or with reports_unbounded_terms one that leaves
  * the bounds, and sets out->kind.  Prefers a shallow leaderless state on a cycle, as the clearest
  * example.  Returns STATE_NONE if there is none. */
-static uint32_t find_livelock(const struct search *self, bool reports_unbounded_terms,
-                              struct livelock *out) {
+static uint32_t find_liveness_violation(const struct search *self, bool reports_unbounded_terms,
+                                        struct liveness_violation *out) {
     uint32_t first = STATE_NONE;
     for (uint32_t state = 0; state < self->reserved[ARRAY_FINGERPRINTS]; state++) {
         const bool loops =
             (*status_of(self, state) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
         const uint8_t flags = liveness_of(self, state)->flags;
         if (loops && (flags & STATE_LEADERLESS) != 0) {
-            out->kind = LIVELOCK_LEADERLESS;
+            out->kind = LIVENESS_LEADERLESS;
             return state;
         }
 
@@ -201,7 +203,7 @@ static uint32_t find_livelock(const struct search *self, bool reports_unbounded_
             !(loops || (reports_unbounded_terms && (flags & STATE_EXITS_BOUNDS) != 0)))
             continue;
 
-        out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_UNBOUNDED_TERMS;
+        out->kind = loops ? LIVENESS_UNSTABLE : LIVENESS_UNBOUNDED_TERMS;
         first = state;
     }
 
@@ -242,7 +244,7 @@ static uint32_t follow_slowest(struct search *self) {
 
         const struct edge edge = edge_of(self, liveness_of(self, state), i++);
         /* Skip the edge unless its ticks and the time from its end add up to this state's time. */
-        if (((*status_of(self, edge.to) + edge.ticks - *status_of(self, state)) & TICKS) != 0)
+        if (((*status_of(self, edge.to) + edge.ticks - *status_of(self, state)) & TICKS_MASK) != 0)
             continue;
         if (!push(self, position + 1, edge.to, position))
             return 0;
@@ -257,58 +259,59 @@ static uint32_t follow_slowest(struct search *self) {
 
 /* Builds the counterexample: the path to `state`, followed by its cycle or its slowest recovery,
  * depending on out->kind.  Returns false at a limit or if out of memory. */
-static bool build_counterexample(struct search *self, uint32_t state, struct livelock *out) {
+static bool build_counterexample(struct search *self, uint32_t state,
+                                 struct liveness_violation *out) {
     struct search_path *path = &out->path;
-    if (!search_path(self, state, path) || !push(self, 1, state, 0))
+    if (!search_build_path(self, state, path) || !push(self, 1, state, 0))
         return false;
 
     /* Unbounded terms need no more steps: this state leaves the bounds. */
     out->fault_free_from = path->length;
-    if (out->kind == LIVELOCK_UNBOUNDED_TERMS)
+    if (out->kind == LIVENESS_UNBOUNDED_TERMS)
         return true;
-    if (out->kind != LIVELOCK_SLOW)
+    if (out->kind != LIVENESS_SLOW)
         out->loop_start = (int)out->fault_free_from;
 
     /* The further steps are the chain of callers from `end` back to position 1.  Count them, then
      * append their fingerprints in reverse. */
-    const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : find_cycle(self);
+    const uint32_t end = out->kind == LIVENESS_SLOW ? follow_slowest(self) : find_cycle(self);
     for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
         path->length++;
 
-    uint64_t *longer = realloc(path->fingerprint, (path->length + 1) * sizeof *longer);
+    uint64_t *longer = realloc(path->fingerprints, (path->length + 1) * sizeof *longer);
     if (longer == NULL)
         return false;
 
-    path->fingerprint = longer;
+    path->fingerprints = longer;
     for (uint32_t at = end, i = path->length; at > 1; at = frame_at(self, at)->caller)
         longer[--i] = fingerprint_of(self, frame_at(self, at)->state);
     return end != 0;
 }
 
-void search_liveness(struct search *self, bool reports_unbounded_terms,
-                     struct explore_liveness *stats, struct livelock *out) {
+void search_check_liveness(struct search *self, bool reports_unbounded_terms,
+                           struct explore_liveness *stats, struct liveness_violation *out) {
     /* Clear the hash table, to reuse its slots as status words. */
-    *out = (struct livelock){ .loop_start = -1 };
+    *out = (struct liveness_violation){ .loop_start = -1 };
     for (uint32_t i = 0; i < self->block_count[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
 
     /* Most transitions lead to a later state, so starting from the end keeps the stack shallow. */
-    for (uint32_t state = self->reserved[ARRAY_FINGERPRINTS]; state-- > 0 && !self->stop;) {
+    for (uint32_t state = self->reserved[ARRAY_FINGERPRINTS]; state-- > 0 && !self->should_stop;) {
         if (*status_of(self, state) == 0)
             visit_from(self, state);
     }
 
-    if (self->stop)
+    if (self->should_stop)
         return;
 
     const uint32_t slowest = find_slowest(self, stats, out);
-    const uint32_t stuck = find_livelock(self, reports_unbounded_terms, out);
+    const uint32_t stuck = find_liveness_violation(self, reports_unbounded_terms, out);
     const uint32_t worst = stuck != STATE_NONE ? stuck : slowest;
     if (worst != STATE_NONE)
         stats->bound_ticks = liveness_of(self, worst)->bound_ticks;
 
-    stats->is_checked = out->kind == LIVELOCK_NONE || build_counterexample(self, worst, out);
+    stats->is_checked = out->kind == LIVENESS_OK || build_counterexample(self, worst, out);
     /* A failure without a search limit means that an allocation failed. */
-    if (!stats->is_checked && !self->stop)
-        self->stats.limit = LIMIT_MEMORY;
+    if (!stats->is_checked && !self->should_stop)
+        self->stats.limit_reached = LIMIT_MEMORY;
 }

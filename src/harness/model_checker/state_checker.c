@@ -51,10 +51,10 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
     /* Clear only the part of the checker that a ring of this size uses.  Without an active list,
      * all nodes are members and the membership stays at its first version. */
     memset(checker, 0, safety_checker_bytes(config->nodes));
-    checker->nodes = config->nodes;
+    checker->node_count = config->nodes;
     checker->policy = config->policy;
-    checker->members = uses_active_list ? state->active.members : set_all(config->nodes);
-    checker->version = uses_active_list ? state->active.version : 1;
+    checker->members = uses_active_list ? state->active_list.members : set_all(config->nodes);
+    checker->membership_version = uses_active_list ? state->active_list.version : 1;
     checker->granted_term = grants->highest_term;
     checker->granted_node = grants->highest_node;
 
@@ -71,12 +71,13 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
         checked_node->term = elect->hard_state.term;
         checked_node->vote = elect->hard_state.voted_for;
         checked_node->last_voted_for = elect->hard_state.voted_for;
-        checked_node->vote_until_us = node_clock_cluster(&node->clock, elect->vote_until_us);
+        checked_node->vote_until_us = node_clock_to_cluster(&node->clock, elect->vote_until_us);
         checked_node->members = node->members;
-        checked_node->lease_us = TIME_PAST;
+        checked_node->lease_until_us = TIME_DISTANT_PAST;
 
         if (holds_lease(state, at)) {
-            checked_node->lease_us = node_clock_cluster(&node->clock, elect->lease_until_us);
+            checked_node->lease_until_us =
+                node_clock_to_cluster(&node->clock, elect->lease_until_us);
             checked_node->lease_term = elect->lease_term;
         }
 
@@ -92,19 +93,19 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
             restore_heartbeat(checker, &elect->pending_hops[i].message);
     }
 
-    for (int i = 0; i < state->flight_count; i++)
-        restore_heartbeat(checker, &state->flight[i].message);
+    for (int i = 0; i < state->inflight_count; i++)
+        restore_heartbeat(checker, &state->inflight[i].message);
     for (int i = 0; i < grants->count; i++)
-        term_set_add(&checker->node[grants->v[i].node].led_terms, grants->v[i].term);
+        term_set_add(&checker->node[grants->items[i].node].led_terms, grants->items[i].term);
 }
 
 /* Returns true if a node other than `node` can still be granted this term or an older one. */
 static bool is_term_contestable(const struct explore_state *state, uint32_t term, uint8_t node) {
     const struct elect_config *config = &state->config->elect;
     /* With either of these rules broken, a node's term may decrease. */
-    if (rule_is_broken(config->broken, RULE_STABLE_STORAGE))
+    if (rule_is_broken(config->broken_rules, RULE_STABLE_STORAGE))
         return true;
-    if (rule_is_broken(config->broken, RULE_TERM_ORDER))
+    if (rule_is_broken(config->broken_rules, RULE_TERM_ORDER))
         return true;
 
     for (uint8_t i = 0; i < config->nodes; i++) {
@@ -122,7 +123,7 @@ static bool is_term_contestable(const struct explore_state *state, uint32_t term
 static void save_history(const struct safety_checker *checker, struct explore_state *state) {
     struct grants *grants = &state->grants;
     grants->count = 0;
-    for (uint8_t at = 0; at < checker->nodes; at++) {
+    for (uint8_t at = 0; at < checker->node_count; at++) {
         struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
         /* Only a valid lease has a membership, and only a candidate or leader has voters.  Clearing
@@ -130,7 +131,7 @@ static void save_history(const struct safety_checker *checker, struct explore_st
         node->members = holds_lease(state, at) ? checker->node[at].members : SET_EMPTY;
         node->voters = SET_EMPTY;
 
-        for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < checker->nodes; i++) {
+        for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < checker->node_count; i++) {
             if (!term_set_has(&checker->node[i].vote_terms[at], elect->hard_state.term))
                 continue;
             node->voters = set_with(node->voters, i);
@@ -147,12 +148,12 @@ static void save_history(const struct safety_checker *checker, struct explore_st
             if ((led.mask >> age & 1) == 0 || !(renews || is_term_contestable(state, term, at)))
                 continue;
 
-            state->overflow |= grants->count == GRANTS_MAX;
-            if (state->overflow)
+            state->has_overflowed |= grants->count == GRANTS_MAX;
+            if (state->has_overflowed)
                 return;
 
-            grants->v[grants->count].term = term;
-            grants->v[grants->count++].node = at;
+            grants->items[grants->count].term = term;
+            grants->items[grants->count++].node = at;
         }
     }
 
@@ -170,10 +171,10 @@ bool state_checker_check_move(struct safety_checker *checker, struct explore_sta
     struct violations found;
     found.count = 0;
     for (int i = 0; i < log->count; i++)
-        safety_checker_event(checker, &log->event[i], &found);
+        safety_checker_handle_event(checker, &log->event[i], &found);
     /* A forged heartbeat has no event, only this flag. */
     if (log->has_forged_heartbeat) {
-        found.t_us = state->now_us;
+        found.now_us = state->now_us;
         violations_add(&found, PROPERTY_KNOWN_LEADER,
                        "a node forwards a heartbeat that its leader has not sent");
     }
@@ -215,8 +216,8 @@ static struct node_set component_of(const struct explore_state *state, struct no
     return component;
 }
 
-static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
-                            struct node_set among) {
+static bool is_leader_acknowledged(const struct explore_state *state, uint8_t leader,
+                                   struct node_set among) {
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
         if (!set_has(among, i))
             continue;
@@ -232,8 +233,8 @@ enum agreement state_checker_agreement(const struct explore_state *state) {
     const uint8_t nodes = state->config->elect.nodes;
     struct node_set members = set_all(nodes), running = SET_EMPTY, leaders = SET_EMPTY;
     if (policy == QUORUM_ACTIVE) { /* the list as it will be after its pending changes */
-        members = set_minus(state->active.members, membership_leaving(&state->active));
-        members = set_union(members, membership_joining(&state->active));
+        members = set_minus(state->active_list.members, membership_leaving(&state->active_list));
+        members = set_union(members, membership_joining(&state->active_list));
     }
 
     for (uint8_t i = 0; i < nodes; i++) {
@@ -253,7 +254,7 @@ enum agreement state_checker_agreement(const struct explore_state *state) {
         for (uint8_t leader = 0; leader < nodes; leader++) {
             if (!set_has(set_intersect(component, leaders), leader))
                 continue;
-            if (is_acknowledged(state, leader, component))
+            if (is_leader_acknowledged(state, leader, component))
                 return AGREEMENT_REACHED;
         }
 
@@ -271,9 +272,9 @@ enum agreement state_checker_agreement(const struct explore_state *state) {
  * pending. */
 static bool is_handing_over(const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
-    const struct flight *flight = &state->flight[0];
+    const struct inflight_message *flight = &state->inflight[0];
     const struct message *release = &flight->message;
-    if (state->flight_count != 1 || flight->is_late)
+    if (state->inflight_count != 1 || flight->is_late)
         return false;
     /* The only message must be the resigned leader's resignation, on its first hop. */
     if (release->kind != MESSAGE_RESIGNATION || release->from != release->origin)
@@ -289,7 +290,7 @@ static bool is_handing_over(const struct explore_state *state) {
             return false;
     }
 
-    return is_acknowledged(state, release->origin, set_all(config->nodes));
+    return is_leader_acknowledged(state, release->origin, set_all(config->nodes));
 }
 
 int state_checker_recovery_ticks(const struct explore_state *state) {
@@ -304,8 +305,8 @@ int state_checker_recovery_ticks(const struct explore_state *state) {
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(component_of(state, all, 0)))
         bound_us = timers_partial_partition_recovery_us(timers);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
-        bound_us += state->active.pending_count * timers_membership_delay_us(timers);
-        if (!set_is_empty(membership_joining(&state->active)))
+        bound_us += state->active_list.pending_count * timers_membership_delay_us(timers);
+        if (!set_is_empty(membership_joining(&state->active_list)))
             bound_us += timers_join_delay_us(timers);
     }
 

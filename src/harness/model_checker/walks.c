@@ -27,8 +27,10 @@
 enum {
     WALK_STEPS_MAX = 600,
     TRANSITIONS_PER_STEP = 64, /* search transitions per walk step */
-    AHEAD_MIN = 1 << 20,       /* a search with fewer transitions finishes soon enough by itself */
-    AHEAD_MAX = 1 << 25,       /* maximum lead over the search, in transitions: half a second */
+    FORECAST_MIN_TRANSITIONS =
+        1 << 20, /* a search with fewer transitions finishes soon enough by itself */
+    FORECAST_MAX_TRANSITIONS =
+        1 << 25, /* maximum lead over the search, in transitions: half a second */
 };
 #define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_RESUME | 1u << MOVE_HEAL)
 
@@ -56,19 +58,20 @@ static uint8_t choose_move(struct rng *rng, const struct move *moves, int count,
 }
 
 /* The earliest recovery deadline of all states on a path since its last fault. */
-struct recovery {
+struct recovery_deadline {
     int64_t from_us, until_us;
     int64_t last_disagreement_us;
 };
 
 /* Updates the recovery deadline after a move; a fault resets it.  Returns true, with the violation
  * in *out, if agreement is missing after the deadline. */
-static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool is_fault,
-                        struct violation *out) {
+static bool misses_recovery_deadline(struct recovery_deadline *self,
+                                     const struct explore_state *state, bool is_fault,
+                                     struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
     const int64_t until_us = now_us + state_checker_recovery_ticks(state) * tick_us;
     if (is_fault || until_us < self->until_us)
-        *self = (struct recovery){ now_us, until_us, now_us };
+        *self = (struct recovery_deadline){ now_us, until_us, now_us };
     /* The two values mean that a quorum is connected but has no agreed leader, or, amid one-way
      * cuts, no leader at all. */
     const enum agreement agreement = state_checker_agreement(state);
@@ -92,7 +95,7 @@ static bool is_too_slow(struct recovery *self, const struct explore_state *state
 /* Runs one random walk of at most steps_max moves, with quiet periods between faults, and records
  * it in *path.  Returns true on a violation.  Otherwise the walk ends when the ring is quiescent: a
  * leader has been agreed for longer than a vote lasts. */
-static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
+static bool run_walk(struct rng *rng, struct explore_path *path, int steps_max) {
     const struct explore_config *config = &path->config;
     struct explore_state state;
     struct move_log log;
@@ -103,7 +106,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
 
     /* Each kind of fault is enabled with probability 1/2; repairs always are.  The lengths of the
      * quiet periods are arbitrary. */
-    struct recovery recovery = { .until_us = TIME_NEVER };
+    struct recovery_deadline recovery = { .until_us = TIME_NEVER };
     uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
     int quiet_steps = (int)rng_below(rng, 40); /* steps until the next fault */
     for (path->length = 0; path->length < steps_max; quiet_steps--) {
@@ -119,7 +122,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
         uint8_t packed[PACK_BYTES_MAX];
         const int count = explore_enabled_moves(&state, moves);
         const uint8_t at = choose_move(rng, moves, count, quiet_steps > 0 ? 0 : kinds);
-        path->move[path->length++] = at;
+        path->move_indexes[path->length++] = at;
         /* Record the unused faults, for shrinking. */
         state_checker_restore(&checker, &state);
         explore_apply(&state, moves[at], &log);
@@ -131,7 +134,8 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
         if (pack_state(&state, packed) == 0)
             break; /* beyond the bounds */
         const bool is_fault = moves[at].kind >= MOVE_FIRST_FAULT;
-        if (config->checks_liveness && is_too_slow(&recovery, &state, is_fault, &path->violation))
+        if (config->checks_liveness &&
+            misses_recovery_deadline(&recovery, &state, is_fault, &path->violation))
             return true;
         if (moves[at].kind <= MOVE_TICK_LATE)
             continue;
@@ -152,29 +156,30 @@ bool walks_simulate(void *context, const struct search_stats *stats) {
 
     /* Estimates the transitions that the search will have made after four more levels, if it
      * grows as it did in the last one (self->transitions is the count at the previous call).
-     * Above AHEAD_MAX, the walks only keep pace with the search. */
+     * Above FORECAST_MAX_TRANSITIONS, the walks only keep pace with the search. */
     const double now = (double)stats->transitions;
-    const double growth = self->transitions > 0 ? now / (double)self->transitions : 1;
-    double ahead = now * growth * growth * growth * growth;
-    if (ahead > AHEAD_MAX)
-        ahead = now > AHEAD_MAX ? now : AHEAD_MAX;
+    const double growth = self->search_transitions > 0 ? now / (double)self->search_transitions : 1;
+    double forecast = now * growth * growth * growth * growth;
+    if (forecast > FORECAST_MAX_TRANSITIONS)
+        forecast = now > FORECAST_MAX_TRANSITIONS ? now : FORECAST_MAX_TRANSITIONS;
 
-    self->transitions = stats->transitions;
+    self->search_transitions = stats->transitions;
 
     struct explore_path path = { .config = result->path.config,
                                  .loop_start = -1,
-                                 .is_from_walk = true };
-    while (ahead >= AHEAD_MIN && (double)self->steps * TRANSITIONS_PER_STEP < ahead &&
-           (self->interrupted == NULL || !self->interrupted())) {
-        const bool first = !result->violated;
+                                 .is_from_simulation = true };
+    while (forecast >= FORECAST_MIN_TRANSITIONS &&
+           (double)self->step_count * TRANSITIONS_PER_STEP < forecast &&
+           (self->is_interrupted == NULL || !self->is_interrupted())) {
+        const bool first = !result->is_violated;
         const bool found =
-            walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
+            run_walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
         /* Count the initial state, so that even empty walks use up the budget. */
-        self->steps += (uint64_t)path.length + 1;
+        self->step_count += (uint64_t)path.length + 1;
         if (!found)
             continue;
         result->path = path;
-        result->violated = true;
+        result->is_violated = true;
         if (first)
             return true;
     }

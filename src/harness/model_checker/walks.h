@@ -10,10 +10,10 @@
 
 struct walks {
     struct explore_result *result; /* borrowed; receives the shortest violating walk */
-    bool (*interrupted)(void);     /* may be NULL */
+    bool (*is_interrupted)(void);  /* may be NULL */
     struct rng rng;
     /* Steps of all walks; transitions of the search when the last level began. */
-    uint64_t steps, transitions;
+    uint64_t step_count, search_transitions;
 };
 
 /* The simulate() callback of a model; `walks` is a struct walks.  Runs walks in proportion to the

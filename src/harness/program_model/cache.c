@@ -27,12 +27,12 @@
 #include "runtime/threads/sys.h"
 
 enum {
-    FIRST_ENTRIES = 1024,
+    INITIAL_ENTRIES = 1024,
     /* Up to this many messages, a crash may leave any subset sent; beyond, any prefix. */
-    SUBSETS_MAX = 6,
-    RANDOM_STEPS = 100, /* in cache_verify() */
+    SUBSET_MESSAGES_MAX = 6,
+    RANDOM_STEPS = 100, /* in cache_verify_memory() */
     SEED_TRIALS = 500,  /* minimum number of queries in cache_depends_on_seed() */
-    LATER_MS = 1000000000,
+    TIME_SHIFT_MS = 1000000000,
 };
 
 /* Sampling rates: the first *_SAMPLES queries of a kind are repeated, then one in *_ONE_IN. */
@@ -40,15 +40,15 @@ enum { CLOCK_SAMPLES = 64, CLOCK_ONE_IN = 64, INIT_SAMPLES = 4, INIT_ONE_IN = 25
 
 /* Distinct seeds are multiples of SEED_UNIT = 2^4 * 3^2 * 5^3 * 7 * 11 * 13.  A seed used as a
  * unique number is then unique, while `150 + seed % 150` has the same value as with seed 0. */
-enum { SEED_UNIT = 18018000, SEEDS_OF_NODE = 23 };
+enum { SEED_UNIT = 18018000, SEEDS_PER_NODE = 23 };
 /* Distance between the seeds of adjacent nodes in the timed exhaustive search.  Equal timeouts
  * would make all nodes candidates simultaneously, which has too many interleavings to get past.
  * The random runs cover that case. */
 enum { SEED_STAGGER = 50 };
-_Static_assert(1LL * SEED_UNIT * SEEDS_OF_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
+_Static_assert(1LL * SEED_UNIT * SEEDS_PER_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
                "a seed is an int");
 
-uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
+uint16_t cache_set_error(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE)
         return 0;
     if (text == NULL)
@@ -59,33 +59,33 @@ uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
 
 void *cache_check_allocation(struct cache *self, void *memory) {
     if (memory == NULL)
-        cache_fail(self, ERR_NO_MEMORY, NULL);
+        cache_set_error(self, ERR_NO_MEMORY, NULL);
     return memory;
 }
 
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
     /* Double the table before it gets more than half full. */
     const struct index old = *index;
-    const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
-    if (old.entry == NULL || 2 * (old.count + 1) > size) {
-        const uint32_t larger = size == 0 ? FIRST_ENTRIES : 2 * size;
+    const uint32_t size = old.entries == NULL ? 0 : old.mask + 1;
+    if (old.entries == NULL || 2 * (old.count + 1) > size) {
+        const uint32_t larger = size == 0 ? INITIAL_ENTRIES : 2 * size;
         struct index_entry *entry = calloc(larger, sizeof *entry);
         if (entry == NULL)
-            return cache_fail(self, ERR_NO_MEMORY, NULL);
+            return cache_set_error(self, ERR_NO_MEMORY, NULL);
 
         *index = (struct index){ entry, larger - 1, old.count };
         /* Free entries have the key 0, which no caller uses, so copying them changes nothing. */
         for (uint32_t i = 0; i < size; i++)
-            *index_entry(index, old.entry[i].key) = old.entry[i];
-        free(old.entry);
+            *index_find_slot(index, old.entries[i].key) = old.entries[i];
+        free(old.entries);
     }
 
-    *index_entry(index, key) = (struct index_entry){ key, number };
+    *index_find_slot(index, key) = (struct index_entry){ key, number };
     index->count++;
     return number;
 }
 
-static void free_step(struct step *step) {
+static void free_step(struct cached_step *step) {
     if (!step->shares_response)
         response_free(&step->response);
     free(step->outcome);
@@ -95,17 +95,17 @@ static void free_step(struct step *step) {
 void cache_close(struct cache *self) {
     for (int node = 0; node < EXPLORE_NODES_MAX; node++)
         process_close(&self->process[node]);
-    process_close(&self->spare);
+    process_close(&self->spare_process);
     for (uint32_t i = 1; i <= self->step_count; i++)
         free_step(&self->step[i]);
     for (uint32_t i = 1; i <= self->value_count; i++)
         free(self->value[i]);
 
     free(self->step);
-    free(self->value_index.entry);
-    free(self->set_index.entry);
-    free(self->local_index.entry);
-    free(self->step_index.entry);
+    free(self->value_index.entries);
+    free(self->set_index.entries);
+    free(self->local_index.entries);
+    free(self->step_index.entries);
 }
 
 /* ---- JSON values and local states ---- */
@@ -119,23 +119,23 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     if (type == JSON_OBJECT || type == JSON_ARRAY) {
         uint64_t sum = type;
         struct json_member member;
-        text_add_char(out, type == JSON_OBJECT ? '{' : '[');
+        text_append_char(out, type == JSON_OBJECT ? '{' : '[');
 
         for (uint64_t i = 0; json_next(&value, &member); i++) {
             /* Hash a member with its key, or a list element with its position. */
             uint64_t pair[2] = { i, 0 };
             if (i > 0)
-                text_add_char(out, ',');
+                text_append_char(out, ',');
             if (type == JSON_OBJECT) {
                 pair[0] = copy_json(self, member.name, rename, out);
-                text_add_char(out, ':');
+                text_append_char(out, ':');
             }
 
             pair[1] = copy_json(self, member.value, rename, out);
             sum += search_fingerprint(pair, sizeof pair);
         }
 
-        text_add_char(out, type == JSON_OBJECT ? '}' : ']');
+        text_append_char(out, type == JSON_OBJECT ? '}' : ']');
         return search_fingerprint(&sum, sizeof sum);
     }
 
@@ -143,13 +143,13 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     /* Any string or key that equals a node's name is treated as a reference to that node. */
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
         if (json_string_equals(value, program_peer_name(self->header, node).data))
-            text_addf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
+            text_appendf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
     }
 
     /* Copy the value unless it was renamed above.  json_length() cannot be used for a number or
      * literal at the end of the text. */
     if (out->length == start)
-        text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
+        text_append_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
 
     return search_fingerprint(out->data + start, out->length - start);
 }
@@ -163,17 +163,18 @@ uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t 
         return (uint16_t)known;
 
     if (self->value_count == CACHE_IDS_MAX) {
-        return cache_fail(self, ERR_BUDGET,
-                          "the nodes send more than 65,000 different values: remove clocks and "
-                          "counters from messages and `memory`");
+        return cache_set_error(
+            self, ERR_BUDGET,
+            "the nodes send more than 65,000 different values: remove clocks and "
+            "counters from messages and `memory`");
     }
 
     char *copy = strdup(text.data);
     if (copy == NULL)
-        return cache_fail(self, ERR_NO_MEMORY, NULL);
+        return cache_set_error(self, ERR_NO_MEMORY, NULL);
 
     self->value[++self->value_count] = copy;
-    self->bytes += text.length + 1 + sizeof copy;
+    self->memory_bytes += text.length + 1 + sizeof copy;
     return (uint16_t)cache_index_add(self, &self->value_index, key, self->value_count);
 }
 
@@ -181,15 +182,16 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool i
     /* A set is a list in descending order, so equal sets share an id. */
     const uint32_t key = (uint32_t)set << 16 | value;
     const struct value_set old = self->set[set];
-    uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
+    uint16_t with = old.max_value == value ? set : (uint16_t)index_find(&self->set_index, key);
     if (with != 0 || !is_exclusive || self->err != ERR_NONE)
         return with;
 
-    if (old.highest > value) {
-        with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
+    if (old.max_value > value) {
+        with =
+            cache_set_with(self, cache_set_with(self, old.rest, value, true), old.max_value, true);
     } else {
         if (self->set_count == CACHE_IDS_MAX)
-            return cache_fail(self, ERR_BUDGET, "too many sets");
+            return cache_set_error(self, ERR_BUDGET, "too many sets");
         with = (uint16_t)++self->set_count;
         self->set[with] = (struct value_set){ value, set };
     }
@@ -197,19 +199,19 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool i
     return (uint16_t)cache_index_add(self, &self->set_index, key, with);
 }
 
-uint16_t cache_intern_local(struct cache *self, const struct local *local) {
-    const uint64_t key = search_fingerprint(local, offsetof(struct local, after_crash));
+uint16_t cache_intern_local(struct cache *self, const struct local_state *local) {
+    const uint64_t key = search_fingerprint(local, offsetof(struct local_state, after_crash));
     const uint32_t known = index_find(&self->local_index, key);
     if (known != 0)
         return (uint16_t)known;
     if (self->local_count == CACHE_IDS_MAX) {
-        return cache_fail(self, ERR_BUDGET,
-                          "the nodes have more than 65,000 different `memory` values: remove "
-                          "clocks and counters from `memory`");
+        return cache_set_error(self, ERR_BUDGET,
+                               "the nodes have more than 65,000 different `memory` values: remove "
+                               "clocks and counters from `memory`");
     }
 
-    memcpy(&self->local[++self->local_count], local, offsetof(struct local, after_crash));
-    self->bytes += sizeof *local;
+    memcpy(&self->local[++self->local_count], local, offsetof(struct local_state, after_crash));
+    self->memory_bytes += sizeof *local;
     return (uint16_t)cache_index_add(self, &self->local_index, key, self->local_count);
 }
 
@@ -217,17 +219,17 @@ uint16_t cache_intern_local(struct cache *self, const struct local *local) {
  * a crash. */
 static uint16_t crashed_local(struct cache *self, uint8_t node, struct reported_state reported,
                               uint16_t stored) {
-    struct local dead;
+    struct local_state crashed;
     /* Local states are compared as bytes, so the padding must be zero, too. */
-    memset(&dead, 0, sizeof dead);
-    dead.node = node;
-    dead.reported = reported_after_crash(&reported);
-    dead.stored = stored;
-    return cache_intern_local(self, &dead);
+    memset(&crashed, 0, sizeof crashed);
+    crashed.node = node;
+    crashed.reported = reported_after_crash(&reported);
+    crashed.stored = stored;
+    return cache_intern_local(self, &crashed);
 }
 
 uint16_t cache_after_crash(struct cache *self, uint16_t number) {
-    struct local *local = &self->local[number];
+    struct local_state *local = &self->local[number];
     if (local->after_crash == 0)
         local->after_crash = crashed_local(self, local->node, local->reported, local->stored);
     return local->after_crash;
@@ -238,9 +240,10 @@ uint16_t cache_after_crash(struct cache *self, uint16_t number) {
 /* Lists the outcomes of a step: the complete response, which leads to the local state `after`, and
  * every crash partway through it.  `output` holds the messages and stores in order; a store is a
  * message to NODE_NONE. */
-static void list_outcomes(struct cache *self, struct step *step, const struct local *after,
-                          const struct send *output, int outputs) {
-    const struct local *before = &self->local[step->local];
+static void list_outcomes(struct cache *self, struct cached_step *step,
+                          const struct local_state *after, const struct step_send *output,
+                          int outputs) {
+    const struct local_state *before = &self->local[step->local];
     struct step_outcome outcome[OUTCOMES_MAX];
     uint32_t count = 0;
     outcome[count++] = (struct step_outcome){ (UINT64_C(1) << outputs) - 1,
@@ -253,7 +256,7 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
         if (end < outputs && output[end].to != NODE_NONE)
             continue;
 
-        const bool subsets = end - first <= SUBSETS_MAX;
+        const bool subsets = end - first <= SUBSET_MESSAGES_MAX;
         const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
         /* `choice` is a subset mask for a short sequence and a prefix length for a long one.  A
          * crash before the first output or after the last is a separate move, so both are
@@ -264,7 +267,7 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
                                               ((UINT64_C(1) << first) - 1) | sent_mask << first };
             struct node_set missed = SET_EMPTY;
             bool in_order = true; /* links are FIFO */
-            for (const struct send *send = step->send; send < step->send + step->send_count;
+            for (const struct step_send *send = step->send; send < step->send + step->send_count;
                  send++) {
                 const bool sent = (crash.done_mask >> send->bit & 1) != 0;
                 if (!sent)
@@ -298,7 +301,7 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
 
 /* Records the timer and lease durations of a `state` line.  The lease is rounded down, so that
  * rounding cannot create an overlap. */
-static void record_durations(struct step *step, const struct parsed_line *state) {
+static void record_durations(struct cached_step *step, const struct parsed_line *state) {
     if ((state->fields & STATE_HAS_WAKE) != 0 && state->wake_us != TIME_NEVER)
         step->wake_ms = (int32_t)(state->wake_us / US_PER_MS);
     if ((state->fields & STATE_HAS_LEASE) != 0 || state->is_lease_null)
@@ -306,9 +309,9 @@ static void record_durations(struct step *step, const struct parsed_line *state)
 }
 
 /* Parses step->response and fills in the rest of the step. */
-static void parse_response(struct cache *self, struct step *step) {
-    const struct local *before = &self->local[step->local];
-    struct local after;
+static void parse_response(struct cache *self, struct cached_step *step) {
+    const struct local_state *before = &self->local[step->local];
+    struct local_state after;
     memcpy(&after, before, sizeof after);
     if (step->input == INPUT_WAKE)
         after.has_timer = false;
@@ -319,23 +322,23 @@ static void parse_response(struct cache *self, struct step *step) {
         reported_restart(&after.reported);
     }
 
-    step->is_invalid = step->end != RESPONSE_COMPLETE;
+    step->is_invalid = step->response_status != RESPONSE_COMPLETE;
     step->wake_ms = DURATION_UNCHANGED;
     step->lease_ms = DURATION_UNCHANGED;
 
-    struct send output[OUTPUTS_MAX];
+    struct step_send output[OUTPUTS_MAX];
     uint8_t outputs = 0;
     unsigned reports = 0;
     const char *line;
 
     for (size_t at = 0, length; response_next_line(&step->response, &at, &line, &length);) {
         struct parsed_line parsed;
-        if (!program_parse(self->header, line, length, &parsed, NULL))
+        if (!program_parse_line(self->header, line, length, &parsed, NULL))
             step->is_invalid = true;
-        if (parsed.kind == PARSED_UNKNOWN)
+        if (parsed.kind == PARSED_UNKNOWN_DEST)
             step->is_invalid = true;
-        if (parsed.kind == PARSED_READY)
-            self->waived |= parsed.survives.waived;
+        if (parsed.kind == PARSED_INIT_OK)
+            self->waived_faults |= parsed.fault_tolerance.waived;
 
         /* A `state` line updates only the fields it contains. */
         if (parsed.kind == PARSED_STATE) {
@@ -351,15 +354,15 @@ static void parse_response(struct cache *self, struct step *step) {
         if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE)
             continue;
         if (outputs == OUTPUTS_MAX) {
-            cache_fail(self, ERR_BUDGET,
-                       "a response has more than 63 messages: too many to explore");
+            cache_set_error(self, ERR_BUDGET,
+                            "a response has more than 63 messages: too many to explore");
             return;
         }
 
         const bool stores = parsed.kind == PARSED_STORE;
         const char *json = stores ? parsed.stored_value : parsed.body;
-        const struct send send = { stores ? NODE_NONE : parsed.to, outputs,
-                                   cache_intern_value(self, json, NULL) };
+        const struct step_send send = { stores ? NODE_NONE : parsed.to, outputs,
+                                        cache_intern_value(self, json, NULL) };
         output[outputs++] = send;
         if (stores)
             after.stored = send.body;
@@ -389,7 +392,7 @@ static void parse_response(struct cache *self, struct step *step) {
 
 /* Returns the seed for a query.  If seeds vary, they differ between nodes, and usually between a
  * node's terms, incarnations and times. */
-static uint32_t seed_for(const struct cache *self, const struct local *local, uint32_t input,
+static uint32_t seed_for(const struct cache *self, const struct local_state *local, uint32_t input,
                          uint16_t now_ms) {
     if (self->seed_override != 0)
         return self->seed_override;
@@ -402,7 +405,7 @@ static uint32_t seed_for(const struct cache *self, const struct local *local, ui
     /* The factor keeps the first terms of the first incarnations distinct. */
     const uint32_t incarnation = input >= INPUT_INIT ? input - INPUT_INIT : 0;
     const uint32_t term = local->reported.term == TERM_NONE ? 0 : term_number(local->reported.term);
-    const uint32_t slot = (term + 7 * incarnation + now_ms) % SEEDS_OF_NODE;
+    const uint32_t slot = (term + 7 * incarnation + now_ms) % SEEDS_PER_NODE;
     return stagger + SEED_UNIT * (1 + slot * EXPLORE_NODES_MAX + local->node);
 }
 
@@ -417,11 +420,11 @@ static const char *input_body(const struct cache *self, uint32_t input) {
 }
 
 /* Writes an input line to the node's process, including the node's memory if `with_memory`. */
-static void write_input(struct cache *self, const struct local *local, uint32_t input,
+static void write_input(struct cache *self, const struct local_state *local, uint32_t input,
                         uint16_t now_ms, bool with_memory) {
     struct text line = text_init(self->line, sizeof self->line);
     /* The varied time is much later and advances by a prime, so that it hits every remainder. */
-    const int64_t later_ms = LATER_MS + (int64_t)self->query_count++ * 1009 % LATER_MS;
+    const int64_t later_ms = TIME_SHIFT_MS + (int64_t)self->query_count++ * 1009 % TIME_SHIFT_MS;
     /* Value 0 is NULL, which means no memory or, for `init`, nothing stored. */
     const struct line_envelope head = { .from =
                                             input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
@@ -433,17 +436,17 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
     program_begin_line(self->header, &head, &line);
 
     if (input < INPUT_INIT) {
-        text_add(&line, input_body(self, input));
+        text_append(&line, input_body(self, input));
     } else {
-        program_add_init(self->header, local->node, self->value[local->stored], input - INPUT_INIT,
-                         &line);
+        program_append_init(self->header, local->node, self->value[local->stored],
+                            input - INPUT_INIT, &line);
     }
 
-    text_add_char(&line, '}');
+    text_append_char(&line, '}');
     REQUIRE(!line.truncated);
     /* Fails only if the line cannot be queued.  A program's exit is detected when reading. */
     if (!process_write_line(&self->process[local->node], line.data, line.length))
-        cache_fail(self, ERR_NO_MEMORY, NULL);
+        cache_set_error(self, ERR_NO_MEMORY, NULL);
 }
 
 /* Replaces a process with the spare, and starts a new spare. */
@@ -452,9 +455,9 @@ static void replace_process(struct cache *self, struct process *process) {
     self->wrote_files |= process_has_files(process);
     process_close(process);
     while (process->pid == 0 && self->err == ERR_NONE) { /* twice if there was no spare yet */
-        *process = self->spare;
-        memset(&self->spare, 0, sizeof self->spare);
-        self->err = process_start(&self->spare, self->launcher, self->command, &self->info);
+        *process = self->spare_process;
+        memset(&self->spare_process, 0, sizeof self->spare_process);
+        self->err = process_start(&self->spare_process, self->launcher, self->command, &self->info);
     }
 }
 
@@ -476,19 +479,19 @@ enum query_mode {
 
 /* Sends the query in `step` to the node's program and fills in the rest of the step.  An `init`
  * goes to a new process, except with QUERY_REUSE_PROCESS. */
-static void query_program(struct cache *self, struct step *step, enum query_mode mode) {
-    const struct local *local = &self->local[step->local];
+static void query_program(struct cache *self, struct cached_step *step, enum query_mode mode) {
+    const struct local_state *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
     const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
     const bool starts = init && (mode != QUERY_REUSE_PROCESS || exited);
-    if (exited || (starts && self->is_used[local->node]))
+    if (exited || (starts && self->has_received_input[local->node]))
         replace_process(self, process);
     if (self->err != ERR_NONE)
         return;
 
-    self->is_used[local->node] = true;
+    self->has_received_input[local->node] = true;
     if (exited && !init) { /* the new process must learn its name first */
-        write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, 0, false);
+        write_input(self, &(struct local_state){ .node = local->node }, INPUT_INIT + 1, 0, false);
         if (read_response(self, local->node, RESPONSE_INIT_TIMEOUT_NS, &step->response) ==
             RESPONSE_CPU_STARVED)
             return;
@@ -496,27 +499,27 @@ static void query_program(struct cache *self, struct step *step, enum query_mode
 
     write_input(self, local, step->input, step->now_ms, mode == QUERY_WITH_MEMORY);
     /* The timeout for an `init` includes program startup. */
-    step->end =
+    step->response_status =
         read_response(self, local->node, starts ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS,
                       &step->response);
     if (step->input == INPUT_INIT + 1 && starts && self->err == ERR_NONE)
-        self->err =
-            startup_check_response(self->header, process, &step->response, step->end, &self->info);
+        self->err = startup_check_response(self->header, process, &step->response,
+                                           step->response_status, &self->info);
 
     /* Output after the `state` line violates the protocol. */
-    if (step->end == RESPONSE_COMPLETE && buffer_bytes(&process->output) > 0)
-        step->end = RESPONSE_EXTRA_OUTPUT;
+    if (step->response_status == RESPONSE_COMPLETE && buffer_bytes(&process->output) > 0)
+        step->response_status = RESPONSE_EXTRA_OUTPUT;
     /* Save the exit status for the counterexample. */
-    if (step->end == RESPONSE_EXITED) {
+    if (step->response_status == RESPONSE_EXITED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
         step->exit_description = strdup(exit.data);
         if (step->exit_description == NULL)
-            step->end = RESPONSE_NO_MEMORY;
+            step->response_status = RESPONSE_NO_MEMORY;
     }
 
-    if (step->end == RESPONSE_NO_MEMORY)
-        cache_fail(self, ERR_NO_MEMORY, NULL);
+    if (step->response_status == RESPONSE_NO_MEMORY)
+        cache_set_error(self, ERR_NO_MEMORY, NULL);
     parse_response(self, step);
 }
 
@@ -525,13 +528,13 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
 
 /* Aborts the search so that it restarts with self->required_method. */
 static void restart_with_required_method(struct cache *self) {
-    cache_fail(self, ERR_BUDGET, "these programs need another kind of search");
+    cache_set_error(self, ERR_BUDGET, "these programs need another kind of search");
 }
 
 /* Queries the newest step, a restart, in a used process.  Timed mode has a restart step for each
  * time, and --send one for each of many stored values, so a new process for each would dominate the
  * run time.  Samples verify that a used process responds like a new one. */
-static void query_init_in_used_process(struct cache *self, struct step *step) {
+static void query_init_in_used_process(struct cache *self, struct cached_step *step) {
     query_program(self, step, QUERY_REUSE_PROCESS);
     const bool is_sample =
         ++self->reused_init_count <= INIT_SAMPLES || self->reused_init_count % INIT_ONE_IN == 0;
@@ -552,8 +555,8 @@ static bool depends_on_time(struct cache *self) {
 }
 
 /* Restarts an untimed search in timed mode if the newest step reports a lease, or is a sample whose
- * response depends on the time.  cache_verify() catches what the samples miss. */
-static void detect_clock_use(struct cache *self, const struct step *step) {
+ * response depends on the time.  cache_verify_memory() catches what the samples miss. */
+static void detect_clock_use(struct cache *self, const struct cached_step *step) {
     const bool is_sample =
         self->step_count <= CLOCK_SAMPLES || self->step_count % CLOCK_ONE_IN == 0;
     self->required_method.is_timed =
@@ -571,15 +574,17 @@ static void detect_clock_use(struct cache *self, const struct step *step) {
 
 /* Fails the search if a --send message got no response.  That does not violate the protocol, but it
  * leaves the node's `memory` unknown. */
-static void reject_missing_response(struct cache *self, const struct step *step) {
+static void reject_missing_response(struct cache *self, const struct cached_step *step) {
     const bool is_injected = step->input >= INPUT_INJECTED && step->input < INPUT_INIT;
-    if (!is_injected || step->end != RESPONSE_TIMED_OUT || step->response.count > 0)
+    if (!is_injected || step->response_status != RESPONSE_TIMED_OUT ||
+        step->response.line_count > 0)
         return;
 
-    cache_fail(self, ERR_USAGE,
-               text_temp("%s does not respond to %s: every response must end with a `state`, "
-                         "including the response to a --send message",
-                         node_name(self->local[step->local].node), input_body(self, step->input)));
+    cache_set_error(self, ERR_USAGE,
+                    text_temp("%s does not respond to %s: every response must end with a `state`, "
+                              "including the response to a --send message",
+                              node_name(self->local[step->local].node),
+                              input_body(self, step->input)));
 }
 
 uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind kind) {
@@ -589,15 +594,16 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
         return known;
     /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
     if ((self->step_count & (self->step_count + 1)) == 0) {
-        struct step *larger = realloc(self->step, 2 * (self->step_count + 1) * sizeof *larger);
+        struct cached_step *larger =
+            realloc(self->step, 2 * (self->step_count + 1) * sizeof *larger);
         if (larger == NULL)
-            return cache_fail(self, ERR_NO_MEMORY, NULL);
+            return cache_set_error(self, ERR_NO_MEMORY, NULL);
         self->step = larger;
     }
 
-    struct step *step = &self->step[++self->step_count];
-    const struct local *node = &self->local[query.local];
-    *step = (struct step){ .local = query.local, .now_ms = query.now_ms, .input = input };
+    struct cached_step *step = &self->step[++self->step_count];
+    const struct local_state *node = &self->local[query.local];
+    *step = (struct cached_step){ .local = query.local, .now_ms = query.now_ms, .input = input };
 
     /* An `init` depends only on the node, its incarnation and its stored value, so an earlier
      * response can save starting a process. */
@@ -605,10 +611,10 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
     const bool reuses =
         has_many_inits && !self->method.needs_fresh_process && input > INPUT_INIT + 1;
     const bool shares = input >= INPUT_INIT && !reuses && !self->method.varies_seeds;
-    for (const struct step *earlier = self->step + 1; shares && earlier < step; earlier++) {
-        const struct local *other = &self->local[earlier->local];
+    for (const struct cached_step *earlier = self->step + 1; shares && earlier < step; earlier++) {
+        const struct local_state *other = &self->local[earlier->local];
         if (earlier->input != input || earlier->now_ms != step->now_ms ||
-            earlier->end != RESPONSE_COMPLETE)
+            earlier->response_status != RESPONSE_COMPLETE)
             continue;
         if (other->node != node->node || other->stored != node->stored)
             continue;
@@ -623,7 +629,7 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
         query_init_in_used_process(self, step);
     else
         query_program(self, step, QUERY_WITH_MEMORY);
-    self->bytes += sizeof *step + step->outcome_count * sizeof *step->outcome;
+    self->memory_bytes += sizeof *step + step->outcome_count * sizeof *step->outcome;
 
     reject_missing_response(self, step);
     if (self->err == ERR_NONE && !self->method.is_timed && !step->is_invalid)
@@ -642,8 +648,9 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
 }
 
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
-    const uint16_t initial = crashed_local(self, node, reported_none(), 0);
-    return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 }, QUERY_REAL);
+    const uint16_t initial = crashed_local(self, node, reported_initial(), 0);
+    return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 },
+                      QUERY_REACHABLE);
 }
 
 /* ---- verifying that `memory` is complete ---- */
@@ -657,8 +664,10 @@ static uint16_t local_after(const struct cache *self, uint32_t step) {
  * or after an error.  Otherwise writes the first difference to `gap`, which may be NULL. */
 static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
                             struct memory_gap *gap) {
-    const struct step *step = &self->step[number];
-    struct step repeated = { .local = step->local, .now_ms = step->now_ms, .input = step->input };
+    const struct cached_step *step = &self->step[number];
+    struct cached_step repeated = { .local = step->local,
+                                    .now_ms = step->now_ms,
+                                    .input = step->input };
     query_program(self, &repeated, with_memory ? QUERY_WITH_MEMORY : QUERY_CONTINUE);
     if (self->err != ERR_NONE) {
         free_step(&repeated);
@@ -685,7 +694,7 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
             step->exit_description != NULL ? step->exit_description : repeated.exit_description;
         response_diff_describe(&step->response, &repeated.response, &text);
         if (exit != NULL)
-            text_addf(&text, " (it exited with %s)", exit);
+            text_appendf(&text, " (it exited with %s)", exit);
     }
 
     /* A misbehaving process would also fail the next query. */
@@ -706,7 +715,7 @@ bool cache_depends_on_seed(struct cache *self) {
     rng_init(&rng, 0);
     for (uint32_t trial = 0; (trial < self->step_count || trial < SEED_TRIALS) && same; trial++) {
         const uint32_t number = 1 + trial % self->step_count;
-        const struct step *step = &self->step[number];
+        const struct cached_step *step = &self->step[number];
         /* Skip invalid responses, and most `init` steps, each of which needs a new process. */
         const bool is_first = step->input == INPUT_INIT + 1 && trial < self->step_count;
         if (step->is_invalid || (step->input >= INPUT_INIT && !is_first))
@@ -725,7 +734,7 @@ bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
      * on its own clock then responds differently. */
     bool waited = false;
     for (uint32_t i = 1; i <= self->step_count; i++) {
-        const struct step *step = &self->step[i];
+        const struct cached_step *step = &self->step[i];
         if (step->is_invalid || step->input != INPUT_WAKE || step->send_count > 0)
             continue;
         if (self->local[local_after(self, i)].memory != self->local[step->local].memory)
@@ -744,7 +753,7 @@ bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
 /* Names an input for the user, for example: "vote" from B. */
 static void describe_input(const struct cache *self, uint32_t input, struct text out) {
     if (input >= INPUT_INIT) {
-        text_add(&out, "\"init\"");
+        text_append(&out, "\"init\"");
         return;
     }
 
@@ -752,14 +761,15 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
     if (type != NULL)
         json_copy_raw(type, &out);
     if (input < INPUT_WAKE)
-        text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
+        text_appendf(&out, " from %s",
+                     program_peer_name(self->header, (uint8_t)(input >> 16)).data);
 }
 
 /* Returns true if this is the node's first `init` step with this incarnation and stored value. */
 static bool is_new_init(const struct cache *self, uint32_t number) {
-    const struct step *step = &self->step[number];
-    const struct local *local = &self->local[step->local];
-    for (const struct step *other = self->step + 1; other < step; other++) {
+    const struct cached_step *step = &self->step[number];
+    const struct local_state *local = &self->local[step->local];
+    for (const struct cached_step *other = self->step + 1; other < step; other++) {
         if (other->input == step->input && self->local[other->local].node == local->node &&
             self->local[other->local].stored == local->stored)
             return false;
@@ -776,7 +786,7 @@ static bool depends_on_init(struct cache *self, uint32_t number) {
     int tried = 0, same = 0;
 
     for (uint32_t i = 1; i <= self->step_count && tried < INITS_MAX; i++) {
-        const struct step *init = &self->step[i];
+        const struct cached_step *init = &self->step[i];
         if (init->input < INPUT_INIT || init->is_invalid || self->local[init->local].node != node)
             continue;
         if (!is_new_init(self, i))
@@ -815,15 +825,16 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
     if (last == count)
         return true;
 
-    const struct step *step = &self->step[steps[last]];
-    const struct local *local = &self->local[step->local];
+    const struct cached_step *step = &self->step[steps[last]];
+    const struct local_state *local = &self->local[step->local];
     gap->node = local->node;
     text_copy(gap->memory, sizeof gap->memory,
               local->memory != 0 ? self->value[local->memory] : "");
     describe_input(self, step->input, text_init(gap->input, sizeof gap->input));
 
     if (step->input < INPUT_INIT && depends_on_init(self, steps[last])) {
-        text_copy(gap->missing, sizeof gap->missing, "\"init\": its \"life\" or \"stored\"");
+        text_copy(gap->source_input, sizeof gap->source_input,
+                  "\"init\": its \"life\" or \"stored\"");
         return false;
     }
 
@@ -839,7 +850,7 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
             continue;
 
         describe_input(self, self->step[steps[first]].input,
-                       text_init(gap->missing, sizeof gap->missing));
+                       text_init(gap->source_input, sizeof gap->source_input));
         break;
     }
 
@@ -847,7 +858,7 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
 }
 
 /* A sequence of steps for one node that covers all of its steps. */
-struct tour {
+struct transition_tour {
     uint32_t *step;
     size_t count;
     uint32_t *first, *next; /* [local], [step]: lists of the steps from each local state */
@@ -855,7 +866,7 @@ struct tour {
 };
 
 /* Returns a step from this local state that is not in the tour yet, or 0. */
-static uint32_t first_pending(const struct tour *tour, uint16_t local) {
+static uint32_t first_pending(const struct transition_tour *tour, uint16_t local) {
     uint32_t step = tour->first[local];
     while (step != 0 && !tour->pending[step])
         step = tour->next[step];
@@ -864,10 +875,10 @@ static uint32_t first_pending(const struct tour *tour, uint16_t local) {
 
 /* Appends every step of the node to the tour, in chains that are as long as possible.  Then appends
  * a random walk, because missing state may show only after many repetitions. */
-static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node) {
+static void plan_tour(const struct cache *self, struct transition_tour *tour, uint8_t node) {
     memset(tour->first, 0, (self->local_count + 1) * sizeof *tour->first);
     for (uint32_t i = self->step_count; i > 0; i--) {
-        const struct step *step = &self->step[i];
+        const struct cached_step *step = &self->step[i];
         if (self->local[step->local].node != node)
             continue;
         if (step->is_invalid || step->input >= INPUT_INIT)
@@ -918,18 +929,19 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
  * timeout is not retried. */
 static bool reproduces_invalid_response(struct cache *self, const uint32_t *path, size_t length) {
     const uint32_t last = length > 0 ? path[length - 1] : 0;
-    if (last == 0 || !self->step[last].is_invalid || self->step[last].end == RESPONSE_TIMED_OUT)
+    if (last == 0 || !self->step[last].is_invalid ||
+        self->step[last].response_status == RESPONSE_TIMED_OUT)
         return true;
     return is_reproducible(self, last, true, NULL);
 }
 
-bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned vary_flags,
-                  struct memory_gap *gap) {
+bool cache_verify_memory(struct cache *self, const uint32_t *path, size_t length,
+                         unsigned vary_flags, struct memory_gap *gap) {
     /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
     const size_t steps = self->step_count + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
     /* One allocation holds all four arrays of the tour. */
-    struct tour tour = { .step =
-                             calloc(longest + 2 * steps + CACHE_IDS_MAX + 1, sizeof *tour.step) };
+    struct transition_tour tour = { .step = calloc(longest + 2 * steps + CACHE_IDS_MAX + 1,
+                                                   sizeof *tour.step) };
     if (cache_check_allocation(self, tour.step) == NULL)
         return true;
 
@@ -945,7 +957,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsig
         tour.step[tour.count++] = cache_first_step(self, node);
 
         for (size_t i = 0; i < length; i++) {
-            const struct step *step = &self->step[path[i]];
+            const struct cached_step *step = &self->step[path[i]];
             /* Step 0 marks a move without a response, such as a loss or a plain crash. */
             if (path[i] == 0 || step->is_invalid || self->local[step->local].node != node)
                 continue;

@@ -42,11 +42,11 @@ enum {
 
 enum { DURATION_UNCHANGED = -1 }; /* the response does not change the timer or lease */
 
-/* Flags for cache_verify(): the part of each query to vary. */
+/* Flags for cache_verify_memory(): the part of each query to vary. */
 enum { VARY_TIME = 1 << 0, VARY_SEED = 1 << 1 };
 
 /* The state of one node between two inputs.  Compared bytewise up to `after_crash`. */
-struct local {
+struct local_state {
     uint8_t node;
     bool is_alive, has_timer; /* has_timer: it has requested a wake */
     uint16_t memory, stored;  /* ids of JSON values; 0: none */
@@ -56,7 +56,7 @@ struct local {
 };
 
 /* A node's response to one input in one local state. */
-struct step {
+struct cached_step {
     uint16_t local, now_ms;
     uint32_t input;
     int32_t wake_ms,
@@ -76,13 +76,13 @@ struct step {
         uint16_t local;
         uint8_t send_count;
     } * outcome; /* owned */
-    struct send {
+    struct step_send {
         uint8_t to, bit;
         uint16_t body;
     } send[OUTPUTS_MAX]; /* sorted by receiver, then in response order */
     struct response response;
     bool shares_response; /* an earlier step owns `response` */
-    enum response_status end;
+    enum response_status response_status;
     char *exit_description; /* owned: how the program exited, or NULL */
 };
 
@@ -92,35 +92,35 @@ struct cache {
     const char *command;
     struct launcher *launcher;
     struct process process[EXPLORE_NODES_MAX];
-    bool is_used[EXPLORE_NODES_MAX]; /* the process has received input */
-    struct process spare;            /* started in advance for the next `init` */
-    bool has_terms, has_named_terms; /* some node has reported a term; a named term */
-    bool wrote_files;                /* a terminated process left files behind */
-    bool has_leases;                 /* some leader has reported an unexpired lease */
-    bool reports_leases;             /* some node has reported `lease_ms`, even if 0 */
-    unsigned waived;                 /* union of survival.waived over all nodes */
-    struct program_method method, required_method; /* in use; found to be necessary */
-    unsigned vary_flags;                           /* VARY_* flags in effect */
-    uint32_t seed_override;                        /* if nonzero, the seed of all queries */
-    uint32_t query_count, reused_init_count;       /* the latter: `init` sent to a used process */
-    bool (*is_cancelled)(void);                    /* aborts cache_verify(); may be NULL */
+    bool has_received_input[EXPLORE_NODES_MAX];   /* the process has received input */
+    struct process spare_process;                 /* started in advance for the next `init` */
+    bool has_terms, has_named_terms;              /* some node has reported a term; a named term */
+    bool wrote_files;                             /* a terminated process left files behind */
+    bool has_leases;                              /* some leader has reported an unexpired lease */
+    bool reports_leases;                          /* some node has reported `lease_ms`, even if 0 */
+    unsigned waived_faults;                       /* union of survival.waived over all nodes */
+    struct search_method method, required_method; /* in use; found to be necessary */
+    unsigned vary_flags;                          /* VARY_* flags in effect */
+    uint32_t seed_override;                       /* if nonzero, the seed of all queries */
+    uint32_t query_count, reused_init_count;      /* the latter: `init` sent to a used process */
+    bool (*is_cancelled)(void);                   /* aborts cache_verify_memory(); may be NULL */
     enum err err;
     struct err_info info;
-    size_t bytes;
+    size_t memory_bytes;
 
     uint32_t value_count, set_count, local_count, step_count; /* also the highest id of each kind */
     struct index value_index, set_index, local_index, step_index;
-    struct step *step;              /* owned */
+    struct cached_step *step;       /* owned */
     char *value[CACHE_IDS_MAX + 1]; /* owned; as first seen, without whitespace */
-    struct local local[CACHE_IDS_MAX + 1];
+    struct local_state local[CACHE_IDS_MAX + 1];
     struct value_set {
-        uint16_t highest, rest; /* the highest value and the set of the others; set 0 is empty */
+        uint16_t max_value, rest; /* the highest value and the set of the others; set 0 is empty */
     } set[CACHE_IDS_MAX + 1];
     char line[2 * HOST_LINE_BYTES];
 };
 
 /* Records the first error.  A NULL `text` means out of memory.  Returns 0. */
-uint16_t cache_fail(struct cache *self, enum err err, const char *text);
+uint16_t cache_set_error(struct cache *self, enum err err, const char *text);
 
 /* Returns `memory`, the result of an allocation, and records an error if it is NULL. */
 void *cache_check_allocation(struct cache *self, void *memory);
@@ -140,7 +140,7 @@ uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t 
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool is_exclusive);
 
 /* Returns the id of a local state, copying the state if it is new. */
-uint16_t cache_intern_local(struct cache *self, const struct local *local);
+uint16_t cache_intern_local(struct cache *self, const struct local_state *local);
 
 /* Returns the id of the local state that results from a crash in state `number`. */
 uint16_t cache_after_crash(struct cache *self, uint16_t number);
@@ -161,7 +161,7 @@ static inline uint32_t cache_lookup(const struct cache *self, struct node_query 
 }
 
 enum query_kind {
-    QUERY_REAL,
+    QUERY_REACHABLE,
     QUERY_SPECULATIVE, /* the input may be unreachable, so an invalid response is not cached */
 };
 
@@ -182,5 +182,5 @@ bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap);
 /* Returns true if the nodes reproduce the cached responses when they run on without being passed
  * their memory.  Otherwise fills in *gap.  The steps in `path`, a counterexample, are tried first.
  * `vary_flags` is a mask of VARY_*. */
-bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned vary_flags,
-                  struct memory_gap *gap);
+bool cache_verify_memory(struct cache *self, const uint32_t *path, size_t length,
+                         unsigned vary_flags, struct memory_gap *gap);

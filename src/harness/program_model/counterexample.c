@@ -32,7 +32,7 @@
 
 /* Time unit for displaying the built-in election: a tick is 10 ms, or 12 ms with clock drift, so
  * that local times are round numbers too. */
-enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
+enum { DISPLAY_UNIT_US = 10000, DISPLAY_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
 
 /* Events pass through the monitor, which checks only the violated property, into `checked_sink`. */
 struct path_writer {
@@ -66,11 +66,11 @@ static void describe_event(const struct event *event, const struct elect_config 
         /* Report only a direct heartbeat to another node that had no effect. */
         if (!is_last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
-        text_addf(out, "%s does not reply", node_name(event->node));
+        text_appendf(out, "%s does not reply", node_name(event->node));
         return;
     /* A vote has its own event, so report only a rejection or a better candidate. */
     case EVENT_SEND:
-        if (event->copy_of == 0 &&
+        if (event->duplicate_of == 0 &&
             (event->reason == REASON_HIGHER_PRIORITY || event->reason == REASON_VOTE_EXPIRING ||
              reason_rejects_vote(event->reason)))
             event_describe_reply(event, out);
@@ -116,8 +116,8 @@ static bool needs_reason(const struct event *event, const struct explanation *ex
 static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
     struct explanation explanation;
     const struct history *history = &self->history;
-    text_addf(&self->steps, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data,
-              step->heading);
+    text_appendf(&self->steps, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data,
+                 step->heading);
 
     for (size_t i = first; i < history->count; i++) {
         struct event event;
@@ -127,7 +127,7 @@ static void print_step(struct path_writer *self, const struct explore_step *step
         if (line.length == 0)
             continue;
 
-        text_addf(&self->steps, "          %s\n", line.data);
+        text_appendf(&self->steps, "          %s\n", line.data);
         /* Step 0 is the start, which needs no reasons. */
         if (step->number == 0)
             continue;
@@ -136,13 +136,13 @@ static void print_step(struct path_writer *self, const struct explore_step *step
         if (!needs_reason(&event, &explanation))
             continue;
 
-        explanation_add_short(&explanation, &reason);
+        explanation_append_short(&explanation, &reason);
         if (reason.length > 0)
-            text_addf(&self->steps, "            because %s\n", reason.data);
+            text_appendf(&self->steps, "            because %s\n", reason.data);
     }
 
     if (step->number == self->path.loop_start)
-        text_add(&self->steps, "----- what follows can repeat for ever -----\n");
+        text_append(&self->steps, "----- what follows can repeat for ever -----\n");
 }
 
 /* Callback for each replayed step of the built-in election: passes its events to the monitor and
@@ -152,7 +152,7 @@ static void on_election_step(void *context, const struct explore_step *step) {
     struct explore_path *path = &self->path;
     const size_t first = self->history.count;
     for (int i = 0; i < step->event_count; i++)
-        monitor_event(&self->monitor, &step->event[i]);
+        monitor_handle_event(&self->monitor, &step->event[i]);
     /* Steps beyond the path's length only repeat its loop. */
     if (step->number <= path->length)
         print_step(self, step, first);
@@ -174,7 +174,7 @@ static void on_election_step(void *context, const struct explore_step *step) {
     }
 
     make_event_command(&event, step->now_us, &note);
-    monitor_event(&self->monitor, &event);
+    monitor_handle_event(&self->monitor, &event);
 }
 
 static enum err replay_election(struct path_writer *self, FILE *trace, struct err_info *info) {
@@ -183,12 +183,12 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     *path = self->check->election.path;
     /* Derive the timers again in a larger unit, for readable times. */
     (void)explore_configure(&path->config,
-                            path->config.has_drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
+                            path->config.has_drift ? DISPLAY_UNIT_DRIFT_US : DISPLAY_UNIT_US);
 
     *header = (struct trace_header){ .subject = header->subject,
                                      .engine = ENGINE_CHECK,
                                      .elect = path->config.elect };
-    text_copy(header->program, sizeof header->program, program_version);
+    text_copy(header->tool_version, sizeof header->tool_version, program_version);
     for (uint8_t i = 0; i < header->elect.nodes; i++)
         header->ring[i] = i;
 
@@ -213,8 +213,8 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     trace_file_end(&self->trace, &self->monitor.verdict);
     history_close(&self->history);
     if (path->has_unbounded_terms)
-        text_add(&self->steps,
-                 "----- and so on, until the terms exceed the bound of the search -----\n");
+        text_append(&self->steps,
+                    "----- and so on, until the terms exceed the bound of the search -----\n");
     if (verified)
         return ERR_NONE;
 
@@ -254,33 +254,33 @@ static void print_program_event(struct path_writer *self, const struct event *ev
 
     struct text line = text_local(LINE_BYTES);
     if (kind == EVENT_COMMAND)
-        text_add(&line, "--- ");
+        text_append(&line, "--- ");
     event_describe(event, &self->monitor.header.elect, &line);
     if (kind == EVENT_SEND)
-        event_add_body(event, &line);
+        event_append_body(event, &line);
     if (kind == EVENT_DROP && self->check->program.is_dropping_repeat)
-        text_add(&line, ", because a link never holds the same message twice in a row");
+        text_append(&line, ", because a link never holds the same message twice in a row");
     if (self->lines++ > 0)
-        text_addf(&self->steps, "          %s\n", line.data);
+        text_appendf(&self->steps, "          %s\n", line.data);
     else
-        text_addf(&self->steps, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data,
-                  line.data);
+        text_appendf(&self->steps, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data,
+                     line.data);
 }
 
 static enum err replay_programs(struct path_writer *self, FILE *trace, struct err_info *info) {
     struct program_check *check = &self->check->program;
-    text_addf(&self->steps, "   0  %8s  all nodes start\n", short_time(0).data);
+    text_appendf(&self->steps, "   0  %8s  all nodes start\n", short_time(0).data);
     self->lines = 1;
 
     monitor_init(&self->monitor, &check->header, &self->checked_sink);
-    self->monitor.checked_properties = UINT32_C(1) << check->violated;
+    self->monitor.checked_properties = UINT32_C(1) << check->violated_property;
     trace_file_begin(&self->trace, &check->header, trace);
     const bool replayed = program_check_replay(check, &self->monitor.sink);
 
     /* Advance time past any pending checker deadline, for example when two nodes have just begun to
-     * lead.  TIME_PAST means that there is none. */
+     * lead.  TIME_DISTANT_PAST means that there is none. */
     const int64_t pending_us = monitor_pending_until_us(&self->monitor, self->monitor.state.now_us);
-    if (pending_us != TIME_PAST)
+    if (pending_us != TIME_DISTANT_PAST)
         monitor_check_deadlines(&self->monitor, pending_us + 1);
     trace_file_end(&self->trace, &self->monitor.verdict);
     return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
@@ -288,7 +288,7 @@ static enum err replay_programs(struct path_writer *self, FILE *trace, struct er
 
 static void on_checked_event(struct event_sink *sink, const struct event *event) {
     struct path_writer *self = (struct path_writer *)sink;
-    trace_file_event(&self->trace, event);
+    trace_file_write_event(&self->trace, event);
     if (model_check_has_programs(self->check))
         print_program_event(self, event);
     else
@@ -309,14 +309,14 @@ enum err counterexample_replay(struct model_check *check, struct err_info *info)
 
     self->checked_sink.put = on_checked_event;
     self->check = check;
-    self->steps = text_init(check->steps, sizeof check->steps - sizeof truncation_note);
+    self->steps = text_init(check->steps_text, sizeof check->steps_text - sizeof truncation_note);
 
     FILE *trace = check->trace_path != NULL ? fopen(check->trace_path, "we") : NULL;
     const enum err err = model_check_has_programs(check) ? replay_programs(self, trace, info)
                                                          : replay_election(self, trace, info);
     check->has_trace = trace != NULL && fclose(trace) == 0 && self->trace.write_errno == 0;
     if (self->steps.truncated)
-        text_copy(check->steps + self->steps.length, sizeof truncation_note, truncation_note);
+        text_copy(check->steps_text + self->steps.length, sizeof truncation_note, truncation_note);
 
     free(self);
     return err;

@@ -30,27 +30,27 @@
 #include "runtime/program/node_protocol.h"
 
 /* The fault budget has four bits per kind of fault; these are the units. */
-enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };
+enum { KILL_UNIT = 1, LOSS_UNIT = 1 << 4, DUPLICATE_UNIT = 1 << 8, RESIGN_UNIT = 1 << 12 };
 
 /* The entry of a term holds three sets of nodes, which begin at these bits. */
 enum {
-    LED = 0, /* reported leading in the term */
+    LED_SHIFT = 0, /* reported leading in the term */
     /* Crashed before reporting it; without terms: sent a message. */
-    MAY_HAVE_LED = EXPLORE_NODES_MAX,
-    FOLLOWED = 2 * EXPLORE_NODES_MAX, /* followed in the term before having led */
+    MAY_HAVE_LED_SHIFT = EXPLORE_NODES_MAX,
+    FOLLOWED_SHIFT = 2 * EXPLORE_NODES_MAX, /* followed in the term before having led */
     NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1,
 };
-_Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
+_Static_assert(FOLLOWED_SHIFT + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
-/* PARALLEL_MIN: smaller BFS levels are expanded by one thread.
+/* PARALLEL_MIN_STATES: smaller BFS levels are expanded by one thread.
  * PERMUTATIONS_MAX: the factorial of EXPLORE_NODES_MAX.
  * ANY_MOVE: a value of `violated` that matches every move. */
-enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120, ANY_MOVE = PROPERTY_COUNT + 1 };
+enum { PARALLEL_MIN_STATES = 8192, PERMUTATIONS_MAX = 120, ANY_MOVE = PROPERTY_COUNT + 1 };
 enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* per state; below successors_max */
 
 /* The expansion of one state. */
 struct expander {
-    struct scope scope;
+    struct move_scope scope;
     const uint16_t *state;
     uint16_t *next; /* the state after the current move */
     struct successors *out;
@@ -75,8 +75,9 @@ static unsigned faults_left(const struct explorer *self, const uint16_t *state, 
 /* Returns the initial fault budget, packed as in a state. */
 static uint16_t initial_budget(const struct explorer *self) {
     const uint8_t *bound = self->check->config.bound;
-    return (uint16_t)(bound[BOUND_KILLS] * KILL + bound[BOUND_LOSSES] * LOSS +
-                      bound[BOUND_DUPLICATES] * DUPLICATE + bound[BOUND_RESIGNS] * RESIGN);
+    return (uint16_t)(bound[BOUND_KILLS] * KILL_UNIT + bound[BOUND_LOSSES] * LOSS_UNIT +
+                      bound[BOUND_DUPLICATES] * DUPLICATE_UNIT +
+                      bound[BOUND_RESIGNS] * RESIGN_UNIT);
 }
 
 int model_fault_count(const struct explorer *self, const uint16_t *state) {
@@ -95,39 +96,39 @@ int model_fault_count(const struct explorer *self, const uint16_t *state) {
 static void dequeue_message(const struct explorer *self, uint16_t *state,
                             const struct action *action) {
     uint16_t *link = state + model_link_offset(self, action->from, action->node);
-    for (int i = 1; i < self->channel; i++)
+    for (int i = 1; i < self->link_capacity; i++)
         link[i - 1] = link[i];
-    link[self->channel - 1] = 0;
+    link[self->link_capacity - 1] = 0;
 }
 
 /* Enqueues the messages that the action's outcome sends.  A message is dropped if its link is full
  * or already ends with the same message. */
-static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
-                                  const struct action *action) {
-    const struct step *step = &self->cache.step[action->step];
+static struct lost_sends enqueue_sends(const struct explorer *self, uint16_t *state,
+                                       const struct action *action) {
+    const struct cached_step *step = &self->cache.step[action->step];
     const uint64_t done = step->outcome[action->outcome].done_mask;
     struct lost_sends lost = { 0 };
 
-    for (const struct send *send = step->send; send < step->send + step->send_count; send++) {
+    for (const struct step_send *send = step->send; send < step->send + step->send_count; send++) {
         if ((done >> send->bit & 1) == 0)
             continue;
 
         uint16_t *link = state + model_link_offset(self, action->node, send->to);
         int count = 0;
-        while (count < self->channel && link[count] != 0)
+        while (count < self->link_capacity && link[count] != 0)
             count++;
         const bool repeated = count > 0 && link[count - 1] == send->body;
 
-        if (!repeated && count < self->channel) {
+        if (!repeated && count < self->link_capacity) {
             link[count] = send->body;
             continue;
         }
 
         lost.all |= UINT64_C(1) << send->bit;
         lost.repeated |= (uint64_t)repeated << send->bit;
-        /* Only a second, slower search sets tracks_full, since the flag adds states. */
-        if (!repeated && self->tracks_full)
-            state[self->full_offset] = 1;
+        /* Only a second, slower search sets tracks_overflow, since the flag adds states. */
+        if (!repeated && self->tracks_overflow)
+            state[self->overflow_offset] = 1;
     }
 
     return lost;
@@ -137,11 +138,11 @@ struct lost_sends model_lost_sends(const struct explorer *self, const uint16_t *
                                    struct action action) {
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
     if (before != NULL)
-        memcpy(state, before, (size_t)self->length * sizeof *state);
+        memcpy(state, before, (size_t)self->state_length * sizeof *state);
     /* The delivered message makes space first; a duplicated one stays on its link. */
     if (action.kind == ACTION_DELIVER)
         dequeue_message(self, state, &action);
-    return send_all(self, state, &action);
+    return enqueue_sends(self, state, &action);
 }
 
 /* ---- invariants ---- */
@@ -166,13 +167,13 @@ static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t 
     unsigned sets = state[at] | state[none];
     for (int i = self->terms_offset; at == none && i < none; i++)
         sets |= state[i];
-    return ((sets >> LED | sets >> MAY_HAVE_LED) >> node & 1) != 0;
+    return ((sets >> LED_SHIFT | sets >> MAY_HAVE_LED_SHIFT) >> node & 1) != 0;
 }
 
 /* Records in the term's entry that the action's node leads, or which node it follows.  Returns true
  * if it is the second leader of the term, which violates election safety. */
 static bool record_leader(struct explorer *self, uint16_t *state, const struct action *action) {
-    const struct step *step = &self->cache.step[action->step];
+    const struct cached_step *step = &self->cache.step[action->step];
     const int at = term_offset(self, step->term);
     const unsigned node_bit = 1u << action->node;
     const bool is_complete = action->outcome == 0;
@@ -180,14 +181,15 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
     /* Without terms, any message may be a leadership claim, so following its sender is valid. */
     if (step->term == TERM_NONE && step->outcome[action->outcome].send_count > 0 &&
         (state[at] & node_bit) == 0 && is_checked(self, PROPERTY_KNOWN_LEADER))
-        state[at] = (uint16_t)((state[at] & ~(node_bit << FOLLOWED)) | node_bit << MAY_HAVE_LED);
+        state[at] = (uint16_t)((state[at] & ~(node_bit << FOLLOWED_SHIFT)) |
+                               node_bit << MAY_HAVE_LED_SHIFT);
 
     if (step->is_leader && (state[at] & node_bit) == 0) {
         /* The node has not reported leading in this term, or crashed first, but others may have
          * received its messages. */
         if (!is_complete || !step->reports_leading) {
             if (is_complete || step->outcome[action->outcome].send_count > 0)
-                state[at] |= node_bit << MAY_HAVE_LED;
+                state[at] |= node_bit << MAY_HAVE_LED_SHIFT;
             return false;
         }
 
@@ -197,8 +199,9 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
         /* LED is 0, so no shift is needed.  Leaders without terms cannot violate election
          * safety. */
         const bool second = (state[at] & NODE_SET_MASK) != 0 && step->term != TERM_NONE;
-        state[at] =
-            (uint16_t)((state[at] & ~(node_bit << MAY_HAVE_LED | node_bit << FOLLOWED)) | node_bit);
+        state[at] = (uint16_t)((state[at] &
+                                ~(node_bit << MAY_HAVE_LED_SHIFT | node_bit << FOLLOWED_SHIFT)) |
+                               node_bit);
         if (second && is_checked(self, PROPERTY_ELECTION_SAFETY))
             return true;
     }
@@ -207,7 +210,7 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
     if (is_complete && step->followed_leader != NODE_NONE &&
         is_checked(self, PROPERTY_KNOWN_LEADER) &&
         !has_led(self, state, step->followed_leader, at)) {
-        state[at] |= 1u << step->followed_leader << FOLLOWED;
+        state[at] |= 1u << step->followed_leader << FOLLOWED_SHIFT;
     }
 
     return false;
@@ -216,9 +219,9 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
 /* Returns true if a message is in flight or may have been lost: a link overflowed, or a crash or
  * loss occurred (the budget units below DUPLICATE). */
 static bool may_have_pending_message(const struct explorer *self, const uint16_t *state) {
-    bool is_pending = state[self->full_offset] != 0 ||
-                      (initial_budget(self) - state[self->budget_offset]) % DUPLICATE > 0;
-    for (int i = self->links_offset; i < self->length; i++)
+    bool is_pending = state[self->overflow_offset] != 0 ||
+                      (initial_budget(self) - state[self->budget_offset]) % DUPLICATE_UNIT > 0;
+    for (int i = self->links_offset; i < self->state_length; i++)
         is_pending |= state[i] != 0;
     return is_pending;
 }
@@ -230,7 +233,7 @@ static bool cannot_be_elected(const struct explorer *self, const uint16_t *state
                               int at) {
     if (at == self->links_offset - 1)
         return self->cache.local[state[node]].reported.term == TERM_NONE;
-    return (state[at] >> LED & NODE_SET_MASK) != 0;
+    return (state[at] >> LED_SHIFT & NODE_SET_MASK) != 0;
 }
 
 /* Returns true if the known-leader property is violated: a node is followed in a term in which it
@@ -239,7 +242,7 @@ static bool cannot_be_elected(const struct explorer *self, const uint16_t *state
 static bool violates_known_leader(const struct explorer *self, const uint16_t *before,
                                   uint16_t *state, const struct action *action, uint32_t term) {
     for (int at = self->terms_offset; at < self->links_offset; at++) {
-        const unsigned followed = state[at] >> FOLLOWED;
+        const unsigned followed = state[at] >> FOLLOWED_SHIFT;
         for (uint8_t leader = 0; followed >> leader != 0; leader++) {
             if ((followed >> leader & 1) == 0)
                 continue;
@@ -272,7 +275,7 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
             if (is_refuted && !is_exempt && !has_led(self, state, leader, at))
                 return true;
             if (settled)
-                state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);
+                state[at] &= (uint16_t) ~(1u << leader << FOLLOWED_SHIFT);
         }
     }
 
@@ -284,13 +287,13 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
 /* Copies the current state to self->next and returns the copy. */
 static inline uint16_t *begin_move(const struct expander *self) {
     return memcpy(self->next, self->state,
-                  (size_t)self->scope.explorer->length * sizeof *self->next);
+                  (size_t)self->scope.explorer->state_length * sizeof *self->next);
 }
 
 /* Returns true if this move replaces the random walk's current pick.  Priority, from highest: a
  * violation, the preferred class, a message, a wake or restart, a fault.  Ties are broken
  * randomly. */
-static bool wins_draw(struct expander *self, const struct action *action) {
+static bool wins_random_choice(struct expander *self, const struct action *action) {
     enum { FAULT, NODE_MOVE, LINK_MOVE, PREFERRED, VIOLATION };
     const int budget = self->scope.explorer->budget_offset;
     uint32_t move_class = action->from == NODE_NONE ? NODE_MOVE : LINK_MOVE;
@@ -299,7 +302,7 @@ static bool wins_draw(struct expander *self, const struct action *action) {
     /* scope.preferred_class is random for each step: FAULT, NODE_MOVE, or higher. */
     if (move_class == self->scope.preferred_class)
         move_class = PREFERRED;
-    if (action->violated != PROPERTY_COUNT)
+    if (action->violated_property != PROPERTY_COUNT)
         move_class = VIOLATION;
 
     /* Rank 0 is reserved for "no move". */
@@ -314,13 +317,13 @@ static bool wins_draw(struct expander *self, const struct action *action) {
 static void end_move(struct expander *self, const struct action *action) {
     struct explorer *explorer = self->scope.explorer;
     struct successors *out = self->out;
-    const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
-    if (out->next != NULL && action->violated != PROPERTY_COUNT) {
+    const uint16_t bytes = (uint16_t)((size_t)explorer->state_length * sizeof *self->next);
+    if (out->items != NULL && action->violated_property != PROPERTY_COUNT) {
         if (self->scope.uses_sets && out->violation_rank != 0)
             return; /* one is enough */
         /* The lowest rank is reported: the first property, and then the fewest faults. */
-        const uint32_t rank =
-            (action->violated + 1u) << 8 | (uint32_t)model_fault_count(explorer, self->next);
+        const uint32_t rank = (action->violated_property + 1u) << 8 |
+                              (uint32_t)model_fault_count(explorer, self->next);
         if (out->violation_rank == 0 || rank < out->violation_rank)
             out->violation_rank = rank;
 
@@ -330,10 +333,10 @@ static void end_move(struct expander *self, const struct action *action) {
     }
 
     /* The requested move has already been found. */
-    if (out->next == NULL && self->found == NULL)
+    if (out->items == NULL && self->found == NULL)
         return;
     /* With message sets, skip stuttering moves, and fail if there are too many moves. */
-    if (action->violated == PROPERTY_COUNT && action->step != 0 && self->scope.uses_sets) {
+    if (action->violated_property == PROPERTY_COUNT && action->step != 0 && self->scope.uses_sets) {
         if (memcmp(self->next, self->state, bytes) == 0)
             return;
         self->has_cache_miss |= ++self->moves > SET_MOVES_MAX;
@@ -341,28 +344,28 @@ static void end_move(struct expander *self, const struct action *action) {
             return;
     }
 
-    const struct local *local = &explorer->cache.local[self->next[action->node]];
-    if (self->scope.is_guided && action->violated == PROPERTY_COUNT && !local->is_on_path)
+    const struct local_state *local = &explorer->cache.local[self->next[action->node]];
+    if (self->scope.is_guided && action->violated_property == PROPERTY_COUNT && !local->is_on_path)
         return;
 
     /* The search expects the new state at the end of its buffer, at states + used. */
-    uint16_t *chosen = (uint16_t *)(out->states + out->used);
+    uint16_t *chosen = (uint16_t *)(out->states + out->used_bytes);
     if (self->scope.uses_symmetry)
         (void)model_symmetry_canonicalize(explorer, self->next, chosen);
     else
         memcpy(chosen, self->next, bytes);
 
-    if (out->next != NULL) {
+    if (out->items != NULL) {
         successors_add(out, (struct successor){ .bytes = bytes });
         return;
     }
 
-    bool matches = self->violated == ANY_MOVE || self->violated == action->violated;
+    bool matches = self->violated == ANY_MOVE || self->violated == action->violated_property;
     if (self->filter != NULL)
         matches &= self->filter->kind == action->kind && self->filter->outcome == action->outcome;
     if (self->fingerprint != 0)
         matches &= self->fingerprint == search_fingerprint(chosen, bytes);
-    if (self->scope.rng != NULL ? !wins_draw(self, action) : !matches)
+    if (self->scope.rng != NULL ? !wins_random_choice(self, action) : !matches)
         return;
 
     self->found->action = *action;
@@ -393,7 +396,8 @@ static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t in
                                       timed_now_ms(self->scope.explorer, self->state), input };
     uint32_t step = cache_lookup(cache, query);
     if (step == 0 && self->is_exclusive)
-        step = cache_step(cache, query, self->scope.uses_sets ? QUERY_SPECULATIVE : QUERY_REAL);
+        step =
+            cache_step(cache, query, self->scope.uses_sets ? QUERY_SPECULATIVE : QUERY_REACHABLE);
     if (self->scope.uses_sets && step != 0 && cache->step[step].is_invalid)
         step = 0;
 
@@ -402,7 +406,7 @@ static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t in
 }
 
 /* With message sets: adds a message to its link in self->next, and counts it if it is new there. */
-static inline void add_message(struct expander *self, uint8_t from, struct send send) {
+static inline void add_message(struct expander *self, uint8_t from, struct step_send send) {
     struct explorer *explorer = self->scope.explorer;
     uint16_t *set = self->next + model_link_offset(explorer, from, send.to);
     const uint16_t with = cache_set_with(&explorer->cache, *set, send.body, self->is_exclusive);
@@ -413,14 +417,14 @@ static inline void add_message(struct expander *self, uint8_t from, struct send 
 
 /* Charges a crash to the budget in `state`.  The caller sets the node's local state. */
 static void count_crash(const struct explorer *self, uint16_t *state, uint8_t node) {
-    state[self->budget_offset] -= KILL;
+    state[self->budget_offset] -= KILL_UNIT;
     if (self->crashes_offset != 0)
         state[self->crashes_offset + node]++;
 }
 
 /* Clears the crash counts of nodes that can never restart again, to merge states. */
-static void forget_crashes(const struct explorer *self, uint16_t *state) {
-    if (self->crashes_offset == 0 || faults_left(self, state, KILL) > 0)
+static void clear_crash_counts(const struct explorer *self, uint16_t *state) {
+    if (self->crashes_offset == 0 || faults_left(self, state, KILL_UNIT) > 0)
         return;
     for (int node = 0; node < self->nodes; node++) {
         if (self->cache.local[state[node]].is_alive)
@@ -428,7 +432,7 @@ static void forget_crashes(const struct explorer *self, uint16_t *state) {
     }
 }
 
-static bool is_noop(const struct explorer *self, const struct step *step) {
+static bool is_noop(const struct explorer *self, const struct cached_step *step) {
     const bool sets_time =
         step->wake_ms != DURATION_UNCHANGED || step->lease_ms != DURATION_UNCHANGED;
     return step->outcome[0].local == step->local && step->outcome[0].done_mask == 0 &&
@@ -444,13 +448,14 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
     if (action.step == 0)
         return;
 
-    const struct step *step = &explorer->cache.step[action.step];
+    const struct cached_step *step = &explorer->cache.step[action.step];
     if (step->is_invalid ||
         (step->term_decreases && is_checked(explorer, PROPERTY_VOTE_AND_TERM))) {
         /* A fault-free search ignores invalid responses. */
         if (fault_free && step->is_invalid)
             return;
-        action.violated = step->is_invalid ? PROPERTY_NODE_PROTOCOL : PROPERTY_VOTE_AND_TERM;
+        action.violated_property =
+            step->is_invalid ? PROPERTY_NODE_PROTOCOL : PROPERTY_VOTE_AND_TERM;
         (void)begin_move(self);
         end_move(self, &action);
         return;
@@ -462,7 +467,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         if (fault_free)
             return;
 
-        action.violated = PROPERTY_KNOWN_LEADER;
+        action.violated_property = PROPERTY_KNOWN_LEADER;
         if (violates_known_leader(explorer, self->state, begin_move(self), &action, step->term))
             end_move(self, &action);
         return;
@@ -473,7 +478,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         return;
 
     const bool crashes =
-        has_fault_budget(self, KILL) && !explorer->check->config.has_atomic_responses;
+        has_fault_budget(self, KILL_UNIT) && !explorer->check->config.has_atomic_responses;
     for (const uint32_t count = crashes ? step->outcome_count : 1; action.outcome < count;
          action.outcome++) {
         const struct step_outcome *outcome = &step->outcome[action.outcome];
@@ -481,22 +486,23 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         if (action.kind == ACTION_DELIVER)
             dequeue_message(explorer, next, &action);
         if (action.kind == ACTION_DUPLICATE)
-            next[explorer->budget_offset] -= DUPLICATE;
+            next[explorer->budget_offset] -= DUPLICATE_UNIT;
         if (action.kind == ACTION_RESIGN)
-            next[explorer->budget_offset] -= RESIGN;
+            next[explorer->budget_offset] -= RESIGN_UNIT;
         if (action.kind == ACTION_INJECT)
             next[explorer->injections_offset]--;
         if (action.outcome > 0)
             count_crash(explorer, next, action.node);
         next[action.node] = outcome->local;
-        forget_crashes(explorer, next);
+        clear_crash_counts(explorer, next);
         const bool overlaps =
             explorer->now_offset != 0 && timed_apply_step(explorer, next, action.node, step);
         /* With message sets, sending any message of a response sends them all. */
         for (int i = 0; self->scope.uses_sets && outcome->send_count > 0 && i < step->send_count;
              i++)
             add_message(self, action.node, step->send[i]);
-        const uint64_t lost = self->scope.uses_sets ? 0 : send_all(explorer, next, &action).all;
+        const uint64_t lost =
+            self->scope.uses_sets ? 0 : enqueue_sends(explorer, next, &action).all;
         if (lost != 0)
             self->out->overflows += (uint64_t)__builtin_popcountll(lost);
 
@@ -507,15 +513,15 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
             !exceeds_term_bound(explorer, term, explorer->check->config.highest_term))
             explorer->has_seen_leader = true;
         if (fault_free)
-            action.violated = step->is_leader ? PROPERTY_RECOVERY : PROPERTY_COUNT;
+            action.violated_property = step->is_leader ? PROPERTY_RECOVERY : PROPERTY_COUNT;
         else if (record_leader(explorer, next, &action))
-            action.violated = PROPERTY_ELECTION_SAFETY;
+            action.violated_property = PROPERTY_ELECTION_SAFETY;
         else if (overlaps && is_checked(explorer, PROPERTY_SINGLE_LEADER))
-            action.violated = PROPERTY_SINGLE_LEADER;
+            action.violated_property = PROPERTY_SINGLE_LEADER;
         else if (violates_known_leader(explorer, self->state, next, &action, term))
-            action.violated = PROPERTY_KNOWN_LEADER;
+            action.violated_property = PROPERTY_KNOWN_LEADER;
         else
-            action.violated = PROPERTY_COUNT;
+            action.violated_property = PROPERTY_COUNT;
         end_move(self, &action);
     }
 }
@@ -528,39 +534,39 @@ static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) 
     if (body == 0)
         return;
 
-    struct action action = { ACTION_DELIVER, to, from, .violated = PROPERTY_COUNT };
+    struct action action = { ACTION_DELIVER, to, from, .violated_property = PROPERTY_COUNT };
     const bool alive = explorer->cache.local[self->state[to]].is_alive;
     if (self->scope.uses_sets) {
         const struct value_set *sets = explorer->cache.set;
         action.kind = ACTION_FROM_SET;
         for (uint16_t set = body; alive && set != 0; set = sets[set].rest)
-            apply_input(self, action, (uint32_t)from << 16 | sets[set].highest);
+            apply_input(self, action, (uint32_t)from << 16 | sets[set].max_value);
         return;
     }
 
     if (alive) {
         apply_input(self, action, (uint32_t)from << 16 | body);
         action.kind = ACTION_DUPLICATE;
-        if (has_fault_budget(self, DUPLICATE))
+        if (has_fault_budget(self, DUPLICATE_UNIT))
             apply_input(self, action, (uint32_t)from << 16 | body);
-        if (!has_fault_budget(self, LOSS))
+        if (!has_fault_budget(self, LOSS_UNIT))
             return;
     }
 
     action.kind = alive ? ACTION_LOSE : ACTION_DELIVER_TO_DOWN;
     dequeue_message(explorer, begin_move(self), &action);
     if (alive)
-        self->next[explorer->budget_offset] -= LOSS;
+        self->next[explorer->budget_offset] -= LOSS_UNIT;
     end_move(self, &action);
 }
 
 /* Generates the move that wakes a node with a pending timer, or restarts a node that is down. */
 static void expand_node(struct expander *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
-    const struct local *local = &explorer->cache.local[self->state[node]];
-    struct action action = { ACTION_WAKE, node, NODE_NONE, .violated = PROPERTY_COUNT };
+    const struct local_state *local = &explorer->cache.local[self->state[node]];
+    struct action action = { ACTION_WAKE, node, NODE_NONE, .violated_property = PROPERTY_COUNT };
     if (local->has_timer &&
-        (explorer->now_offset == 0 || timed_is_due(explorer, self->state, node)))
+        (explorer->now_offset == 0 || timed_timer_is_due(explorer, self->state, node)))
         apply_input(self, action, INPUT_WAKE);
     if (local->is_alive)
         return;
@@ -575,22 +581,24 @@ static void expand_node(struct expander *self, uint8_t node) {
 /* Generates the move in which a node crashes between two responses. */
 static void expand_kill(struct expander *self, uint8_t node) {
     struct explorer *explorer = self->scope.explorer;
-    if (!has_fault_budget(self, KILL) || !explorer->cache.local[self->state[node]].is_alive)
+    if (!has_fault_budget(self, KILL_UNIT) || !explorer->cache.local[self->state[node]].is_alive)
         return;
 
     uint16_t *next = begin_move(self);
     next[node] = cache_after_crash(&explorer->cache, self->state[node]);
     count_crash(explorer, next, node);
-    forget_crashes(explorer, next);
+    clear_crash_counts(explorer, next);
     if (explorer->now_offset != 0)
         (void)timed_apply_step(explorer, next, node, NULL);
-    end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .violated = PROPERTY_COUNT });
+    end_move(self,
+             &(struct action){ ACTION_KILL, node, NODE_NONE, .violated_property = PROPERTY_COUNT });
 }
 
 static void expand_resign(struct expander *self, uint8_t node) {
-    const struct local *local = &self->scope.explorer->cache.local[self->state[node]];
-    const struct action action = { ACTION_RESIGN, node, NODE_NONE, .violated = PROPERTY_COUNT };
-    if (has_fault_budget(self, RESIGN) && reported_is_leader(&local->reported))
+    const struct local_state *local = &self->scope.explorer->cache.local[self->state[node]];
+    const struct action action = { ACTION_RESIGN, node, NODE_NONE,
+                                   .violated_property = PROPERTY_COUNT };
+    if (has_fault_budget(self, RESIGN_UNIT) && reported_is_leader(&local->reported))
         apply_input(self, action, INPUT_RESIGN_REQUEST);
 }
 
@@ -611,7 +619,8 @@ static void expand_wait(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     if (explorer->now_offset != 0 &&
         timed_advance(explorer, begin_move(self), self->scope.allows_any_delay))
-        end_move(self, &(struct action){ ACTION_WAIT, 0, NODE_NONE, .violated = PROPERTY_COUNT });
+        end_move(self, &(struct action){ ACTION_WAIT, 0, NODE_NONE,
+                                         .violated_property = PROPERTY_COUNT });
 }
 
 /* ---- message sets ----
@@ -632,21 +641,21 @@ static void expand_wait(struct expander *self) {
  *  - So are stale messages: those that some cached step sends to the node in a term below its own.
  */
 
-void model_start_sets(struct explorer *self) {
+void model_switch_to_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
     uint16_t *start = self->path->state;
     self->check->uses_sets = true;
-    self->tried_sets = true;
+    self->has_tried_sets = true;
     if (self->symmetry != NULL)
-        (void)model_symmetry_holds(self); /* also caches the images of all steps */
+        (void)model_symmetry_verify(self); /* also caches the images of all steps */
     memset(start + self->links_offset, 0,
-           (size_t)(self->length - self->links_offset) * sizeof *start);
+           (size_t)(self->state_length - self->links_offset) * sizeof *start);
 
-    for (const struct step *step = cache->step + 1; step <= cache->step + cache->step_count;
+    for (const struct cached_step *step = cache->step + 1; step <= cache->step + cache->step_count;
          step++) {
         const uint8_t from = cache->local[step->local].node;
         for (int i = 0; i < step->send_count && !step->is_invalid; i++) {
-            const struct send send = step->send[i];
+            const struct step_send send = step->send[i];
             uint16_t *link = start + model_link_offset(self, from, send.to);
             uint16_t *stale = self->stale_sets[from * self->nodes + send.to];
             if (step->input == INPUT_INIT + 1)
@@ -662,7 +671,7 @@ void model_start_sets(struct explorer *self) {
 /* With message sets: adds what a node sends on this input, if its local state stays as it is. */
 static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
     const uint32_t number = step_for(self, node, input);
-    const struct step *step = &self->scope.explorer->cache.step[number];
+    const struct cached_step *step = &self->scope.explorer->cache.step[number];
     if (number == 0 || step->send_count == 0 || step->outcome[0].local != self->state[node])
         return;
     for (int i = 0; i < step->send_count; i++)
@@ -680,7 +689,7 @@ static bool saturate_sets(struct expander *self) {
     for (uint32_t before = UINT32_MAX; self->added != before && !self->has_cache_miss;) {
         before = self->added;
         for (uint8_t to = 0; to < explorer->nodes; to++) {
-            const struct local *local = &explorer->cache.local[self->state[to]];
+            const struct local_state *local = &explorer->cache.local[self->state[to]];
             const uint32_t term = term_number(local->reported.term);
             if (local->has_timer)
                 add_replies(self, to, INPUT_WAKE);
@@ -691,11 +700,12 @@ static bool saturate_sets(struct expander *self) {
                  * messages. */
                 uint16_t set = term > EXPLORE_TERMS_MAX ? 0 : stale[term];
                 for (; set != 0; set = sets[set].rest)
-                    add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
+                    add_message(self, from,
+                                (struct step_send){ .to = to, .body = sets[set].max_value });
 
                 set = local->is_alive ? next[model_link_offset(explorer, from, to)] : 0;
                 for (; set != 0; set = sets[set].rest)
-                    add_replies(self, to, (uint32_t)from << 16 | sets[set].highest);
+                    add_replies(self, to, (uint32_t)from << 16 | sets[set].max_value);
             }
         }
     }
@@ -703,7 +713,7 @@ static bool saturate_sets(struct expander *self) {
     if (self->added == 0 || self->has_cache_miss)
         return self->has_cache_miss;
 
-    end_move(self, &(struct action){ .violated = PROPERTY_COUNT });
+    end_move(self, &(struct action){ .violated_property = PROPERTY_COUNT });
     return true;
 }
 
@@ -716,7 +726,7 @@ static void expand_all(struct expander *self) {
     if (self->scope.uses_sets && saturate_sets(self))
         return;
 
-    for (uint8_t node = 0; node < explorer->nodes && has_fault_budget(self, KILL); node++)
+    for (uint8_t node = 0; node < explorer->nodes && has_fault_budget(self, KILL_UNIT); node++)
         expand_kill(self, node);
 
     for (uint8_t from = 0; from < explorer->nodes; from++) {
@@ -726,7 +736,7 @@ static void expand_all(struct expander *self) {
 
     for (uint8_t node = 0; node < explorer->nodes; node++)
         expand_node(self, node);
-    for (uint8_t node = 0; node < explorer->nodes && has_fault_budget(self, RESIGN); node++)
+    for (uint8_t node = 0; node < explorer->nodes && has_fault_budget(self, RESIGN_UNIT); node++)
         expand_resign(self, node);
     for (uint8_t message = 0; message < explorer->check->config.message_count; message++) {
         for (uint8_t node = 0; node < explorer->nodes; node++)
@@ -736,10 +746,10 @@ static void expand_all(struct expander *self) {
     expand_wait(self);
 }
 
-bool model_apply(const struct scope *scope, struct transition *at, struct action action) {
+bool model_apply(const struct move_scope *scope, struct transition *at, struct action action) {
     /* Generate only the moves with the same input as `action`, to avoid extra queries. */
     uint16_t before[STATE_LENGTH_MAX], next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
-    memcpy(before, at->state, (size_t)scope->explorer->length * sizeof *before);
+    memcpy(before, at->state, (size_t)scope->explorer->state_length * sizeof *before);
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = { *scope, before, next, &none, .is_exclusive = true, .found = at };
     self.filter = &action;
@@ -760,7 +770,7 @@ bool model_apply(const struct scope *scope, struct transition *at, struct action
     return self.found == NULL;
 }
 
-bool model_find_move(const struct scope *scope, struct transition *at, uint8_t violated,
+bool model_find_move(const struct move_scope *scope, struct transition *at, uint8_t violated,
                      uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
@@ -777,9 +787,9 @@ bool model_find_move(const struct scope *scope, struct transition *at, uint8_t v
 
 bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost) {
-    const struct scope fault_free = { .explorer = explorer,
-                                      .is_fault_free = true,
-                                      .max_term = UINT32_MAX };
+    const struct move_scope fault_free = { .explorer = explorer,
+                                           .is_fault_free = true,
+                                           .max_term = UINT32_MAX };
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = {
@@ -797,11 +807,11 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
 
 /* If `needed`, appends `count` entries to the state layout and returns their offset; else returns
  * 0. */
-static int add_part(struct explorer *self, bool needed, int count) {
+static int add_layout_part(struct explorer *self, bool needed, int count) {
     if (!needed)
         return 0;
-    self->length += count;
-    return self->length - count;
+    self->state_length += count;
+    return self->state_length - count;
 }
 
 /* Sets the offsets of the parts of a state.  All per-node parts precede the budget. */
@@ -809,32 +819,34 @@ static void compute_layout(struct explorer *self) {
     const struct explore_config *config = &self->check->config;
     const bool timed = self->check->method.is_timed;
     self->nodes = config->elect.nodes;
-    self->channel = config->channel;
+    self->link_capacity = config->queue_capacity;
     self->entries_per_term = self->cache.has_named_terms ? self->nodes + 1 : 1;
 
-    self->length = self->nodes;
-    self->crashes_offset = add_part(self, config->bound[BOUND_KILLS] > 1, self->nodes);
-    self->wakes_offset = add_part(self, timed, self->nodes);
-    self->leases_offset = add_part(self, timed, self->nodes);
-    self->slow_offset = add_part(self, timed, self->nodes);
-    self->budget_offset = add_part(self, true, 1);
-    self->full_offset = add_part(self, true, 1);
-    self->injections_offset = add_part(self, config->message_count > 0, 1);
-    self->late_offset = add_part(self, timed, 1);
-    self->now_offset = add_part(self, timed, 1);
+    self->state_length = self->nodes;
+    self->crashes_offset = add_layout_part(self, config->bound[BOUND_KILLS] > 1, self->nodes);
+    self->wakes_offset = add_layout_part(self, timed, self->nodes);
+    self->leases_offset = add_layout_part(self, timed, self->nodes);
+    self->slow_offset = add_layout_part(self, timed, self->nodes);
+    self->budget_offset = add_layout_part(self, true, 1);
+    self->overflow_offset = add_layout_part(self, true, 1);
+    self->injections_offset = add_layout_part(self, config->message_count > 0, 1);
+    self->late_offset = add_layout_part(self, timed, 1);
+    self->now_offset = add_layout_part(self, timed, 1);
     /* The terms from 0 to the highest, and one entry for no term. */
     self->terms_offset =
-        add_part(self, true, (config->highest_term + 1) * self->entries_per_term + 1);
-    self->links_offset = add_part(self, true, self->nodes * self->nodes * self->channel);
+        add_layout_part(self, true, (config->highest_term + 1) * self->entries_per_term + 1);
+    self->links_offset =
+        add_layout_part(self, true, self->nodes * self->nodes * self->link_capacity);
 }
 
-bool model_start(struct explorer *self, struct transition *out) {
+bool model_init(struct explorer *self, struct transition *out) {
     const struct explore_config *config = &self->check->config;
     struct cache *cache = &self->cache;
     compute_layout(self);
 
     struct action *action = &out->action;
-    *out = (struct transition){ .action = { .kind = ACTION_REVIVE, .violated = PROPERTY_COUNT } };
+    *out = (struct transition){ .action = { .kind = ACTION_REVIVE,
+                                            .violated_property = PROPERTY_COUNT } };
     out->state[self->budget_offset] = initial_budget(self);
     if (self->injections_offset != 0)
         out->state[self->injections_offset] = config->max_injections;
@@ -846,34 +858,34 @@ bool model_start(struct explorer *self, struct transition *out) {
         if (action->step == 0)
             return false;
 
-        const struct step *step = &cache->step[action->step];
+        const struct cached_step *step = &cache->step[action->step];
         if (step->is_invalid)
-            action->violated = PROPERTY_NODE_PROTOCOL;
+            action->violated_property = PROPERTY_NODE_PROTOCOL;
         /* If terms turn out to have names, the caller starts again with a layout that has them. */
         if (step->is_invalid || (cache->has_named_terms && self->entries_per_term == 1))
             return false;
 
         if (exceeds_term_bound(self, step->term, config->highest_term)) {
-            return cache_fail(cache, ERR_USAGE,
-                              text_temp("%s begins in term %u: raise --set terms",
-                                        node_name(action->node), term_number(step->term)));
+            return cache_set_error(cache, ERR_USAGE,
+                                   text_temp("%s begins in term %u: raise --set terms",
+                                             node_name(action->node), term_number(step->term)));
         }
 
         out->state[action->node] = step->outcome[0].local;
-        (void)send_all(self, out->state, action);
+        (void)enqueue_sends(self, out->state, action);
         const bool overlaps =
             self->now_offset != 0 && timed_apply_step(self, out->state, action->node, step);
         if (record_leader(self, out->state, action))
-            action->violated = PROPERTY_ELECTION_SAFETY;
+            action->violated_property = PROPERTY_ELECTION_SAFETY;
         else if (overlaps && is_checked(self, PROPERTY_SINGLE_LEADER))
-            action->violated = PROPERTY_SINGLE_LEADER;
-        if (action->violated != PROPERTY_COUNT)
+            action->violated_property = PROPERTY_SINGLE_LEADER;
+        if (action->violated_property != PROPERTY_COUNT)
             return false;
     }
 
     if (violates_known_leader(self, NULL, out->state, action, TERM_NONE))
-        action->violated = PROPERTY_KNOWN_LEADER;
-    return action->violated == PROPERTY_COUNT;
+        action->violated_property = PROPERTY_KNOWN_LEADER;
+    return action->violated_property == PROPERTY_COUNT;
 }
 
 /* ---- symmetry reduction ----
@@ -884,7 +896,7 @@ bool model_start(struct explorer *self, struct transition *out) {
  * Raft nodes are interchangeable.  Nodes that rank each other by name or form a ring are not.
  */
 
-enum table { LOCALS, VALUES, SETS, TABLES };
+enum table { TABLE_LOCALS, TABLE_VALUES, TABLE_SETS, TABLE_COUNT };
 
 struct symmetry {
     int count; /* of permutations; the first is the identity */
@@ -896,8 +908,8 @@ struct symmetry {
     uint32_t verified_steps;
     bool is_refuted;
     /* Computed on demand; 0: not yet. */
-    uint16_t orbit[TABLES][CACHE_IDS_MAX + 1]; /* [table][number]: the lowest of its images */
-    uint16_t image[];                          /* [number][table][permutation] */
+    uint16_t orbit[TABLE_COUNT][CACHE_IDS_MAX + 1]; /* [table][number]: the lowest of its images */
+    uint16_t image[];                               /* [number][table][permutation] */
 };
 
 void model_symmetry_open(struct explorer *self) {
@@ -946,7 +958,7 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
     if (number == 0)
         return 0;
 
-    uint16_t *image = &symmetry->image[(TABLES * number + (int)table) * symmetry->count + p];
+    uint16_t *image = &symmetry->image[(TABLE_COUNT * number + (int)table) * symmetry->count + p];
     if (*image == 0)
         *image = compute_image(self, table, p, number);
     return *image;
@@ -955,15 +967,16 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
 /* Computes an image for image_of(), and interns it in the cache. */
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
-    if (table == VALUES)
+    if (table == TABLE_VALUES)
         return cache_intern_value(&self->cache, self->cache.value[number], to);
-    if (table == SETS) {
+    if (table == TABLE_SETS) {
         const struct value_set set = self->cache.set[number];
-        const uint16_t rest = image_of(self, SETS, p, set.rest);
-        return cache_set_with(&self->cache, rest, image_of(self, VALUES, p, set.highest), true);
+        const uint16_t rest = image_of(self, TABLE_SETS, p, set.rest);
+        return cache_set_with(&self->cache, rest, image_of(self, TABLE_VALUES, p, set.max_value),
+                              true);
     }
 
-    struct local local;
+    struct local_state local;
     memcpy(&local, &self->cache.local[number], sizeof local);
     local.node = to[local.node];
     if (local.reported.leader != NODE_NONE)
@@ -972,8 +985,8 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
     local.reported.view.voters.bits = set[local.reported.view.voters.bits];
     local.reported.view.next.bits = set[local.reported.view.next.bits];
 
-    local.memory = image_of(self, VALUES, p, local.memory);
-    local.stored = image_of(self, VALUES, p, local.stored);
+    local.memory = image_of(self, TABLE_VALUES, p, local.memory);
+    local.stored = image_of(self, TABLE_VALUES, p, local.stored);
     return cache_intern_local(&self->cache, &local);
 }
 
@@ -997,25 +1010,25 @@ static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_
 
 /* Returns true if outcome k of `other` is the image of outcome i of `step` under permutation p: it
  * has the renamed local state and the renamed messages, in the same order on each link. */
-static bool is_image(struct explorer *self, int p, const struct step *step, uint32_t i,
-                     const struct step *other, uint32_t k) {
+static bool is_image(struct explorer *self, int p, const struct cached_step *step, uint32_t i,
+                     const struct cached_step *other, uint32_t k) {
     const struct step_outcome *outcome = &step->outcome[i];
     uint64_t unmatched = other->outcome[k].done_mask;
     if (outcome->send_count != other->outcome[k].send_count)
         return false;
-    if (image_of(self, LOCALS, p, outcome->local) != other->outcome[k].local)
+    if (image_of(self, TABLE_LOCALS, p, outcome->local) != other->outcome[k].local)
         return false;
 
-    for (const struct send *send = step->send; send < step->send + step->send_count; send++) {
+    for (const struct step_send *send = step->send; send < step->send + step->send_count; send++) {
         if ((outcome->done_mask >> send->bit & 1) == 0)
             continue;
 
         const uint8_t to = self->symmetry->permutation[p].to[send->to];
         /* Find the first unmatched message of outcome k to the renamed receiver. */
-        const struct send *match = other->send, *end = match + other->send_count;
+        const struct step_send *match = other->send, *end = match + other->send_count;
         while (match < end && (match->to != to || (unmatched >> match->bit & 1) == 0))
             match++;
-        if (match == end || match->body != image_of(self, VALUES, p, send->body))
+        if (match == end || match->body != image_of(self, TABLE_VALUES, p, send->body))
             return false;
 
         unmatched &= ~(UINT64_C(1) << match->bit);
@@ -1028,12 +1041,12 @@ static bool is_image(struct explorer *self, int p, const struct step *step, uint
  * is the image of the original response. */
 static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     struct cache *cache = &self->cache;
-    const uint16_t local = image_of(self, LOCALS, p, cache->step[number].local);
+    const uint16_t local = image_of(self, TABLE_LOCALS, p, cache->step[number].local);
     uint32_t input = cache->step[number].input;
     /* Only a message has names in it. */
     if (input < INPUT_WAKE) {
         const uint32_t from = self->symmetry->permutation[p].to[input >> 16];
-        input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
+        input = from << 16 | image_of(self, TABLE_VALUES, p, (uint16_t)input);
     }
 
     /* The permuted input may be unreachable, so an invalid response refutes symmetry but is not a
@@ -1043,7 +1056,7 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     if (image == 0)
         return false;
 
-    const struct step *step = &cache->step[number], *other = &cache->step[image];
+    const struct cached_step *step = &cache->step[number], *other = &cache->step[image];
     if (other->is_invalid || other->outcome_count != step->outcome_count)
         return false;
     if (other->term_decreases != step->term_decreases)
@@ -1066,7 +1079,7 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     return true;
 }
 
-bool model_symmetry_holds(struct explorer *self) {
+bool model_symmetry_verify(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
     while (symmetry->verified_steps < self->cache.step_count && !symmetry->is_refuted) {
         if (self->cache.step[++symmetry->verified_steps].is_invalid)
@@ -1082,9 +1095,9 @@ bool model_symmetry_holds(struct explorer *self) {
 void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
     const struct permutation *permutation = &self->symmetry->permutation[p];
     const uint8_t *set = permutation->set;
-    const int nodes = self->nodes, channel = self->channel, links = self->links_offset;
+    const int nodes = self->nodes, channel = self->link_capacity, links = self->links_offset;
     for (int i = 0; i < nodes; i++)
-        out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
+        out[permutation->to[i]] = image_of(self, TABLE_LOCALS, p, state[i]);
 
     /* The other per-node parts.  The slow-link entries are sets of nodes. */
     for (int part = nodes; part < self->budget_offset; part += nodes) {
@@ -1101,12 +1114,12 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
         out[i] = set[sets & NODE_SET_MASK];
         if (sets <= NODE_SET_MASK)
             continue; /* the usual case */
-        out[i] |= set[sets >> MAY_HAVE_LED & NODE_SET_MASK] << MAY_HAVE_LED;
-        out[i] |= set[sets >> FOLLOWED] << FOLLOWED;
+        out[i] |= set[sets >> MAY_HAVE_LED_SHIFT & NODE_SET_MASK] << MAY_HAVE_LED_SHIFT;
+        out[i] |= set[sets >> FOLLOWED_SHIFT] << FOLLOWED_SHIFT;
     }
 
     const uint16_t *link = state + links;
-    const enum table table = self->check->uses_sets ? SETS : VALUES;
+    const enum table table = self->check->uses_sets ? TABLE_SETS : TABLE_VALUES;
     for (int i = 0; i < nodes * nodes; i++, link += channel) {
         uint16_t *image = out + permutation->link[i];
         for (int k = 0; k < channel; k++)
@@ -1117,13 +1130,13 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
 int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, uint16_t *out) {
     /* Sort the nodes by a name-independent hash.  On ties, choose the permutation that gives the
      * lexicographically lowest state. */
-    const int nodes = self->nodes, channel = self->channel;
+    const int nodes = self->nodes, channel = self->link_capacity;
     const uint16_t *link = state + self->links_offset;
-    const enum table table = self->check->uses_sets ? SETS : VALUES;
+    const enum table table = self->check->uses_sets ? TABLE_SETS : TABLE_VALUES;
     uint32_t hash[EXPLORE_NODES_MAX];
     /* The factors are arbitrary odd numbers that mix the bits; 16 is more than a link holds. */
     for (int i = 0; i < nodes; i++)
-        hash[i] = orbit_of(self, LOCALS, state[i]) * 0x9e3779b1u;
+        hash[i] = orbit_of(self, TABLE_LOCALS, state[i]) * 0x9e3779b1u;
 
     for (int from = 0; from < nodes; from++) {
         for (int to = 0; to < nodes; to++, link += channel) {
@@ -1148,12 +1161,12 @@ int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, ui
         model_symmetry_apply(self, p, state, chosen < 0 ? out : other);
         if (chosen >= 0) {
             /* NOLINTBEGIN(clang-analyzer-core.UndefinedBinaryOperatorResult): all is filled in */
-            while (at < self->length && other[at] == out[at])
+            while (at < self->state_length && other[at] == out[at])
                 at++;
-            if (at == self->length || other[at] > out[at])
+            if (at == self->state_length || other[at] > out[at])
                 continue;
             /* NOLINTEND(clang-analyzer-core.UndefinedBinaryOperatorResult) */
-            memcpy(out, other, (size_t)self->length * sizeof *other);
+            memcpy(out, other, (size_t)self->state_length * sizeof *other);
         }
 
         chosen = p;
@@ -1165,20 +1178,22 @@ int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, ui
 /* ---- search callbacks ---- */
 
 /* Emits the only initial state. */
-static void start(void *context, uint32_t index, struct successors *out) {
-    const struct scope *scope = context;
+static void add_initial_state(void *context, uint32_t index, struct successors *out) {
+    const struct move_scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
-    struct expander self = { .scope = *scope, .state = scope->start, .out = out, .next = next };
+    struct expander self = {
+        .scope = *scope, .state = scope->initial_state, .out = out, .next = next
+    };
     (void)index;
     (void)begin_move(&self);
-    end_move(&self, &(struct action){ .violated = PROPERTY_COUNT });
+    end_move(&self, &(struct action){ .violated_property = PROPERTY_COUNT });
 }
 
 /* Emits the successors of a state.  Programs can be queried only with exclusive access; on a cache
  * miss without it, EXPAND_RETRY_EXCLUSIVE asks the search to retry. */
-static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
-                             struct successors *out) {
-    const struct scope *scope = context;
+static enum expand_result expand(void *context, const uint8_t *state, size_t bytes,
+                                 bool is_exclusive, struct successors *out) {
+    const struct move_scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
     struct expander self = { *scope, (const uint16_t *)state, next, out,
                              .is_exclusive = is_exclusive };
@@ -1189,11 +1204,12 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     /* With exclusive access, a miss means that message sets grew too large or hit an invalid
      * response, or that the cache has failed.  program_check_run() then retries without sets. */
     if (self.has_cache_miss)
-        cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
+        cache_set_error(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
 
     /* Counted against the memory limit of the search. */
-    scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiescent.end;
-    if (scope->uses_symmetry && !model_symmetry_holds(scope->explorer))
+    scope->explorer->memory_bytes =
+        scope->explorer->cache.memory_bytes + scope->explorer->quiescent_states.end;
+    if (scope->uses_symmetry && !model_symmetry_verify(scope->explorer))
         return EXPAND_ABORT;
 
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
@@ -1201,26 +1217,26 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
 
 /* Precomputes all lazily cached data, so that worker threads only read.  Returns false after an
  * error. */
-static bool prepare(void *context) {
-    const struct scope *scope = context;
+static bool prepare_for_threads(void *context) {
+    const struct move_scope *scope = context;
     struct explorer *self = scope->explorer;
     struct cache *cache = &self->cache;
 
     for (uint32_t i = 1; i <= cache->local_count; i++) {
         (void)cache_after_crash(cache, (uint16_t)i);
         if (scope->uses_symmetry)
-            (void)orbit_of(self, LOCALS, (uint16_t)i);
+            (void)orbit_of(self, TABLE_LOCALS, (uint16_t)i);
     }
 
     for (uint32_t i = 1; scope->uses_symmetry && i <= cache->value_count; i++)
-        (void)orbit_of(self, VALUES, (uint16_t)i);
+        (void)orbit_of(self, TABLE_VALUES, (uint16_t)i);
     for (uint32_t i = 1; scope->uses_symmetry && i <= cache->set_count; i++)
-        (void)orbit_of(self, SETS, (uint16_t)i);
-    self->bytes = cache->bytes + self->quiescent.end;
+        (void)orbit_of(self, TABLE_SETS, (uint16_t)i);
+    self->memory_bytes = cache->memory_bytes + self->quiescent_states.end;
     return cache->err == ERR_NONE;
 }
 
-struct model model_for_search(struct scope *scope) {
+struct model model_for_search(struct move_scope *scope) {
     /* A state has at most one input for each link and node, and those of --tell.  successors_max
      * allows for each all outcomes twice (delivered, duplicated) and one move more (a loss or a
      * crash). */
@@ -1230,13 +1246,14 @@ struct model model_for_search(struct scope *scope) {
     return (struct model){ .context = scope,
                            .initial_state_count = 1,
                            .successors_max = inputs * (2 * OUTCOMES_MAX + 1),
-                           .bytes_max = (size_t)self->length * sizeof *scope->start,
-                           .parallel_min = PARALLEL_MIN,
-                           .finish_level =
+                           .state_bytes_max =
+                               (size_t)self->state_length * sizeof *scope->initial_state,
+                           .parallel_min_states = PARALLEL_MIN_STATES,
+                           .finishes_level =
                                /* Otherwise any violation will do. */
                            !scope->is_fault_free && !scope->uses_sets,
-                           .bytes = &self->bytes,
-                           .initial_state = start,
+                           .memory_bytes = &self->memory_bytes,
+                           .initial_state = add_initial_state,
                            .expand = expand,
-                           .prepare = prepare };
+                           .prepare = prepare_for_threads };
 }

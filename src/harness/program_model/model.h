@@ -19,7 +19,7 @@
 enum {
     STATE_LENGTH_MAX = 5 * EXPLORE_NODES_MAX + 5 +
                        (EXPLORE_TERMS_MAX + 1) * (EXPLORE_NODES_MAX + 1) +
-                       EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * CHANNEL_MAX
+                       EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * QUEUE_CAPACITY_MAX
 };
 
 struct action {
@@ -36,11 +36,11 @@ struct action {
         ACTION_KILL,
         ACTION_WAIT, /* timed mode: advance to the next timer */
     } kind;
-    uint8_t node, from; /* from: the sender of a message */
-    uint8_t violated;   /* enum property; PROPERTY_COUNT: none */
-    uint8_t message;    /* ACTION_INJECT: index into config.messages */
-    uint32_t step;      /* the node's response; 0: none */
-    uint32_t outcome;   /* index into the outcomes of `step` */
+    uint8_t node, from;        /* from: the sender of a message */
+    uint8_t violated_property; /* enum property; PROPERTY_COUNT: none */
+    uint8_t message;           /* ACTION_INJECT: index into config.messages */
+    uint32_t step;             /* the node's response; 0: none */
+    uint32_t outcome;          /* index into the outcomes of `step` */
 };
 
 struct transition {
@@ -50,25 +50,25 @@ struct transition {
 
 struct explorer {
     struct program_check *check;
-    bool tracks_full; /* states record whether a link has overflowed */
+    bool tracks_overflow; /* states record whether a link has overflowed */
 
     /* Stale messages by link and term, for message sets (see model.c).  While those are in use, the
      * first entry of each link is a set. */
     uint16_t stale_sets[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX][EXPLORE_TERMS_MAX + 1];
-    bool tried_sets; /* the cache may hold steps that are unreachable within the bounds */
+    bool has_tried_sets; /* the cache may hold steps that are unreachable within the bounds */
 
     /* State layout: the local state of each node, then the parts at these offsets.  The offset of
      * an unused part is 0. */
     int crashes_offset;                           /* crash count per node, if several are allowed */
     int wakes_offset, leases_offset, slow_offset; /* timed mode, per node: see timed_state.c */
     int budget_offset;                            /* remaining faults */
-    int full_offset;                              /* 1 if a link has overflowed */
+    int overflow_offset;                          /* 1 if a link has overflowed */
     int injections_offset;                        /* remaining --send messages */
     int late_offset, now_offset;                  /* timed mode: remaining delays; the time */
     int terms_offset; /* leaders and followed nodes per term; the last entry is for no term */
     int links_offset; /* `channel` message bodies for each link, padded with 0 */
-    int length;
-    int nodes, channel;
+    int state_length;
+    int nodes, link_capacity;
     int entries_per_term; /* 1, or one per possible name of a term */
 
     struct symmetry *symmetry; /* owned; NULL: no symmetry reduction */
@@ -80,16 +80,17 @@ struct explorer {
         loop_length;
     bool has_unbounded_terms; /* recovery violation: terms rise forever instead of looping */
 
-    pthread_mutex_t lock;    /* guards `quiescent` */
-    struct buffer quiescent; /* struct quiescent_state: states without leader or messages */
-    size_t bytes; /* memory of `quiescent` and the cache, updated under exclusive access */
+    pthread_mutex_t lock;           /* guards `quiescent_states` */
+    struct buffer quiescent_states; /* struct quiescent_state: states without leader or messages */
+    size_t memory_bytes; /* memory of `quiescent_states` and the cache, updated under exclusive
+                            access */
     struct cache cache;
 };
 
 /* Selects the moves that are generated. */
-struct scope {
+struct move_scope {
     struct explorer *explorer;
-    const uint16_t *start;
+    const uint16_t *initial_state;
     bool uses_symmetry; /* uses explorer->symmetry */
     /* No faults or safety checks; a new leader is reported as a recovery "violation". */
     bool is_fault_free;
@@ -111,19 +112,19 @@ struct lost_sends {
 /* Computes the state layout, and builds the initial state in *out by sending each node its first
  * `init`.  Returns false after a cache error, if terms turn out to be named, or if out->action
  * already violates a property. */
-bool model_start(struct explorer *self, struct transition *out);
+bool model_init(struct explorer *self, struct transition *out);
 
 /* Switches to message sets, and converts the initial state. */
-void model_start_sets(struct explorer *self);
+void model_switch_to_sets(struct explorer *self);
 
 /* Returns the model for search_run(), which borrows `scope`.  The rank of a violation is (property
  * + 1) << 8 | number of faults. */
-struct model model_for_search(struct scope *scope);
+struct model model_for_search(struct move_scope *scope);
 
 /* Writes to at[1] the first move from at[0] that violates `violated` (PROPERTY_COUNT: no property)
  * and leads to `fingerprint` (0: any state).  With scope->rng, picks a random move instead, and
  * returns false if there is none. */
-bool model_find_move(const struct scope *scope, struct transition *at, uint8_t violated,
+bool model_find_move(const struct move_scope *scope, struct transition *at, uint8_t violated,
                      uint64_t fingerprint);
 
 /* Applies one fault-free move to *at: delivers the first message from `from` to `node`, or wakes or
@@ -134,12 +135,12 @@ bool model_advance(struct explorer *self, struct transition *at, uint8_t from, u
 
 /* Applies `action` to *at and checks the result.  Only its kind, node, from, message and outcome
  * are used.  Returns false if the action is not enabled. */
-bool model_apply(const struct scope *scope, struct transition *at, struct action action);
+bool model_apply(const struct move_scope *scope, struct transition *at, struct action action);
 
 /* Returns the offset in a state of a link's first message.  That entry is 0 if the link is
  * empty. */
 static inline int model_link_offset(const struct explorer *self, int from, int to) {
-    return self->links_offset + (from * self->nodes + to) * self->channel;
+    return self->links_offset + (from * self->nodes + to) * self->link_capacity;
 }
 
 /* Returns the messages that `action` would drop.  `before` is the state before the action, or NULL
@@ -155,7 +156,7 @@ void model_symmetry_open(struct explorer *self);
 
 /* Verifies symmetry for the newly cached steps.  Returns false if the nodes are not
  * interchangeable. */
-bool model_symmetry_holds(struct explorer *self);
+bool model_symmetry_verify(struct explorer *self);
 
 /* Writes to `out` the canonical representative of `state` under node permutation, and returns the
  * permutation that produces it. */

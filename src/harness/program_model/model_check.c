@@ -14,9 +14,9 @@
 
 static enum model_check_outcome outcome_of_election(const struct model_check *self) {
     const struct search_stats *stats = &self->stats;
-    if (self->election.violated)
+    if (self->election.is_violated)
         return MODEL_CHECK_VIOLATED;
-    if (stats->limit != LIMIT_NONE)
+    if (stats->limit_reached != LIMIT_NONE)
         return MODEL_CHECK_STOPPED;
 
     const bool is_partial = stats->overflows > 0 || self->election.liveness.undecided_states > 0 ||
@@ -26,7 +26,7 @@ static enum model_check_outcome outcome_of_election(const struct model_check *se
 
 static enum err search_election(struct model_check *self, struct err_info *info) {
     const struct explore_config *config = &self->request.config;
-    if (model_request_complete(&self->request, &self->rejection) != ERR_NONE) {
+    if (model_request_configure(&self->request, &self->rejection) != ERR_NONE) {
         self->outcome = MODEL_CHECK_REJECTED;
         return ERR_NONE;
     }
@@ -51,16 +51,16 @@ static enum err search_election(struct model_check *self, struct err_info *info)
 static enum model_check_outcome outcome_of_programs(const struct program_check *programs) {
     /* The signal may also have reached the programs, so their exit is not a violation. */
     if (signals_pending() != 0 &&
-        (programs->has_memory_gap || programs->violated == PROPERTY_NODE_PROTOCOL))
+        (programs->has_memory_gap || programs->violated_property == PROPERTY_NODE_PROTOCOL))
         return MODEL_CHECK_STOPPED;
 
     if (programs->has_memory_gap)
         return MODEL_CHECK_MEMORY_GAP;
-    if (programs->violated != PROPERTY_COUNT)
+    if (programs->violated_property != PROPERTY_COUNT)
         return MODEL_CHECK_VIOLATED;
     if (programs->inconclusive_reason != UNCHECKED_NONE)
         return MODEL_CHECK_INCONCLUSIVE;
-    if (programs->stats.limit != LIMIT_NONE)
+    if (programs->stats.limit_reached != LIMIT_NONE)
         return MODEL_CHECK_STOPPED;
 
     return programs->has_seen_leader ? MODEL_CHECK_PASSED : MODEL_CHECK_NO_LEADER;
@@ -101,14 +101,15 @@ static bool can_check(const struct model_check *self, enum property property) {
 
 /* Marks the applicable properties that the search did not check. */
 static void mark_unchecked(struct model_check *self) {
-    for (enum property property = 0; property < properties_in_use(); property++) {
+    for (enum property property = 0; property < property_count_in_use(); property++) {
         enum unchecked_reason *reason = &self->unchecked.reason[property];
         if (!property_applies(property, self->header.subject, QUORUM_MAJORITY))
             continue;
 
         /* The node protocol requires `memory` to be complete, which is verified last. */
         if (property == PROPERTY_NODE_PROTOCOL)
-            *reason = self->stats.limit == LIMIT_INTERRUPT ? UNCHECKED_STOPPED : UNCHECKED_NONE;
+            *reason =
+                self->stats.limit_reached == LIMIT_INTERRUPT ? UNCHECKED_STOPPED : UNCHECKED_NONE;
         else if (!can_check(self, property))
             *reason = UNCHECKED_NEEDS_RUNS;
         else if (!explore_checks_property(&self->request.config, property))
@@ -118,7 +119,7 @@ static void mark_unchecked(struct model_check *self) {
 
 enum property model_check_failed_property(const struct model_check *self) {
     if (self->outcome == MODEL_CHECK_VIOLATED)
-        return model_check_has_programs(self) ? self->program.violated
+        return model_check_has_programs(self) ? self->program.violated_property
                                               : self->election.path.violation.property;
     if (self->outcome == MODEL_CHECK_MEMORY_GAP)
         return PROPERTY_NODE_PROTOCOL;
@@ -132,10 +133,11 @@ enum err model_check_run(struct model_check *self, struct err_info *info) {
     enum err err = model_check_has_programs(self) ? search_programs(self, command, info)
                                                   : search_election(self, info);
     self->search_us = clock_now_us() - start_us;
-    self->is_from_walk = self->election.path.is_from_walk || self->program.is_from_walk;
+    self->is_from_simulation =
+        self->election.path.is_from_simulation || self->program.is_from_simulation;
     mark_unchecked(self);
 
-    if (err == ERR_NONE && self->election.violated && self->request.should_shrink)
+    if (err == ERR_NONE && self->election.is_violated && self->request.should_shrink)
         explore_shrink(&self->election, &self->request.limits);
     if (err == ERR_NONE && self->outcome == MODEL_CHECK_VIOLATED)
         err = counterexample_replay(self, info);

@@ -45,9 +45,9 @@ struct model_check {
     /* The counterexample. */
     struct event violation;
     int steps_before_shrinking; /* built-in election only */
-    bool is_from_walk;
+    bool is_from_simulation;
     bool has_trace;
-    char steps[COUNTEREXAMPLE_TEXT_BYTES]; /* text, one or more lines per step */
+    char steps_text[COUNTEREXAMPLE_TEXT_BYTES]; /* text, one or more lines per step */
 };
 
 /* Runs the model checker.  Errors: ERR_NO_MEMORY, and those of starting a program and of

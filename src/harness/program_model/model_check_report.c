@@ -30,161 +30,165 @@ static const char *limit_name(const struct model_check *self) {
                                          [LIMIT_STATES] = "states",
                                          [LIMIT_MEMORY] = "memory",
                                          [LIMIT_INTERRUPT] = "time" };
-    return signals_pending() != 0 ? "interrupted" : names[self->stats.limit];
+    return signals_pending() != 0 ? "interrupted" : names[self->stats.limit_reached];
 }
 
 static int count_steps(const struct model_check *self) {
-    return model_check_has_programs(self) ? (int)(self->program.steps - self->program.wait_steps)
-                                          : self->election.path.length;
+    return model_check_has_programs(self)
+               ? (int)(self->program.step_count - self->program.wait_step_count)
+               : self->election.path.length;
 }
 
 /* ---- coverage ---- */
 
-static void add_faults(const struct explore_config *config, struct text *out) {
-    text_addf(out, "%d nodes with kills=%d", config->elect.nodes, config->bound[BOUND_KILLS]);
+static void append_faults(const struct explore_config *config, struct text *out) {
+    text_appendf(out, "%d nodes with kills=%d", config->elect.nodes, config->bound[BOUND_KILLS]);
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (i != BOUND_KILLS && config->bound[i] > 0)
-            text_addf(out, ",%s=%d", bound_names[i], config->bound[i]);
+            text_appendf(out, ",%s=%d", bound_names[i], config->bound[i]);
     }
 }
 
-static void add_bounds(const struct model_check *self, struct text *out) {
+static void append_bounds(const struct model_check *self, struct text *out) {
     const struct explore_config *config = &self->request.config;
-    add_faults(config, out);
+    append_faults(config, out);
 
     if (config->message_count > 0)
-        text_addf(out, ",tells=%d", config->max_injections);
+        text_appendf(out, ",tells=%d", config->max_injections);
     if (self->program.has_terms || self->request.has_term_bound)
-        text_addf(out, ",terms=%d", config->highest_term);
+        text_appendf(out, ",terms=%d", config->highest_term);
     if (model_check_has_programs(self) || config->bound[BOUND_PAUSES] > 0)
-        text_addf(out, ",channel=%d", config->channel);
+        text_appendf(out, ",channel=%d", config->queue_capacity);
     if (self->program.method.is_timed && config->until_ms > 0)
-        text_addf(out, ",fault-time=%s", short_duration(config->until_ms * US_PER_MS).data);
+        text_appendf(out, ",fault-time=%s", short_duration(config->until_ms * US_PER_MS).data);
 }
 
-static void add_coverage(const struct model_check *self, struct text *out) {
-    const uint32_t runs = self->program.runs;
+static void append_coverage(const struct model_check *self, struct text *out) {
+    const uint32_t runs = self->program.random_run_count;
     if (runs > 0)
-        text_addf(out, "%s random run%s and ", short_count(runs).data, plural(runs));
+        text_appendf(out, "%s random run%s and ", short_count(runs).data, plural(runs));
 
-    text_addf(out, "%s %s state%s of ", self->outcome == MODEL_CHECK_PASSED ? "all" : "the first",
-              short_count(self->stats.states).data, plural(self->stats.states));
-    add_bounds(self, out);
+    text_appendf(out, "%s %s state%s of ",
+                 self->outcome == MODEL_CHECK_PASSED ? "all" : "the first",
+                 short_count(self->stats.states).data, plural(self->stats.states));
+    append_bounds(self, out);
 }
 
 /* ---- reason ---- */
 
-static void add_skipped(const struct model_check *self, struct text *out) {
+static void append_skipped(const struct model_check *self, struct text *out) {
     const uint64_t undecided = self->election.liveness.undecided_states;
     if (undecided > 0)
-        text_addf(out, "recovery is not checked in %s states, from which a path leaves the bounds",
-                  short_count(undecided).data);
+        text_appendf(out,
+                     "recovery is not checked in %s states, from which a path leaves the bounds",
+                     short_count(undecided).data);
     else
-        text_addf(out, "%s transitions exceeded the term bound, and %s the message bound",
-                  short_count(self->stats.beyond_term_bound).data,
-                  short_count(self->stats.overflows).data);
+        text_appendf(out, "%s transitions exceeded the term bound, and %s the message bound",
+                     short_count(self->stats.beyond_term_bound).data,
+                     short_count(self->stats.overflows).data);
 }
 
 static void describe_reason(const struct model_check *self, struct text *out) {
     switch (self->outcome) {
     case MODEL_CHECK_PASSED:
-        add_coverage(self, out);
+        append_coverage(self, out);
         break;
     case MODEL_CHECK_STOPPED:
-        text_add(out, "only ");
-        add_coverage(self, out);
+        text_append(out, "only ");
+        append_coverage(self, out);
         break;
     case MODEL_CHECK_PARTIAL:
-        add_skipped(self, out);
+        append_skipped(self, out);
         break;
     case MODEL_CHECK_INCONCLUSIVE:
-        text_add(out, self->program.inconclusive_reason == UNCHECKED_DEPENDS_ON_SEED
-                          ? "no node has led, but "
-                          : "");
-        text_add(out, unchecked_reason(self->program.inconclusive_reason));
+        text_append(out, self->program.inconclusive_reason == UNCHECKED_DEPENDS_ON_SEED
+                             ? "no node has led, but "
+                             : "");
+        text_append(out, unchecked_reason_text(self->program.inconclusive_reason));
         if (self->program.inconclusive_reason == UNCHECKED_NONDETERMINISTIC)
-            text_addf(out, ": %s the next time", self->program.gap.difference);
+            text_appendf(out, ": %s the next time", self->program.gap.difference);
         break;
     case MODEL_CHECK_REJECTED:
-        text_addf(out, "%s", self->rejection.text);
+        text_appendf(out, "%s", self->rejection.text);
         break;
     case MODEL_CHECK_VIOLATED:
-        text_addf(out, "%s", self->violation.detail);
+        text_appendf(out, "%s", self->violation.detail);
         break;
     case MODEL_CHECK_MEMORY_GAP:
-        text_addf(out, "the `memory` of %s leaves out something that changes its answer to %s",
-                  node_name(self->program.gap.node), self->program.gap.input);
+        text_appendf(out, "the `memory` of %s leaves out something that changes its answer to %s",
+                     node_name(self->program.gap.node), self->program.gap.input);
         break;
     case MODEL_CHECK_NO_LEADER:
-        text_add(out, "no node ever leads, in any order of events");
+        text_append(out, "no node ever leads, in any order of events");
         break;
     }
 }
 
 /* ---- notes ---- */
 
-static void add_counterexample_heading(const struct model_check *self, struct text *out) {
+static void append_counterexample_heading(const struct model_check *self, struct text *out) {
     const int steps = count_steps(self);
-    text_addf(out, "found by %s of ",
-              self->is_from_walk ? "a random walk through the states" : "the model check");
-    add_bounds(self, out);
+    text_appendf(out, "found by %s of ",
+                 self->is_from_simulation ? "a random walk through the states" : "the model check");
+    append_bounds(self, out);
 
     if (steps < self->steps_before_shrinking) {
-        text_addf(out, "\nshrunk from %d steps, to ", self->steps_before_shrinking);
-        add_faults(&self->election.path.config, out);
+        text_appendf(out, "\nshrunk from %d steps, to ", self->steps_before_shrinking);
+        append_faults(&self->election.path.config, out);
     }
 
-    text_addf(out, "\ncounterexample of %d step%s, in an order that no scenario can force:\n",
-              steps, plural(steps));
+    text_appendf(out, "\ncounterexample of %d step%s, in an order that no scenario can force:\n",
+                 steps, plural(steps));
 }
 
-static void add_memory_gap(const struct memory_gap *gap, struct text *out) {
-    text_addf(out, "with the memory %s\n", gap->memory);
-    text_addf(out, "%s originally\n", gap->difference);
+static void append_memory_gap(const struct memory_gap *gap, struct text *out) {
+    text_appendf(out, "with the memory %s\n", gap->memory);
+    text_appendf(out, "%s originally\n", gap->difference);
 
-    if (gap->missing[0] != '\0')
-        text_addf(out, "the memory seems to omit state derived from %s\n", gap->missing);
+    if (gap->source_input[0] != '\0')
+        text_appendf(out, "the memory seems to omit state derived from %s\n", gap->source_input);
     else
-        text_add(out, "the response depends on earlier inputs to the process, on its own clock, or "
-                      "on unseeded random numbers\n");
+        text_append(out,
+                    "the response depends on earlier inputs to the process, on its own clock, or "
+                    "on unseeded random numbers\n");
 }
 
-static void add_limit(const struct model_check *self, struct text *out) {
+static void append_limit(const struct model_check *self, struct text *out) {
     const uint32_t depth = self->stats.depth;
-    text_addf(out, "stopped by a limit (%s)", limit_name(self));
+    text_appendf(out, "stopped by a limit (%s)", limit_name(self));
     if (depth > 0)
-        text_addf(out, "; every path of up to %" PRIu32 " step%s is safe", depth, plural(depth));
-    text_add_char(out, '\n');
+        text_appendf(out, "; every path of up to %" PRIu32 " step%s is safe", depth, plural(depth));
+    text_append_char(out, '\n');
 
     if (self->program.response_count > MANY_RESPONSES && !self->program.method.is_timed)
-        text_add(out,
-                 "the nodes had very many `memory` values: remove clocks and counters from them\n");
+        text_append(
+            out, "the nodes had very many `memory` values: remove clocks and counters from them\n");
 }
 
 static void describe_notes(const struct model_check *self, struct text *out) {
     if (self->outcome == MODEL_CHECK_VIOLATED) {
-        add_counterexample_heading(self, out);
+        append_counterexample_heading(self, out);
     } else if (self->outcome == MODEL_CHECK_MEMORY_GAP) {
-        add_memory_gap(&self->program.gap, out);
+        append_memory_gap(&self->program.gap, out);
     } else if (self->outcome == MODEL_CHECK_STOPPED) {
-        add_limit(self, out);
+        append_limit(self, out);
     } else if (self->program.inconclusive_reason == UNCHECKED_NONDETERMINISTIC) {
-        text_add(out, "such a program needs `run --engine threads`\n");
+        text_append(out, "such a program needs `run --engine threads`\n");
     } else if (self->program.inconclusive_reason == UNCHECKED_BOUNDS ||
                self->outcome == MODEL_CHECK_PARTIAL) {
-        text_add(out, "--set changes the bounds, which were ");
-        add_bounds(self, out);
-        text_add_char(out, '\n');
+        text_append(out, "--set changes the bounds, which were ");
+        append_bounds(self, out);
+        text_append_char(out, '\n');
     }
 }
 
 /* ---- facts ---- */
 
-static void write_election(const struct model_check *self, struct writer *out) {
+static void write_election_json(const struct model_check *self, struct writer *out) {
     const struct explore_config *config = &self->request.config;
     const struct explore_liveness *liveness = &self->election.liveness;
     if (liveness->is_checked) {
-        writer_put(out, "recovery_ticks_max", liveness->ticks_max);
+        writer_put(out, "recovery_ticks_max", liveness->longest_recovery_ticks);
         writer_put(out, "recovery_ticks_bound", liveness->bound_ticks);
     }
 
@@ -196,7 +200,7 @@ static void write_election(const struct model_check *self, struct writer *out) {
     writer_end(out);
 }
 
-static void write_facts(const void *context, struct writer *out) {
+static void write_json_members(const void *context, struct writer *out) {
     const struct model_check *self = context;
     writer_put(out, "nodes", self->request.config.elect.nodes);
     writer_put(out, "states", self->stats.states);
@@ -206,20 +210,20 @@ static void write_facts(const void *context, struct writer *out) {
     writer_put(out, "limit", limit_name(self));
     writer_put(out, "search_us", self->search_us);
     writer_put(out, "jobs", self->request.limits.jobs);
-    writer_put(out, "bytes", self->stats.bytes);
+    writer_put(out, "bytes", self->stats.peak_memory_bytes);
 
     if (model_check_failed_property(self) != PROPERTY_COUNT)
         writer_put(out, "property", property_name(model_check_failed_property(self)));
     if (self->outcome == MODEL_CHECK_VIOLATED) {
         writer_put(out, "steps", count_steps(self));
-        writer_put(out, "random_walk", self->is_from_walk);
+        writer_put(out, "random_walk", self->is_from_simulation);
     }
 
     if (model_check_has_programs(self)) {
         writer_put(out, "symmetry", self->program.used_symmetry);
         writer_put(out, "message_sets", self->program.uses_sets);
     } else {
-        write_election(self, out);
+        write_election_json(self, out);
     }
 }
 
@@ -229,16 +233,16 @@ void model_check_report_fill(const struct model_check *check, struct results *re
     describe_reason(check, &reason);
     describe_notes(check, &notes);
 
-    entry->reason = results_copy(results, reason.data);
-    entry->notes = results_copy(results, notes.data);
-    entry->incident = results_copy(results, check->steps);
+    entry->reason = results_copy_string(results, reason.data);
+    entry->notes = results_copy_string(results, notes.data);
+    entry->incident = results_copy_string(results, check->steps_text);
     entry->extra_json = "";
-    results_json_add_members(results, entry, write_facts, check);
+    results_json_add_members(results, entry, write_json_members, check);
 
     if (check->outcome == MODEL_CHECK_VIOLATED && check->program.has_duplicate) {
         struct text advice = text_local(DESCRIPTION_BYTES);
-        waiver_add_advice(SURVIVES(DUPLICATE), &advice);
-        entry->advice = results_copy(results, advice.data);
+        waiver_append_advice(SURVIVES(DUPLICATE), &advice);
+        entry->advice = results_copy_string(results, advice.data);
     }
 }
 

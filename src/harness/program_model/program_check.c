@@ -44,16 +44,16 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 
-#define STUCK_US (100 * US_PER_S) /* longer than any counterexample */
+#define RECOVERY_TIMEOUT_US (100 * US_PER_S) /* longer than any counterexample */
 enum {
-    ARRIVALS_MAX = 1000,      /* nodes still sending after this many are assumed never to stop */
-    SUSPECTS_MAX = 20,        /* suspect states that get a full fault-free search */
-    SUSPECT_STATES = 1 << 20, /* state limit of each such search */
-    SUSPECT_TERMS = 2,        /* additional terms in each such search */
-    SET_STATES = 1 << 20,     /* state limit of the first pass with message sets */
-    PASS_GROWTH = 8,          /* growth factor of the limits per pass */
-    LATE_WAKES = 40,          /* extra wakes to try before reporting that no leader is elected */
-    GAP_TRIALS = 3,           /* repetitions that must show the same gap in `memory` */
+    DELIVERIES_MAX = 1000, /* nodes still sending after this many are assumed never to stop */
+    SUSPECTS_MAX = 20,     /* suspect states that get a full fault-free search */
+    SUSPECT_STATES_MAX = 1 << 20, /* state limit of each such search */
+    SUSPECT_EXTRA_TERMS = 2,      /* additional terms in each such search */
+    SET_PASS_STATES = 1 << 20,    /* state limit of the first pass with message sets */
+    PASS_GROWTH = 8,              /* growth factor of the limits per pass */
+    EXTRA_WAKES = 40, /* extra wakes to try before reporting that no leader is elected */
+    GAP_TRIALS = 3,   /* repetitions that must show the same gap in `memory` */
     WALK_STEPS_MAX = 50,
     SHRINK_BUDGET = 50000, /* steps of walks, then states of a search, spent on shrinking */
     ROUNDS_MAX = 8,        /* rounds of wakes in which to look for a cycle */
@@ -64,26 +64,26 @@ enum {
 /* Appends a copy of the last move to the path and returns it, or NULL if out of memory. */
 static struct transition *extend_path(struct explorer *self) {
     struct transition *path = cache_check_allocation(
-        &self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
+        &self->cache, realloc(self->path, (self->check->step_count + 2) * sizeof *path));
     if (path == NULL)
         return NULL;
 
     self->path = path;
-    path += ++self->check->steps;
+    path += ++self->check->step_count;
     *path = path[-1];
     return path;
 }
 
 /* Reconstructs self->path to state number `state` from the fingerprints that the search stored.
  * Unless `violated` is PROPERTY_COUNT, appends the move that violates it. */
-static void find_path(struct scope scope, const struct search *search, uint32_t state,
+static void find_path(struct move_scope scope, const struct search *search, uint32_t state,
                       uint8_t violated) {
     struct explorer *self = scope.explorer;
     struct search_path states;
-    if (!search_path(search, state, &states))
-        cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
+    if (!search_build_path(search, state, &states))
+        cache_set_error(&self->cache, ERR_NO_MEMORY, NULL);
     const uint32_t steps = states.length + (violated != PROPERTY_COUNT);
-    while (self->check->steps < steps && self->cache.err == ERR_NONE)
+    while (self->check->step_count < steps && self->cache.err == ERR_NONE)
         (void)extend_path(self);
 
     struct transition *path = self->path;
@@ -92,15 +92,15 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
     if (scope.uses_symmetry && self->cache.err == ERR_NONE) {
         uint16_t renamed[STATE_LENGTH_MAX];
         for (uint32_t i = 0; i < states.length; i++)
-            (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+            (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprints[i]);
 
         /* Permute the whole path so that it ends in the state that the search stored. */
         const int permutation =
             model_symmetry_canonicalize(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
-            states.fingerprint[i] =
-                search_fingerprint(renamed, (size_t)self->length * sizeof *renamed);
+            states.fingerprints[i] =
+                search_fingerprint(renamed, (size_t)self->state_length * sizeof *renamed);
         }
 
         scope.uses_symmetry = false;
@@ -110,10 +110,10 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
         if (i == states.length)
             (void)model_find_move(&scope, &path[i], violated, 0);
         else
-            (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+            (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprints[i]);
     }
 
-    free(states.fingerprint);
+    free(states.fingerprints);
 }
 
 /* ---- recovery: states from which no leader is reachable after the faults have ended ----
@@ -135,20 +135,20 @@ struct quiescent_state {
 
 /* Returns the size of a quiescent_state with its state, rounded up to a multiple of eight bytes. */
 static size_t quiescent_state_bytes(const struct explorer *self) {
-    return sizeof(struct quiescent_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
+    return sizeof(struct quiescent_state) + ((size_t)self->state_length + 3) / 4 * sizeof(uint64_t);
 }
 
 /* Visitor that saves states without a leader or messages.  Called from any thread.  With message
  * sets, messages are ignored, since they may all be lost.  Returns false if out of memory. */
 static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t number,
                               uint32_t depth) {
-    struct explorer *self = ((const struct scope *)context)->explorer;
+    struct explorer *self = ((const struct move_scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
-    const size_t size = (size_t)self->length * sizeof *state;
+    const size_t size = (size_t)self->state_length * sizeof *state;
 
     /* A link has `channel` entries, and is empty if its first is 0. */
-    for (int i = self->links_offset; i < self->length && !self->check->uses_sets;
-         i += self->channel) {
+    for (int i = self->links_offset; i < self->state_length && !self->check->uses_sets;
+         i += self->link_capacity) {
         if (state[i] != 0)
             return true;
     }
@@ -159,14 +159,14 @@ static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t numb
     }
 
     pthread_mutex_lock(&self->lock);
-    const bool reserved = buffer_reserve(&self->quiescent, quiescent_state_bytes(self));
+    const bool reserved = buffer_reserve(&self->quiescent_states, quiescent_state_bytes(self));
     if (reserved) {
         struct quiescent_state *quiescent =
-            (struct quiescent_state *)(self->quiescent.data + self->quiescent.end);
+            (struct quiescent_state *)(self->quiescent_states.data + self->quiescent_states.end);
         *quiescent = (struct quiescent_state){ search_fingerprint(state, size), depth, number };
         memset(quiescent->state, 0, size);
         memcpy(quiescent->state, state, (size_t)self->links_offset * sizeof *state);
-        self->quiescent.end += quiescent_state_bytes(self);
+        self->quiescent_states.end += quiescent_state_bytes(self);
     }
 
     pthread_mutex_unlock(&self->lock);
@@ -198,7 +198,7 @@ static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
         return false;
 
     /* A fault-free search reports a leader as a recovery "violation". */
-    self->has_seen_leader = self->at.action.violated == PROPERTY_RECOVERY;
+    self->has_seen_leader = self->at.action.violated_property == PROPERTY_RECOVERY;
     struct transition *last = self->is_recording ? extend_path(self->explorer) : NULL;
     if (last != NULL)
         *last = self->at;
@@ -210,7 +210,7 @@ static void walk_wake(struct walk *self, int node) {
     const int nodes = self->explorer->nodes;
     bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
     /* A round tries each link once, and so counts as nodes * nodes arrivals. */
-    for (int i = 0; i < ARRIVALS_MAX && moved; i += nodes * nodes) {
+    for (int i = 0; i < DELIVERIES_MAX && moved; i += nodes * nodes) {
         moved = false;
         for (int link = 0; link < nodes * nodes; link++)
             moved |= walk_step(self, (uint8_t)(link / nodes), (uint8_t)(link % nodes));
@@ -220,7 +220,7 @@ static void walk_wake(struct walk *self, int node) {
 /* Starts a walk in `state`, and restarts the nodes that are down. */
 static void walk_begin(struct walk *self, const uint16_t *state) {
     const struct explorer *explorer = self->explorer;
-    memcpy(self->at.state, state, (size_t)explorer->length * sizeof *state);
+    memcpy(self->at.state, state, (size_t)explorer->state_length * sizeof *state);
     for (int node = 0; node < explorer->nodes; node++) {
         if (!explorer->cache.local[self->at.state[node]].is_alive)
             walk_wake(self, node);
@@ -248,55 +248,56 @@ static bool elects_soon(struct explorer *self, const uint16_t *state) {
     return elects_within(self, state, 2 * self->nodes);
 }
 
-/* Returns true if no leader is reachable from `state` without faults and within SUSPECT_TERMS more
- * terms.  If the search hits a limit, marks recovery as unchecked and returns false. */
+/* Returns true if no leader is reachable from `state` without faults and within SUSPECT_EXTRA_TERMS
+ * more terms.  If the search hits a limit, marks recovery as unchecked and returns false. */
 static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
                                   struct search_limits limits) {
-    struct scope fault_free = {
-        .explorer = self, .start = state, .is_fault_free = true, .max_term = SUSPECT_TERMS
-    };
+    struct move_scope fault_free = { .explorer = self,
+                                     .initial_state = state,
+                                     .is_fault_free = true,
+                                     .max_term = SUSPECT_EXTRA_TERMS };
     for (int node = 0; node < self->nodes; node++) {
         const uint32_t term = term_number(self->cache.local[state[node]].reported.term);
-        if (term != TERM_NONE && term + SUSPECT_TERMS > fault_free.max_term)
-            fault_free.max_term = term + SUSPECT_TERMS;
+        if (term != TERM_NONE && term + SUSPECT_EXTRA_TERMS > fault_free.max_term)
+            fault_free.max_term = term + SUSPECT_EXTRA_TERMS;
     }
 
-    if (limits.states_max > SUSPECT_STATES)
-        limits.states_max = SUSPECT_STATES;
+    if (limits.states_max > SUSPECT_STATES_MAX)
+        limits.states_max = SUSPECT_STATES_MAX;
     const struct model model = model_for_search(&fault_free);
-    struct search_stats stats = { .limit = LIMIT_MEMORY };
+    struct search_stats stats = { .limit_reached = LIMIT_MEMORY };
     search_close(search_run(&model, &limits, &stats));
     /* The model reports a leader as a recovery "violation"; see model_for_search(). */
     if (stats.violation_rank >> 8 == PROPERTY_RECOVERY + 1)
         return false;
-    if (stats.limit != LIMIT_NONE)
+    if (stats.limit_reached != LIMIT_NONE)
         self->check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_TOO_MANY_SUCCESSORS;
 
-    return stats.limit == LIMIT_NONE;
+    return stats.limit_reached == LIMIT_NONE;
 }
 
 /* Returns the number of the shallowest quiescent state from which no leader is reachable, or
  * STATE_NONE.  Skips states after a link overflow, which may be an artifact of the bound. */
-static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
+static uint32_t find_stuck_state(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
-    const size_t stride = quiescent_state_bytes(self), count = self->quiescent.end / stride;
+    const size_t stride = quiescent_state_bytes(self), count = self->quiescent_states.end / stride;
     if (count > 0)
-        qsort(self->quiescent.data, count, stride, compare_quiescent);
+        qsort(self->quiescent_states.data, count, stride, compare_quiescent);
     bool timers = false; /* without timers, a node cannot detect a loss */
     for (uint32_t i = 1; i <= cache->local_count; i++)
         timers |= cache->local[i].has_timer;
 
     struct index tried = { 0 }; /* keyed by the local states, which determine the future */
-    enum search_limit *limit = &self->check->stats.limit;
+    enum search_limit *limit = &self->check->stats.limit_reached;
     uint32_t stuck = STATE_NONE, suspects = 0;
 
     for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
         const struct quiescent_state *quiescent =
-            (const struct quiescent_state *)(self->quiescent.data + i * stride);
+            (const struct quiescent_state *)(self->quiescent_states.data + i * stride);
         const uint16_t *state = quiescent->state;
         /* The per-node parts precede the budget. */
         const uint64_t key = search_fingerprint(state, (size_t)self->budget_offset * sizeof *state);
-        if (state[self->full_offset] != 0 || (!timers && model_fault_count(self, state) > 0))
+        if (state[self->overflow_offset] != 0 || (!timers && model_fault_count(self, state) > 0))
             continue;
         if (index_find(&tried, key) != 0)
             continue;
@@ -314,11 +315,11 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
             break;
         }
 
-        if (is_leader_unreachable(self, state, *limits) && !elects_within(self, state, LATE_WAKES))
+        if (is_leader_unreachable(self, state, *limits) && !elects_within(self, state, EXTRA_WAKES))
             stuck = quiescent->number;
     }
 
-    free(tried.entry);
+    free(tried.entries);
     return cache->err == ERR_NONE ? stuck : STATE_NONE;
 }
 
@@ -326,7 +327,7 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
  * no move is enabled.  If neither happens, terms rise forever, and only the first round is kept.
  * Sets stuck_step, loop_length and has_unbounded_terms. */
 static void extend_stuck_path(struct explorer *self) {
-    uint32_t *steps = &self->check->steps, first_round = 0;
+    uint32_t *steps = &self->check->step_count, first_round = 0;
     struct walk walk = { .explorer = self, .is_recording = true };
     self->stuck_step = *steps;
     walk_begin(&walk, self->path[*steps].state);
@@ -339,7 +340,7 @@ static void extend_stuck_path(struct explorer *self) {
         if (*steps == before)
             return; /* deadlock */
         for (uint32_t i = revived; i < *steps; i++) {
-            const size_t bytes = (size_t)self->length * sizeof *walk.at.state;
+            const size_t bytes = (size_t)self->state_length * sizeof *walk.at.state;
             if (memcmp(self->path[i].state, walk.at.state, bytes) != 0)
                 continue;
             self->loop_length = *steps - i;
@@ -357,7 +358,7 @@ static void extend_stuck_path(struct explorer *self) {
 /* ---- search strategy ---- */
 
 /* A GUIDED search passes only through the local states that mark_path() has marked. */
-enum search_mode { PLAIN, SYMMETRIC, GUIDED };
+enum search_mode { SEARCH_PLAIN, SEARCH_SYMMETRIC, SEARCH_GUIDED };
 
 /* Runs one search of at most `states` states, then checks recovery, and leaves the result in
  * self->check and self->path.  Recovery is not checked if the search stops at `states`, below the
@@ -365,24 +366,24 @@ enum search_mode { PLAIN, SYMMETRIC, GUIDED };
 static bool search_states(struct explorer *self, struct search_limits limits, uint64_t states,
                           enum search_mode mode) {
     struct program_check *check = self->check;
-    const bool symmetric = mode == SYMMETRIC;
-    struct scope scope = { self, self->path->state, symmetric,
-                           .max_term = check->config.highest_term };
+    const bool symmetric = mode == SEARCH_SYMMETRIC;
+    struct move_scope scope = { self, self->path->state, symmetric,
+                                .max_term = check->config.highest_term };
     scope.uses_sets = check->uses_sets;
-    scope.is_guided = mode == GUIDED;
+    scope.is_guided = mode == SEARCH_GUIDED;
 
     struct model model = model_for_search(&scope);
     model.visit = check->method.is_timed ? NULL : save_if_quiescent;
-    self->quiescent.end = 0;
+    self->quiescent_states.end = 0;
     self->stuck_step = 0;
     self->loop_length = 0;
-    check->steps = 0;
+    check->step_count = 0;
     self->has_unbounded_terms = false;
-    check->violated = PROPERTY_COUNT;
+    check->violated_property = PROPERTY_COUNT;
     check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_NONE;
     check->used_symmetry = symmetric;
     /* Symmetry is tested again after the search, which adds steps to the cache. */
-    if (symmetric && !model_symmetry_holds(self))
+    if (symmetric && !model_symmetry_verify(self))
         return false;
 
     struct search_limits pass_limits = limits;
@@ -392,22 +393,23 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         cache_check_allocation(&self->cache, search_run(&model, &pass_limits, &check->stats));
     check->has_seen_leader = self->has_seen_leader;
 
-    const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_holds(self));
-    const bool is_truncated = check->stats.limit == LIMIT_STATES && states < limits.states_max;
+    const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_verify(self));
+    const bool is_truncated =
+        check->stats.limit_reached == LIMIT_STATES && states < limits.states_max;
     /* If no state has a leader the check fails anyway, so recovery is checked only if one has. */
     const bool checks_recovery =
         explore_checks_property(&check->config, PROPERTY_RECOVERY) && !is_truncated;
     if (valid && check->stats.violation_rank != 0) {
-        check->violated = (enum property)((check->stats.violation_rank >> 8) - 1);
-        find_path(scope, search, check->stats.violating_state, (uint8_t)check->violated);
+        check->violated_property = (enum property)((check->stats.violation_rank >> 8) - 1);
+        find_path(scope, search, check->stats.violating_state, (uint8_t)check->violated_property);
     } else if (valid && checks_recovery && check->has_seen_leader) {
-        const uint32_t stuck = find_stuck(self, &limits);
+        const uint32_t stuck = find_stuck_state(self, &limits);
 
         /* Randomized programs may only appear to be stuck. */
         if (stuck != STATE_NONE && cache_depends_on_seed(&self->cache)) {
             check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_DEPENDS_ON_SEED;
         } else if (stuck != STATE_NONE) {
-            check->violated = PROPERTY_RECOVERY;
+            check->violated_property = PROPERTY_RECOVERY;
             find_path(scope, search, stuck, PROPERTY_COUNT);
             if (!check->uses_sets)
                 extend_stuck_path(self);
@@ -420,9 +422,10 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
 
 /* Searches at most `states` states, with symmetry reduction if it is enabled and valid. */
 static void search_reduced(struct explorer *self, struct search_limits limits, uint64_t states) {
-    const bool done = self->symmetry != NULL && search_states(self, limits, states, SYMMETRIC);
+    const bool done =
+        self->symmetry != NULL && search_states(self, limits, states, SEARCH_SYMMETRIC);
     if (!done && self->cache.err == ERR_NONE)
-        (void)search_states(self, limits, states, PLAIN);
+        (void)search_states(self, limits, states, SEARCH_PLAIN);
 }
 
 /* Marks exactly the local states on `path`, for a GUIDED search. */
@@ -445,7 +448,7 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
     struct program_check *check = self->check;
     struct transition path[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
     struct rng rng;
-    struct scope scope = { .explorer = self, .rng = &rng };
+    struct move_scope scope = { .explorer = self, .rng = &rng };
     /* The seed must be deterministic and differ between passes. */
     rng_init(&rng, steps);
     uint32_t length = WALK_STEPS_MAX + 1;
@@ -465,7 +468,7 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
             scope.preferred_class = rng_below(&rng, period);
             if (!model_find_move(&scope, &path[i - 1], PROPERTY_COUNT, 0))
                 break;
-            if (path[i].action.violated == PROPERTY_COUNT)
+            if (path[i].action.violated_property == PROPERTY_COUNT)
                 continue;
 
             /* From now on only shorter walks count, and only through these local states. */
@@ -480,38 +483,39 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
     if (!scope.is_guided)
         return false;
 
-    (void)search_states(self, limits, SHRINK_BUDGET, GUIDED);
+    (void)search_states(self, limits, SHRINK_BUDGET, SEARCH_GUIDED);
     /* The guided search only shrinks, so its counts and limit are not reported. */
     check->stats = pass_stats;
-    check->stats.limit = LIMIT_NONE;
-    check->is_from_walk = true;
-    if (check->violated != PROPERTY_COUNT)
+    check->stats.limit_reached = LIMIT_NONE;
+    check->is_from_simulation = true;
+    if (check->violated_property != PROPERTY_COUNT)
         return true;
 
     /* The guided search has found nothing, so the best walk is the counterexample. */
-    check->violated = (enum property)best[length].action.violated;
-    while (check->steps < length && extend_path(self) != NULL)
-        self->path[check->steps] = best[check->steps];
+    check->violated_property = (enum property)best[length].action.violated_property;
+    while (check->step_count < length && extend_path(self) != NULL)
+        self->path[check->step_count] = best[check->step_count];
     return true;
 }
 
-/* Searches at most scale * SET_STATES states with message sets.  If that yields a possibly spurious
- * counterexample, tries to confirm it on real links through the same local states; a shorter one
- * may exist elsewhere.  Returns true if the check is decided.  Otherwise sets *more if a larger
- * scale might decide it. */
+/* Searches at most scale * SET_PASS_STATES states with message sets.  If that yields a possibly
+ * spurious counterexample, tries to confirm it on real links through the same local states; a
+ * shorter one may exist elsewhere.  Returns true if the check is decided.  Otherwise sets *more if
+ * a larger scale might decide it. */
 static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
                         bool *more) {
     struct program_check *check = self->check;
     const struct transition start = *self->path;
     /* This rewrites the initial state, which is restored afterwards. */
-    model_start_sets(self);
-    search_reduced(self, *limits, scale * SET_STATES);
+    model_switch_to_sets(self);
+    search_reduced(self, *limits, scale * SET_PASS_STATES);
     *self->path = start;
     const struct program_check found = *check;
     /* Recovery is checked last, so a recovery violation after a complete search implies safety. */
-    const bool is_complete = found.stats.limit == LIMIT_NONE,
-               safe = is_complete && found.violated == PROPERTY_RECOVERY;
-    *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
+    const bool is_complete = found.stats.limit_reached == LIMIT_NONE,
+               safe = is_complete && found.violated_property == PROPERTY_RECOVERY;
+    *more =
+        found.stats.limit_reached == LIMIT_STATES && scale * SET_PASS_STATES < limits->states_max;
     if (self->cache.err != ERR_NONE)
         return true;
 
@@ -519,27 +523,29 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
      * states. */
     const bool decided =
         is_complete && found.unchecked.reason[PROPERTY_RECOVERY] != UNCHECKED_TOO_MANY_SUCCESSORS;
-    if (found.violated == PROPERTY_COUNT)
-        return decided || found.stats.limit == LIMIT_INTERRUPT;
+    if (found.violated_property == PROPERTY_COUNT)
+        return decided || found.stats.limit_reached == LIMIT_INTERRUPT;
 
-    mark_path(self, self->path, found.steps);
+    mark_path(self, self->path, found.step_count);
     check->uses_sets = false;
     struct search_limits shallow_limits =
         *limits; /* the first pass has not looked for stuck states */
-    shallow_limits.states_max = scale * check->config.first_pass;
+    shallow_limits.states_max = scale * check->config.first_pass_states;
     /* If only recovery is in question, try the shallow states first.  UINT64_MAX makes
      * shallow_limits count as the user's limit, so that recovery is checked. */
     if (safe)
         search_reduced(self, shallow_limits, UINT64_MAX);
-    if (!safe || check->violated == PROPERTY_COUNT)
-        (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
+    if (!safe || check->violated_property == PROPERTY_COUNT)
+        (void)search_states(self, *limits, scale * SET_PASS_STATES, SEARCH_GUIDED);
     /* Do not report an internal limit as the user's. */
-    if (check->stats.limit == LIMIT_STATES)
-        check->stats.limit = LIMIT_NONE;
+    if (check->stats.limit_reached == LIMIT_STATES)
+        check->stats.limit_reached = LIMIT_NONE;
 
     /* A confirmed safety violation ends the check.  A stuck state ends it only if safety is known
      * to hold, since safety violations take precedence. */
-    return check->violated == PROPERTY_RECOVERY ? safe : check->violated != PROPERTY_COUNT;
+    return check->violated_property == PROPERTY_RECOVERY
+               ? safe
+               : check->violated_property != PROPERTY_COUNT;
 }
 
 /* Runs the untimed search.  Most programs are decided early by a shallow pass, by random walks or
@@ -549,16 +555,16 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     struct program_check *check = self->check;
     struct search_limits single_threaded = *limits; /* makes the end of a pass deterministic */
     single_threaded.jobs = 1;
-    /* A first_pass of 0 disables the passes. */
-    const uint64_t first = check->config.first_pass;
+    /* A first_pass_states of 0 disables the passes. */
+    const uint64_t first = check->config.first_pass_states;
     bool more = first > 0;
 
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
         search_reduced(self, single_threaded, scale * first);
         /* Continue only if the pass hit its state limit. */
-        if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE)
+        if (check->stats.limit_reached != LIMIT_STATES || self->cache.err != ERR_NONE)
             return;
-        if (check->violated != PROPERTY_COUNT)
+        if (check->violated_property != PROPERTY_COUNT)
             break; /* the same level may have a violation with fewer faults */
         const struct search_stats pass_stats = check->stats;
         /* The walks get about as much work as the pass, and more with more nodes; the factor is
@@ -592,25 +598,26 @@ static void search_timed(struct explorer *self, const struct search_limits *limi
         return;
     }
 
-    check->violated = PROPERTY_COUNT;
-    check->steps = 0;
-    /* A first_pass of 0 disables the random runs. */
-    if (check->config.first_pass > 0)
+    check->violated_property = PROPERTY_COUNT;
+    check->step_count = 0;
+    /* A first_pass_states of 0 disables the random runs. */
+    if (check->config.first_pass_states > 0)
         timed_runs_search(self, limits);
     check->has_seen_leader = self->has_seen_leader;
-    check->is_from_walk = check->violated != PROPERTY_COUNT;
+    check->is_from_simulation = check->violated_property != PROPERTY_COUNT;
     if (search_is_interrupted(limits))
-        check->stats.limit = LIMIT_INTERRUPT;
-    self->cache.required_method.random_runs_done =
-        !check->is_from_walk && check->stats.limit == LIMIT_NONE && self->cache.err == ERR_NONE;
+        check->stats.limit_reached = LIMIT_INTERRUPT;
+    self->cache.required_method.random_runs_done = !check->is_from_simulation &&
+                                                   check->stats.limit_reached == LIMIT_NONE &&
+                                                   self->cache.err == ERR_NONE;
 }
 
 /* Starts the nodes and returns the highest term to explore: `specified` if nonzero.  Terms need not
  * be consecutive, so the default is the highest term reached when each node is woken twice.  Fails
  * if a state cannot hold that term.  In timed mode, time bounds the terms. */
-static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specified) {
+static uint8_t derive_term_bound(struct cache *cache, uint8_t nodes, uint8_t specified) {
     uint16_t local[EXPLORE_NODES_MAX];
-    uint32_t highest = specified > 0 ? specified : ELECTION_TRIES;
+    uint32_t highest = specified > 0 ? specified : ELECTIONS_PER_NODE;
     for (uint8_t node = 0; node < nodes; node++) {
         const uint32_t first = cache_first_step(cache, node);
         if (first == 0 || cache->step[first].is_invalid)
@@ -624,13 +631,13 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specifie
     if (cache->method.is_timed)
         return specified > 0 ? specified : EXPLORE_TERMS_MAX;
 
-    for (int i = 0; i < ELECTION_TRIES * nodes && specified == 0; i++) {
+    for (int i = 0; i < ELECTIONS_PER_NODE * nodes && specified == 0; i++) {
         uint16_t *at = &local[i % nodes];
         if (!cache->local[*at].has_timer)
             continue;
 
         const uint32_t woken =
-            cache_step(cache, (struct node_query){ *at, .input = INPUT_WAKE }, QUERY_REAL);
+            cache_step(cache, (struct node_query){ *at, .input = INPUT_WAKE }, QUERY_REACHABLE);
         if (woken == 0 || cache->step[woken].is_invalid)
             continue;
 
@@ -643,10 +650,10 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specifie
     if (highest <= EXPLORE_TERMS_MAX)
         return (uint8_t)highest;
 
-    return (uint8_t)cache_fail(cache, ERR_USAGE,
-                               text_temp("the nodes reach term %u, but the limit is %d: let "
-                                         "terms start lower and rise in smaller steps",
-                                         highest, EXPLORE_TERMS_MAX));
+    return (uint8_t)cache_set_error(cache, ERR_USAGE,
+                                    text_temp("the nodes reach term %u, but the limit is %d: let "
+                                              "terms start lower and rise in smaller steps",
+                                              highest, EXPLORE_TERMS_MAX));
 }
 
 /* Removes the faults that the programs waive from the bounds.  Message sets still include them, but
@@ -669,8 +676,8 @@ static void remove_waived_faults(struct explore_config *config, unsigned waived)
 static bool has_waived_fault(const struct program_check *check) {
     const unsigned losing = SURVIVES(LOSS) | SURVIVES(PARTITION);
     return (!check->method.is_timed &&
-            (check->waived & (SURVIVES(DELAY) | SURVIVES(PAUSE))) != 0) ||
-           (check->waived & losing) == losing;
+            (check->waived_faults & (SURVIVES(DELAY) | SURVIVES(PAUSE))) != 0) ||
+           (check->waived_faults & losing) == losing;
 }
 
 /* Builds the initial state, verifies that every node reports its `memory`, and searches. */
@@ -679,13 +686,13 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
     /* An earlier attempt may have set these. */
     check->uses_sets = false;
-    check->is_from_walk = false;
-    const bool derives_end = check->method.is_timed && check->config.until_ms == 0;
-    if (derives_end)
+    check->is_from_simulation = false;
+    const bool derives_time_bound = check->method.is_timed && check->config.until_ms == 0;
+    if (derives_time_bound)
         check->config.until_ms = EXPLORE_UNTIL_MAX_MS;
-    /* If terms turn out to be named, no property is violated and run() retries. */
-    if (!model_start(self, self->path)) {
-        check->violated = (enum property)self->path->action.violated;
+    /* If terms turn out to be named, no property is violated and run_with_method() retries. */
+    if (!model_init(self, self->path)) {
+        check->violated_property = (enum property)self->path->action.violated_property;
         return;
     }
 
@@ -693,13 +700,13 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         if (cache->local[self->path->state[node]].memory != 0)
             continue;
 
-        cache_fail(cache, ERR_USAGE,
-                   "the nodes do not report their `memory` (ringleader help nodes)");
+        cache_set_error(cache, ERR_USAGE,
+                        "the nodes do not report their `memory` (ringleader help nodes)");
         return;
     }
 
     /* The initial state depends on the time bound, so it is built again. */
-    if (derives_end) {
+    if (derives_time_bound) {
         const uint16_t until_ms = timed_runs_derive_time_bound(self, limits);
         const bool renamed = cache->has_named_terms && self->entries_per_term == 1;
         check->config.until_ms = renamed ? 0 : until_ms;
@@ -724,7 +731,7 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     const struct program_check *check = self->check;
     struct memory_gap again;
     for (int i = 0; i < GAP_TRIALS; i++) {
-        (void)cache_verify(&self->cache, steps, check->steps, 0, &again);
+        (void)cache_verify_memory(&self->cache, steps, check->step_count, 0, &again);
         if (memcmp(&again, &check->gap, sizeof again) != 0)
             return self->cache.is_cancelled != NULL && self->cache.is_cancelled();
     }
@@ -732,16 +739,17 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     return true;
 }
 
-/* Determines why cache_verify() with `vary_flags` found a different response: it depends on the
- * time, on the seed, on inputs before the `init`, on state missing from `memory`, or it is
+/* Determines why cache_verify_memory() with `vary_flags` found a different response: it depends on
+ * the time, on the seed, on inputs before the `init`, on state missing from `memory`, or it is
  * nondeterministic. */
 static void diagnose_difference(struct explorer *self, const uint32_t *steps, unsigned vary_flags) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    if (vary_flags != 0 && cache_verify(cache, steps, check->steps, 0, &check->gap)) {
-        const bool by_time = vary_flags == VARY_TIME ||
-                             ((vary_flags & VARY_TIME) != 0 &&
-                              !cache_verify(cache, steps, check->steps, VARY_TIME, &check->gap));
+    if (vary_flags != 0 && cache_verify_memory(cache, steps, check->step_count, 0, &check->gap)) {
+        const bool by_time =
+            vary_flags == VARY_TIME ||
+            ((vary_flags & VARY_TIME) != 0 &&
+             !cache_verify_memory(cache, steps, check->step_count, VARY_TIME, &check->gap));
         cache->required_method.is_timed |= by_time;
         cache->required_method.varies_seeds |= !by_time;
     } else if (!is_gap_reproducible(self, steps)) {
@@ -758,31 +766,31 @@ static void diagnose_difference(struct explorer *self, const uint32_t *steps, un
 static void verify_memory(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    uint32_t *steps = cache_check_allocation(cache, calloc(check->steps + 1, sizeof *steps));
+    uint32_t *steps = cache_check_allocation(cache, calloc(check->step_count + 1, sizeof *steps));
     if (steps == NULL)
         return;
 
-    for (uint32_t i = 0; i < check->steps; i++)
+    for (uint32_t i = 0; i < check->step_count; i++)
         steps[i] = self->path[i + 1].action.step;
-    if (check->violated == PROPERTY_COUNT)
-        cache->is_cancelled = limits->interrupted;
+    if (check->violated_property == PROPERTY_COUNT)
+        cache->is_cancelled = limits->is_interrupted;
 
     /* The same queries also show whether the constant time or the equal seeds mattered. */
     unsigned vary_flags = check->method.is_timed ? 0 : VARY_TIME;
-    if (check->violated != PROPERTY_COUNT && !check->method.varies_seeds)
+    if (check->violated_property != PROPERTY_COUNT && !check->method.varies_seeds)
         vary_flags |= VARY_SEED;
-    if (!cache_verify(cache, steps, check->steps, vary_flags, &check->gap))
+    if (!cache_verify_memory(cache, steps, check->step_count, vary_flags, &check->gap))
         diagnose_difference(self, steps, vary_flags);
     if (cache->is_cancelled != NULL && cache->is_cancelled())
-        check->stats.limit = LIMIT_INTERRUPT;
+        check->stats.limit_reached = LIMIT_INTERRUPT;
 
     free(steps);
 }
 
 /* Returns why a complete search without any leader is inconclusive, or UNCHECKED_NONE if the
  * programs are at fault. */
-static enum unchecked_reason no_leader_exemption(struct explorer *self) {
-    if (self->check->method.is_timed || elects_within(self, self->path->state, LATE_WAKES))
+static enum unchecked_reason no_leader_inconclusive_reason(struct explorer *self) {
+    if (self->check->method.is_timed || elects_within(self, self->path->state, EXTRA_WAKES))
         return UNCHECKED_BOUNDS;
     if (cache_depends_on_real_time(&self->cache, &self->check->gap))
         return UNCHECKED_NONDETERMINISTIC;
@@ -815,11 +823,11 @@ static void summarize(struct explorer *self) {
             reasons[PROPERTY_KNOWN_LEADER] = UNCHECKED_NONE;
     }
 
-    const bool early =
-        check->stats.limit != LIMIT_NONE && !check->has_seen_leader; /* stopped before any leader */
+    const bool early = check->stats.limit_reached != LIMIT_NONE &&
+                       !check->has_seen_leader; /* stopped before any leader */
     /* Random runs alone do not check recovery. */
-    const bool is_unsearched =
-        check->stats.limit != LIMIT_NONE && check->stats.states == 0 && !check->method.is_timed;
+    const bool is_unsearched = check->stats.limit_reached != LIMIT_NONE &&
+                               check->stats.states == 0 && !check->method.is_timed;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if ((early && reasons[i] != UNCHECKED_NONE) || (i == PROPERTY_RECOVERY && is_unsearched))
             reasons[i] = UNCHECKED_STOPPED;
@@ -829,46 +837,51 @@ static void summarize(struct explorer *self) {
     }
 
     check->response_count = cache->step_count;
-    for (uint32_t i = 1; i <= check->steps; i++) {
-        check->wait_steps += self->path[i].action.kind == ACTION_WAIT;
+    for (uint32_t i = 1; i <= check->step_count; i++) {
+        check->wait_step_count += self->path[i].action.kind == ACTION_WAIT;
         check->has_duplicate |= self->path[i].action.kind == ACTION_DUPLICATE;
     }
 
-    if (check->violated != PROPERTY_COUNT && check->steps > 0 && has_waived_fault(check))
-        cache_fail(cache, ERR_USAGE, "its counterexample may need a fault that the program waives");
+    if (check->violated_property != PROPERTY_COUNT && check->step_count > 0 &&
+        has_waived_fault(check))
+        cache_set_error(cache, ERR_USAGE,
+                        "its counterexample may need a fault that the program waives");
 
     for (int node = 0; node < check->config.elect.nodes; node++)
         cache->wrote_files |= process_has_files(&cache->process[node]);
-    if (cache->wrote_files && (check->violated != PROPERTY_COUNT || check->has_memory_gap ||
-                               check->inconclusive_reason != UNCHECKED_NONE)) {
-        cache_fail(cache, ERR_USAGE,
-                   "the nodes write files, which the search cannot roll back: use `store` for data "
-                   "that must survive a crash");
+    if (cache->wrote_files &&
+        (check->violated_property != PROPERTY_COUNT || check->has_memory_gap ||
+         check->inconclusive_reason != UNCHECKED_NONE)) {
+        cache_set_error(
+            cache, ERR_USAGE,
+            "the nodes write files, which the search cannot roll back: use `store` for data "
+            "that must survive a crash");
     }
 
     /* A violation is meaningless if responses are not reproducible. */
     if (check->inconclusive_reason != UNCHECKED_NONE)
-        check->violated = PROPERTY_COUNT;
+        check->violated_property = PROPERTY_COUNT;
 
     /* Unlike the search, the trace checkers have time limits for recovery and for overlapping
      * leaders without leases.  Set them to match the counterexample. */
-    if (check->violated == PROPERTY_RECOVERY)
-        check->header.programs.recover_us = STUCK_US;
+    if (check->violated_property == PROPERTY_RECOVERY)
+        check->header.programs.recover_us = RECOVERY_TIMEOUT_US;
     check->header.programs.is_recover_assumed = true;
-    check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US +
+    check->header.programs.overlap_us = (check->step_count + 1) * PROGRAM_CHECK_STEP_US +
                                         check->config.until_ms * US_PER_MS * check->method.is_timed;
 }
 
 /* Creates the explorer and runs the check with one method: derives the term bound, searches, and
  * verifies the nodes' `memory`.  The explorer stays in *check, even after an error. */
-static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
-                    const struct search_limits *limits, struct err_info *info) {
+static enum err run_with_method(struct program_check *check, const char *command,
+                                struct launcher *launcher, const struct search_limits *limits,
+                                struct err_info *info) {
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
 
     struct cache *cache = &self->cache;
-    check->violated = PROPERTY_COUNT;
+    check->violated_property = PROPERTY_COUNT;
     check->explorer = self;
     pthread_mutex_init(&self->lock, NULL);
     self->check = check;
@@ -883,42 +896,43 @@ static enum err run(struct program_check *check, const char *command, struct lau
     /* Allow Ctrl-C to abort the wait for a response only during startup, which may be slow.  Later,
      * a truncated response would be reported as a violation. */
     bool (*const is_cancelled)(void) = launcher->is_cancelled;
-    launcher->is_cancelled = limits->interrupted;
+    launcher->is_cancelled = limits->is_interrupted;
     check->config.highest_term =
-        derive_terms(cache, check->config.elect.nodes, check->config.highest_term);
+        derive_term_bound(cache, check->config.elect.nodes, check->config.highest_term);
     launcher->is_cancelled = is_cancelled;
-    check->waived = cache->waived;
-    remove_waived_faults(&check->config, check->waived);
+    check->waived_faults = cache->waived_faults;
+    remove_waived_faults(&check->config, check->waived_faults);
     if (search_is_interrupted(limits))
-        check->stats.limit = LIMIT_INTERRUPT;
+        check->stats.limit_reached = LIMIT_INTERRUPT;
 
-    for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
+    for (bool again = check->stats.limit_reached == LIMIT_NONE; again && cache->err == ERR_NONE;) {
         explore(self, limits);
 
         /* The violation may be an artifact of a link overflow.  Repeat with a slower search that
          * records overflows in the state and exempts those states. */
-        again =
-            (check->violated == PROPERTY_KNOWN_LEADER || check->violated == PROPERTY_RECOVERY) &&
-            (check->stats.overflows > 0 || check->is_from_walk) && !self->tracks_full;
-        self->tracks_full |= again;
+        again = (check->violated_property == PROPERTY_KNOWN_LEADER ||
+                 check->violated_property == PROPERTY_RECOVERY) &&
+                (check->stats.overflows > 0 || check->is_from_simulation) && !self->tracks_overflow;
+        self->tracks_overflow |= again;
 
         /* If terms turn out to be named, repeat with a state layout that has entries for the
          * names. */
         again |= cache->has_named_terms && self->entries_per_term == 1 &&
-                 check->violated == PROPERTY_COUNT;
+                 check->violated_property == PROPERTY_COUNT;
     }
 
-    if (cache->err == ERR_NONE && (check->stats.states > 0 || check->is_from_walk))
+    if (cache->err == ERR_NONE && (check->stats.states > 0 || check->is_from_simulation))
         verify_memory(self, limits);
 
     const bool should_continue = cache->err == ERR_NONE && !needs_other_method(cache);
-    const bool is_complete = check->stats.limit == LIMIT_NONE && check->violated == PROPERTY_COUNT;
+    const bool is_complete =
+        check->stats.limit_reached == LIMIT_NONE && check->violated_property == PROPERTY_COUNT;
     /* In timed mode, a leader that reports no valid lease does not count. */
     if (check->method.is_timed && cache->reports_leases && !cache->has_leases)
         check->has_seen_leader = false;
     if (should_continue && is_complete && !check->has_seen_leader && !check->has_memory_gap &&
         check->inconclusive_reason == UNCHECKED_NONE)
-        check->inconclusive_reason = no_leader_exemption(self);
+        check->inconclusive_reason = no_leader_inconclusive_reason(self);
     if (should_continue && cache->err == ERR_NONE)
         summarize(self);
     *info = cache->info;
@@ -932,27 +946,27 @@ enum err program_check_run(struct program_check *self, const char *command,
      * terminates. */
     const struct program_check original = *self;
     for (;;) {
-        const enum err err = run(self, command, launcher, limits, info);
+        const enum err err = run_with_method(self, command, launcher, limits, info);
         if (self->explorer == NULL || err == ERR_BUSY)
             return err;
 
         /* The error may come from inputs that only message sets produce. */
         struct cache *cache = &self->explorer->cache;
-        cache->required_method.sets_failed |= err != ERR_NONE && self->explorer->tried_sets;
+        cache->required_method.sets_failed |= err != ERR_NONE && self->explorer->has_tried_sets;
         if (!needs_other_method(cache))
             return err;
 
         /* Discard the random runs if their restarts reused processes. */
-        struct program_method method = cache->required_method;
+        struct search_method method = cache->required_method;
         if (method.needs_fresh_process && !self->method.needs_fresh_process)
             method.random_runs_done = false;
 
-        const uint32_t runs = self->runs;
+        const uint32_t runs = self->random_run_count;
         program_check_close(self);
         *self = original;
         self->explorer = NULL;
         self->method = method;
-        self->runs = method.random_runs_done ? runs : 0;
+        self->random_run_count = method.random_runs_done ? runs : 0;
     }
 }
 
@@ -964,7 +978,7 @@ void program_check_close(struct program_check *self) {
     cache_close(&explorer->cache);
     pthread_mutex_destroy(&explorer->lock);
     free(explorer->path);
-    free(explorer->quiescent.data);
+    free(explorer->quiescent_states.data);
     free(explorer);
     self->explorer = NULL;
 }
@@ -976,7 +990,7 @@ void program_check_close(struct program_check *self) {
  * action, or NULL for the initial state. */
 static void replay_response(struct explorer *self, struct host *host, const uint16_t *before,
                             struct action action) {
-    const struct step *step = &self->cache.step[action.step];
+    const struct cached_step *step = &self->cache.step[action.step];
     const uint64_t done = step->outcome[action.outcome].done_mask;
     const struct lost_sends lost = model_lost_sends(self, before, action);
     struct sim *sim = &host->sim;
@@ -989,14 +1003,15 @@ static void replay_response(struct explorer *self, struct host *host, const uint
         if (action.outcome > 0 && done >> bit == 0)
             break;
 
-        /* If the line is a message, it is in flight afterwards, with the id ring.last_id. */
+        /* If the line is a message, it is in flight afterwards, with the id ring.last_message_id.
+         */
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
         const bool was_sent = (done >> bit & 1) != 0;
         if (kind == PARSED_MESSAGE && (!was_sent || (lost.all >> bit & 1) != 0)) {
             self->check->is_dropping_repeat = (lost.repeated >> bit & 1) != 0;
             const bool is_full = was_sent && !self->check->is_dropping_repeat;
-            ENSURE(
-                sim_drop(sim, sim->network.last_id, action.node, is_full ? DROP_FULL : DROP_LOSS));
+            ENSURE(sim_drop(sim, sim->network.last_message_id, action.node,
+                            is_full ? DROP_FULL : DROP_LOSS));
             self->check->is_dropping_repeat = false;
         }
 
@@ -1005,7 +1020,7 @@ static void replay_response(struct explorer *self, struct host *host, const uint
 
     if (action.outcome > 0)
         host_end_incarnation(host, action.node);
-    if (step->end == RESPONSE_COMPLETE)
+    if (step->response_status == RESPONSE_COMPLETE)
         return;
 
     /* The host needs the process for its stderr. */
@@ -1018,11 +1033,12 @@ static void replay_response(struct explorer *self, struct host *host, const uint
     memset(&self->cache.process[action.node], 0, sizeof node->process);
     /* The timeout appears only in the error message.  It is longer for a program that has written
      * nothing yet. */
-    if (step->end == RESPONSE_EXITED)
+    if (step->response_status == RESPONSE_EXITED)
         host_handle_exit(host, action.node, step->exit_description);
     else
-        host_report_response(host, action.node, step->end,
-                             node->lines == 0 ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS);
+        host_report_response_error(host, action.node, step->response_status,
+                                   node->output_line_count == 0 ? RESPONSE_INIT_TIMEOUT_NS
+                                                                : RESPONSE_TIMEOUT_NS);
 }
 
 /* Applies an action in the host, except for the node's response: a crash, wake, restart, request to
@@ -1073,24 +1089,24 @@ static void replay_action(const struct explorer *self, struct host *host, struct
 
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
-    const bool stuck = check->violated == PROPERTY_RECOVERY;
+    const bool stuck = check->violated_property == PROPERTY_RECOVERY;
     struct host *host = calloc(1, sizeof *host); /* large */
     if (host == NULL)
         return false;
 
-    struct network *ring = &host->sim.network;
+    struct network *network = &host->sim.network;
     host_init(host, &check->header, self->cache.command, self->cache.launcher);
-    ring->sink = sink;
+    network->sink = sink;
 
     /* Messages stay in flight until the path delivers or drops them. */
     struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
     slow.delay_us = TIME_NEVER / 2;
-    (void)network_set_links(ring, &slow);
+    (void)network_set_links(network, &slow);
 
     for (uint8_t node = 0; node < self->nodes; node++) {
         /* Mark the node as initialized, so that the host starts no process. */
         host->node[node].is_init_sent = true;
-        network_start(ring, node);
+        network_start(network, node);
     }
 
     /* The first steps are the nodes' `init`, up to the first invalid response. */
@@ -1099,21 +1115,23 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         replay_response(self, host, NULL, init);
     }
 
-    for (uint32_t i = 0; i <= check->steps; i++) {
+    for (uint32_t i = 0; i <= check->step_count; i++) {
         /* path[0] is the initial state, replayed above.  A move with step 0 has no response. */
         const struct action action = self->path[i].action;
         check->replay_step = i;
-        ring->now_us = check->method.is_timed ? timed_now_ms(self, self->path[i].state) * US_PER_MS
-                                              : i * PROGRAM_CHECK_STEP_US;
+        network->now_us = check->method.is_timed
+                              ? timed_now_ms(self, self->path[i].state) * US_PER_MS
+                              : i * PROGRAM_CHECK_STEP_US;
         if (i > 0)
             replay_action(self, host, action);
         if (i > 0 && action.step != 0)
             replay_response(self, host, self->path[i - 1].state, action);
         if (stuck && i == self->stuck_step)
-            network_note(ring, NOTE_PLAIN, "from here on no node can become leader");
-        if (self->loop_length > 0 && i == check->steps - self->loop_length)
-            network_note(ring, NOTE_PLAIN,
-                         text_temp("the next %u steps can repeat for ever", self->loop_length));
+            network_emit_note(network, NOTE_PLAIN, "from here on no node can become leader");
+        if (self->loop_length > 0 && i == check->step_count - self->loop_length)
+            network_emit_note(
+                network, NOTE_PLAIN,
+                text_temp("the next %u steps can repeat for ever", self->loop_length));
     }
 
     /* Advance time until the recovery deadline has passed. */
@@ -1123,9 +1141,9 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     if (self->has_unbounded_terms)
         end = "and so on, in higher and higher terms";
 
-    ring->now_us += STUCK_US + 1;
+    network->now_us += RECOVERY_TIMEOUT_US + 1;
     if (stuck)
-        network_note(ring, NOTE_PLAIN, end);
+        network_emit_note(network, NOTE_PLAIN, end);
     host_close(host, 0);
     free(host);
     return true;

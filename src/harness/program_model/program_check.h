@@ -25,12 +25,12 @@ struct memory_gap {
     char memory[300], input[EVENT_WORD_BYTES + 40];
     /* Between the response given that memory and the response after reaching the state itself. */
     char difference[400];
-    char missing[EVENT_WORD_BYTES + 40]; /* the input that set the hidden state; "": unknown */
+    char source_input[EVENT_WORD_BYTES + 40]; /* the input that set the hidden state; "": unknown */
 };
 
 /* The search method.  A check starts with all flags off, and restarts with another flag set
  * whenever the programs turn out to need it. */
-struct program_method {
+struct search_method {
     bool is_timed;            /* the programs read `now_ms` or report leases */
     bool random_runs_done;    /* timed mode: they found nothing, so search exhaustively */
     bool needs_fresh_process; /* a used process responds to `init` differently from a new one */
@@ -43,21 +43,21 @@ struct program_check {
     struct trace_header header;
     struct explore_config config;
 
-    struct program_method method;
-    unsigned waived; /* as survival.waived */
-    uint32_t runs;   /* random runs made in timed mode */
+    struct search_method method;
+    unsigned waived_faults;    /* as survival.waived */
+    uint32_t random_run_count; /* random runs made in timed mode */
     struct search_stats stats;
     uint32_t response_count;
     bool used_symmetry;
-    bool uses_sets;          /* message sets cover more than the requested bounds */
-    bool is_from_walk;       /* a random walk found the violation */
-    bool has_seen_leader;    /* some reachable state has a leader */
-    bool has_terms;          /* some node reports a term */
-    enum property violated;  /* PROPERTY_COUNT: none */
-    uint32_t steps;          /* length of the counterexample */
-    uint32_t wait_steps;     /* steps that only advance time */
-    bool has_duplicate;      /* some step duplicates a message */
-    uint32_t replay_step;    /* the step that program_check_replay() is emitting */
+    bool uses_sets;                  /* message sets cover more than the requested bounds */
+    bool is_from_simulation;         /* a random walk found the violation */
+    bool has_seen_leader;            /* some reachable state has a leader */
+    bool has_terms;                  /* some node reports a term */
+    enum property violated_property; /* PROPERTY_COUNT: none */
+    uint32_t step_count;             /* length of the counterexample */
+    uint32_t wait_step_count;        /* steps that only advance time */
+    bool has_duplicate;              /* some step duplicates a message */
+    uint32_t replay_step;            /* the step that program_check_replay() is emitting */
     bool is_dropping_repeat; /* the replay is dropping a message that equals the last on its link */
     enum unchecked_reason inconclusive_reason; /* why there is no verdict, or UNCHECKED_NONE */
     bool has_memory_gap;                       /* if set, `violated` is meaningless */

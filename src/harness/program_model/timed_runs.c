@@ -32,52 +32,53 @@ enum {
     /* Querying the programs dominates the run time.  Runs stop after RESPONSES_MAX responses and
      * shrinking after twice as many, before the cache runs out of ids. */
     RESPONSES_MAX = 20000,
-    STATES_FOR_RUN = 100, /* cost of one run against --set states */
+    STATES_PER_RUN = 100, /* cost of one run against --set states */
 };
 
 struct timed_run {
-    struct scope scope;
+    struct move_scope scope;
     struct transition at;
-    struct action move[MOVES_MAX];
-    uint32_t moves, instant_moves;                   /* in total; since time last advanced */
-    struct rng *rng;                                 /* NULL: always take the first enabled move */
-    bool held[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX]; /* [from][to]: the link delivers nothing */
+    struct action moves[MOVES_MAX];
+    uint32_t move_count, instant_moves; /* in total; since time last advanced */
+    struct rng *rng;                    /* NULL: always take the first enabled move */
+    bool is_blocked[EXPLORE_NODES_MAX]
+                   [EXPLORE_NODES_MAX]; /* [from][to]: the link delivers nothing */
 };
 
 /* ---- one run ---- */
 
 static void timed_run_begin(struct timed_run *self, struct explorer *explorer, struct rng *rng) {
     const struct explore_config *config = &explorer->check->config;
-    self->scope = (struct scope){ .explorer = explorer,
-                                  .allows_any_delay = !config->has_late_bound,
-                                  .max_term = config->highest_term };
+    self->scope = (struct move_scope){ .explorer = explorer,
+                                       .allows_any_delay = !config->has_late_bound,
+                                       .max_term = config->highest_term };
     self->at = *explorer->path;
-    self->moves = 0;
+    self->move_count = 0;
     self->instant_moves = 0;
     self->rng = rng;
-    memset(self->held, 0, sizeof self->held);
+    memset(self->is_blocked, 0, sizeof self->is_blocked);
 }
 
 static bool has_violation(const struct timed_run *self) {
-    return self->at.action.violated != PROPERTY_COUNT;
+    return self->at.action.violated_property != PROPERTY_COUNT;
 }
 
 static uint16_t current_time_ms(const struct timed_run *self) {
     return timed_now_ms(self->scope.explorer, self->at.state);
 }
 
-static const struct local *local_state(const struct timed_run *self, int node) {
+static const struct local_state *local_state(const struct timed_run *self, int node) {
     return &self->scope.explorer->cache.local[self->at.state[node]];
 }
 
 /* Applies `action`.  Returns false if it is not enabled or the run is over. */
 static bool try_move(struct timed_run *self, struct action action) {
-    if (self->moves == MOVES_MAX || has_violation(self))
+    if (self->move_count == MOVES_MAX || has_violation(self))
         return false;
     if (!model_apply(&self->scope, &self->at, action))
         return false;
 
-    self->move[self->moves++] = self->at.action;
+    self->moves[self->move_count++] = self->at.action;
     self->instant_moves = action.kind == ACTION_WAIT ? 0 : self->instant_moves + 1;
     return true;
 }
@@ -89,7 +90,8 @@ static uint32_t list_moves(const struct timed_run *self, struct action *out) {
     uint32_t count = 0;
     for (uint8_t from = 0; from < explorer->nodes && delivers; from++) {
         for (uint8_t to = 0; to < explorer->nodes; to++) {
-            if (self->held[from][to] || self->at.state[model_link_offset(explorer, from, to)] == 0)
+            if (self->is_blocked[from][to] ||
+                self->at.state[model_link_offset(explorer, from, to)] == 0)
                 continue;
             const bool alive = local_state(self, to)->is_alive;
             out[count++] = (struct action){ alive ? ACTION_DELIVER : ACTION_DELIVER_TO_DOWN, to,
@@ -98,7 +100,7 @@ static uint32_t list_moves(const struct timed_run *self, struct action *out) {
     }
 
     for (uint8_t node = 0; node < explorer->nodes; node++) {
-        if (timed_is_due(explorer, self->at.state, node))
+        if (timed_timer_is_due(explorer, self->at.state, node))
             out[count++] = (struct action){ ACTION_WAKE, node, .from = NODE_NONE };
     }
 
@@ -151,19 +153,20 @@ static uint8_t advance_until_leader(struct timed_run *self, uint8_t old,
 }
 
 /* Blocks or unblocks the outgoing links of a node, its incoming links, or both. */
-static void hold_links(struct timed_run *self, uint8_t node, bool from, bool to, bool held) {
+static void set_links_blocked(struct timed_run *self, uint8_t node, bool from, bool to,
+                              bool is_blocked) {
     for (int other = 0; other < self->scope.explorer->nodes; other++) {
         if (from)
-            self->held[node][other] = held;
+            self->is_blocked[node][other] = is_blocked;
         if (to)
-            self->held[other][node] = held;
+            self->is_blocked[other][node] = is_blocked;
     }
 }
 
 /* Returns the longest lease or timer that the programs have requested so far. */
 static int32_t longest_duration_ms(const struct cache *cache) {
     int32_t longest_ms = 1;
-    for (const struct step *step = cache->step + 1; step <= cache->step + cache->step_count;
+    for (const struct cached_step *step = cache->step + 1; step <= cache->step + cache->step_count;
          step++) {
         if (step->wake_ms > longest_ms)
             longest_ms = step->wake_ms;
@@ -188,7 +191,7 @@ uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search
     int32_t first_ms = 0, span_ms = 0;
     if (leader != NODE_NONE) {
         first_ms = current_time_ms(timed_run);
-        hold_links(timed_run, leader, true, true, true);
+        set_links_blocked(timed_run, leader, true, true, true);
         if (advance_until_leader(timed_run, leader, limits) != NODE_NONE)
             span_ms = current_time_ms(timed_run) - first_ms;
     }
@@ -221,13 +224,13 @@ static bool one_in(struct timed_run *self, uint32_t bound) {
     return rng_below(self->rng, bound) == 0;
 }
 
-static uint8_t any_node(struct timed_run *self) {
+static uint8_t draw_node(struct timed_run *self) {
     return (uint8_t)rng_below(self->rng, (uint32_t)self->scope.explorer->nodes);
 }
 
 static uint8_t draw_target(struct timed_run *self) {
     const uint8_t leader = find_leader(self);
-    return leader != NODE_NONE && one_in(self, 2) ? leader : any_node(self);
+    return leader != NODE_NONE && one_in(self, 2) ? leader : draw_node(self);
 }
 
 /* Draws a kind of disruption that the bounds allow.  At least half are link changes. */
@@ -254,18 +257,18 @@ static enum disruption draw_disruption(struct timed_run *self) {
 
 /* Blocks or unblocks a node's links to one peer or to all, in one direction or both. */
 static void change_links(struct timed_run *self) {
-    const uint8_t node = draw_target(self), other = any_node(self);
+    const uint8_t node = draw_target(self), other = draw_node(self);
     const uint32_t ways = rng_below(self->rng, 4);
-    const bool from = ways != 0, to = ways != 1, held = !one_in(self, 3);
+    const bool from = ways != 0, to = ways != 1, is_blocked = !one_in(self, 3);
     if (other == node || one_in(self, 3)) {
-        hold_links(self, node, from, to, held);
+        set_links_blocked(self, node, from, to, is_blocked);
         return;
     }
 
     if (from)
-        self->held[node][other] = held;
+        self->is_blocked[node][other] = is_blocked;
     if (to)
-        self->held[other][node] = held;
+        self->is_blocked[other][node] = is_blocked;
 }
 
 static void revive_all(struct timed_run *self) {
@@ -277,12 +280,12 @@ static void revive_all(struct timed_run *self) {
 
 /* Crashes a node, sometimes partway through its next response.  It usually restarts immediately,
  * while its lost state still matters. */
-static void crash(struct timed_run *self) {
+static void crash_node(struct timed_run *self) {
     enum { OUTCOMES_TRIED = 4 };
     struct action midway = choose_move(self);
     midway.outcome = 1 + rng_below(self->rng, OUTCOMES_TRIED);
     if (!one_in(self, 3) || !try_move(self, midway))
-        (void)try_move(self, (struct action){ ACTION_KILL, any_node(self), .from = NODE_NONE });
+        (void)try_move(self, (struct action){ ACTION_KILL, draw_node(self), .from = NODE_NONE });
     if (!one_in(self, 3))
         revive_all(self);
 }
@@ -294,7 +297,7 @@ static void inject_disruption(struct timed_run *self) {
     if (kind == DISRUPTION_LINKS) {
         change_links(self);
     } else if (kind == DISRUPTION_KILL) {
-        crash(self);
+        crash_node(self);
     } else if (kind == DISRUPTION_REVIVE) {
         revive_all(self);
     } else if (kind == DISRUPTION_RESIGN) {
@@ -322,7 +325,7 @@ static void simulate_randomly(struct timed_run *self, uint32_t disruptions, uint
 
         /* The time bound or the bound on late messages is reached.  Deliver the delayed
          * messages. */
-        memset(self->held, 0, sizeof self->held);
+        memset(self->is_blocked, 0, sizeof self->is_blocked);
         if (!try_move(self, choose_move(self)))
             return;
     }
@@ -335,12 +338,12 @@ static void simulate_randomly(struct timed_run *self, uint32_t disruptions, uint
 static bool violates_without(struct timed_run *self, const struct timed_run *found, uint32_t first,
                              uint32_t count) {
     timed_run_begin(self, found->scope.explorer, NULL);
-    for (uint32_t i = 0; i < found->moves; i++) {
+    for (uint32_t i = 0; i < found->move_count; i++) {
         if (i < first || i >= first + count)
-            (void)try_move(self, found->move[i]);
+            (void)try_move(self, found->moves[i]);
     }
 
-    return self->at.action.violated == found->at.action.violated;
+    return self->at.action.violated_property == found->at.action.violated_property;
 }
 
 /* Removes progressively smaller chunks of a run while it still violates the property.  `trial` is
@@ -348,10 +351,10 @@ static bool violates_without(struct timed_run *self, const struct timed_run *fou
 static void shrink(struct timed_run *self, struct timed_run *trial,
                    const struct search_limits *limits) {
     const struct cache *cache = &self->scope.explorer->cache;
-    for (uint32_t before = UINT32_MAX; self->moves < before;) {
-        before = self->moves;
-        for (uint32_t count = self->moves / 2; count > 0; count /= 2) {
-            for (uint32_t first = 0; first < self->moves;) {
+    for (uint32_t before = UINT32_MAX; self->move_count < before;) {
+        before = self->move_count;
+        for (uint32_t count = self->move_count / 2; count > 0; count /= 2) {
+            for (uint32_t first = 0; first < self->move_count;) {
                 if (search_is_interrupted(limits) || cache->step_count > 2 * RESPONSES_MAX)
                     return;
                 if (violates_without(trial, self, first, count))
@@ -365,18 +368,18 @@ static void shrink(struct timed_run *self, struct timed_run *trial,
 
 static void save_as_path(const struct timed_run *self) {
     struct explorer *explorer = self->scope.explorer;
-    struct transition *path = realloc(explorer->path, (self->moves + 1) * sizeof *path);
+    struct transition *path = realloc(explorer->path, (self->move_count + 1) * sizeof *path);
     if (cache_check_allocation(&explorer->cache, path) == NULL)
         return;
 
     explorer->path = path;
-    for (uint32_t i = 0; i < self->moves; i++) {
+    for (uint32_t i = 0; i < self->move_count; i++) {
         path[i + 1] = path[i];
-        (void)model_apply(&self->scope, &path[i + 1], self->move[i]);
+        (void)model_apply(&self->scope, &path[i + 1], self->moves[i]);
     }
 
-    explorer->check->steps = self->moves;
-    explorer->check->violated = (enum property)self->at.action.violated;
+    explorer->check->step_count = self->move_count;
+    explorer->check->violated_property = (enum property)self->at.action.violated_property;
 }
 
 void timed_runs_search(struct explorer *self, const struct search_limits *limits) {
@@ -386,9 +389,9 @@ void timed_runs_search(struct explorer *self, const struct search_limits *limits
         return;
 
     struct rng rng;
-    uint32_t *runs = &self->check->runs, length = 1;
+    uint32_t *runs = &self->check->random_run_count, length = 1;
     rng_init(&rng, 0);
-    for (*runs = 0; *runs < RUNS_MAX && *runs <= limits->states_max / STATES_FOR_RUN;) {
+    for (*runs = 0; *runs < RUNS_MAX && *runs <= limits->states_max / STATES_PER_RUN;) {
         if (self->cache.err != ERR_NONE || self->cache.step_count > RESPONSES_MAX ||
             search_is_interrupted(limits))
             break;
@@ -397,7 +400,7 @@ void timed_runs_search(struct explorer *self, const struct search_limits *limits
         timed_run_begin(timed_run, self, &rng);
         simulate_randomly(timed_run, *runs == 0 ? 0 : 1 + rng_below(&rng, DISRUPTIONS_MAX), length);
         if (++*runs == 1)
-            length += timed_run->moves;
+            length += timed_run->move_count;
         if (has_violation(timed_run)) {
             shrink(timed_run, timed_run + 1, limits);
             save_as_path(timed_run);

@@ -11,7 +11,7 @@
  *
  * Per node, a state holds the expiry of its timer (0: none), the expiry of its lease (0: none or
  * unlimited, as in the trace checker), and the set of its slow outgoing links.  All times after the
- * time bound are BEYOND_MS.
+ * time bound are AFTER_BOUND_MS.
  */
 #include "harness/program_model/timed_state.h"
 
@@ -20,22 +20,22 @@
 #include "harness/model_checker/config.h"
 #include "runtime/program/node_protocol.h"
 
-enum { BEYOND_MS = UINT16_MAX };
+enum { AFTER_BOUND_MS = UINT16_MAX };
 
 /* Returns the time `ms` after that of `state`. */
 static uint16_t time_after(const struct explorer *self, const uint16_t *state, int32_t ms) {
     const int32_t at_ms = state[self->now_offset] + ms;
-    return at_ms > self->check->config.until_ms ? BEYOND_MS : (uint16_t)at_ms;
+    return at_ms > self->check->config.until_ms ? AFTER_BOUND_MS : (uint16_t)at_ms;
 }
 
-bool timed_is_due(const struct explorer *self, const uint16_t *state, uint8_t node) {
+bool timed_timer_is_due(const struct explorer *self, const uint16_t *state, uint8_t node) {
     return state[self->wakes_offset + node] != 0 &&
            state[self->wakes_offset + node] == state[self->now_offset];
 }
 
 bool timed_apply_step(const struct explorer *self, uint16_t *state, uint8_t node,
-                      const struct step *step) {
-    const struct local *local = &self->cache.local[state[node]];
+                      const struct cached_step *step) {
+    const struct local_state *local = &self->cache.local[state[node]];
     uint16_t *wake_ms = &state[self->wakes_offset + node],
              *lease_ms = &state[self->leases_offset + node];
     if (!local->has_timer)
@@ -74,14 +74,14 @@ static int mark_slow_links(const struct explorer *self, uint16_t *state) {
 }
 
 bool timed_advance(const struct explorer *self, uint16_t *state, bool allows_any_delay) {
-    uint16_t next_ms = BEYOND_MS;
+    uint16_t next_ms = AFTER_BOUND_MS;
     for (int node = 0; node < self->nodes; node++) {
         const uint16_t wake_ms = state[self->wakes_offset + node];
         if (wake_ms != 0 && wake_ms < next_ms)
             next_ms = wake_ms;
     }
 
-    if (next_ms == state[self->now_offset] || next_ms == BEYOND_MS)
+    if (next_ms == state[self->now_offset] || next_ms == AFTER_BOUND_MS)
         return false;
 
     const int late = allows_any_delay ? 0 : mark_slow_links(self, state);

@@ -16,8 +16,8 @@
 #include "core/trace/cuts.h"
 
 static void command_batch_add(struct command_batch *self, const struct command *command) {
-    if (self->count < (int)COUNT_OF(self->command))
-        self->command[self->count] = *command;
+    if (self->count < (int)COUNT_OF(self->commands))
+        self->commands[self->count] = *command;
     self->count++;
 }
 
@@ -35,7 +35,7 @@ static void command_batch_add_statements(struct command_batch *self, const char 
         if (!statement_parse(line, length, context->elect->nodes, &statement, &error))
             continue;
 
-        const int count = statement_commands(&statement, context, commands);
+        const int count = statement_resolve_commands(&statement, context, commands);
         for (int i = 0; i < count; i++)
             command_batch_add(self, &commands[i]);
     }
@@ -69,14 +69,14 @@ struct active_fault *active_faults_add(struct active_faults *self,
         return NULL;
 
     REQUIRE(self->count < SCHEDULE_CAPACITY);
-    struct active_fault *added = &self->fault[self->count++];
+    struct active_fault *added = &self->faults[self->count++];
     *added = (struct active_fault){ .fault = *fault, .end_us = TIME_NEVER };
     cuts_init(&added->cuts, context->elect->nodes);
-    for (int i = first; i < out->count && i < (int)COUNT_OF(out->command); i++)
-        record_command(self, added, &out->command[i]);
+    for (int i = first; i < out->count && i < (int)COUNT_OF(out->commands); i++)
+        record_command(self, added, &out->commands[i]);
 
     added->disabled = set_union(added->disabled, set_union(added->killed, added->paused));
-    if (cuts_any(&added->cuts) && !fault_template_has(fault->definition, TRAIT_FIXED_TARGET))
+    if (cuts_any(&added->cuts) && !fault_template_has_trait(fault->definition, TRAIT_FIXED_TARGET))
         added->disabled = set_union(added->disabled, target);
 
     self->killed = set_union(self->killed, added->killed);
@@ -89,7 +89,7 @@ struct active_fault *active_faults_add(struct active_faults *self,
 
 /* Returns the command that put a link into its state, or COMMAND_HEAL if it works. */
 static enum command_kind link_state(const struct cuts *cuts, uint8_t from, uint8_t to) {
-    if (cuts_reach(cuts, from, to))
+    if (cuts_can_reach(cuts, from, to))
         return COMMAND_HEAL;
     return cuts_is_held(cuts, from, to) ? COMMAND_HOLD : COMMAND_CUT;
 }
@@ -97,8 +97,8 @@ static enum command_kind link_state(const struct cuts *cuts, uint8_t from, uint8
 static enum command_kind required_state(const struct active_faults *self, uint8_t from,
                                         uint8_t to) {
     for (int i = 0; i < self->count; i++) {
-        if (!cuts_reach(&self->fault[i].cuts, from, to))
-            return link_state(&self->fault[i].cuts, from, to);
+        if (!cuts_can_reach(&self->faults[i].cuts, from, to))
+            return link_state(&self->faults[i].cuts, from, to);
     }
 
     return COMMAND_HEAL;
@@ -123,12 +123,12 @@ static void change_links(struct active_faults *self, struct command command,
 static void repair_links(struct active_faults *self, struct command_batch *out) {
     bool has_active_cut = false;
     for (int i = 0; i < self->count; i++)
-        has_active_cut |= cuts_any(&self->fault[i].cuts);
+        has_active_cut |= cuts_any(&self->faults[i].cuts);
     if (!has_active_cut && cuts_any(&self->cuts))
         change_links(self, command_for(COMMAND_HEAL, SET_EMPTY), out);
 
-    for (uint8_t from = 0; from < self->cuts.nodes; from++) {
-        for (uint8_t to = 0; to < self->cuts.nodes; to++) {
+    for (uint8_t from = 0; from < self->cuts.node_count; from++) {
+        for (uint8_t to = 0; to < self->cuts.node_count; to++) {
             enum command_kind kind;
             while ((kind = next_change(self, from, to)) != COMMAND_COUNT) {
                 const bool one_way = next_change(self, to, from) != kind;
@@ -141,8 +141,8 @@ static void repair_links(struct active_faults *self, struct command_batch *out) 
     }
 }
 
-static void add_unless_empty(struct command_batch *out, enum command_kind kind,
-                             struct node_set nodes) {
+static void add_command_unless_empty(struct command_batch *out, enum command_kind kind,
+                                     struct node_set nodes) {
     const struct command command = command_for(kind, nodes);
     if (!set_is_empty(nodes))
         command_batch_add(out, &command);
@@ -151,16 +151,16 @@ static void add_unless_empty(struct command_batch *out, enum command_kind kind,
 static void repair_nodes(struct active_faults *self, struct command_batch *out) {
     struct node_set killed = SET_EMPTY, crash_pending = SET_EMPTY, paused = SET_EMPTY;
     for (int i = 0; i < self->count; i++) {
-        killed = set_union(killed, self->fault[i].killed);
-        crash_pending = set_union(crash_pending, self->fault[i].crash_pending);
-        paused = set_union(paused, self->fault[i].paused);
+        killed = set_union(killed, self->faults[i].killed);
+        crash_pending = set_union(crash_pending, self->faults[i].crash_pending);
+        paused = set_union(paused, self->faults[i].paused);
     }
 
     /* `revive` also cancels a pending crash. */
     const struct node_set revived =
         set_minus(set_union(self->killed, set_minus(self->crash_pending, crash_pending)), killed);
-    add_unless_empty(out, COMMAND_RESUME, set_minus(self->paused, paused));
-    add_unless_empty(out, COMMAND_REVIVE, revived);
+    add_command_unless_empty(out, COMMAND_RESUME, set_minus(self->paused, paused));
+    add_command_unless_empty(out, COMMAND_REVIVE, revived);
 
     self->paused = paused;
     self->killed = set_minus(self->killed, revived);
@@ -172,7 +172,7 @@ static void repair_nodes(struct active_faults *self, struct command_batch *out) 
 static void repair_other(const struct active_faults *self, const struct fault_template *definition,
                          const struct selector_context *context, struct command_batch *out) {
     for (int i = 0; i < self->count; i++) {
-        if (text_equal(self->fault[i].fault.definition->repair, definition->repair))
+        if (text_equal(self->faults[i].fault.definition->repair, definition->repair))
             return;
     }
 
@@ -181,16 +181,16 @@ static void repair_other(const struct active_faults *self, const struct fault_te
     command_batch_add_statements(&repairs, definition->repair, context);
 
     for (int i = 0; i < repairs.count; i++) {
-        const enum command_kind kind = repairs.command[i].kind;
+        const enum command_kind kind = repairs.commands[i].kind;
         if (kind != COMMAND_HEAL && kind != COMMAND_RESUME && kind != COMMAND_REVIVE)
-            command_batch_add(out, &repairs.command[i]);
+            command_batch_add(out, &repairs.commands[i]);
     }
 }
 
 void active_faults_repair(struct active_faults *self, int64_t now_us,
                           const struct selector_context *context, struct command_batch *out) {
     for (int i = self->count - 1; i >= 0; i--) {
-        struct active_fault *fault = &self->fault[i];
+        struct active_fault *fault = &self->faults[i];
         const struct fault_template *definition = fault->fault.definition;
         if (fault->end_us > now_us)
             continue;

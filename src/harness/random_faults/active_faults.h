@@ -18,7 +18,7 @@
 /* The commands of one instant.  On overflow, `count` exceeds the capacity. */
 struct command_batch {
     int count;
-    struct command command[STATEMENT_COMMANDS_MAX];
+    struct command commands[STATEMENT_COMMANDS_MAX];
 };
 
 struct active_fault {
@@ -33,7 +33,7 @@ struct active_fault {
 /* Initialize to zero, then call cuts_init() on `cuts`. */
 struct active_faults {
     int count;
-    struct active_fault fault[SCHEDULE_CAPACITY]; /* oldest first */
+    struct active_fault faults[SCHEDULE_CAPACITY]; /* oldest first */
 
     /* The combined effect of the commands so far. */
     struct cuts cuts;

@@ -25,7 +25,7 @@
 #include "runtime/session/subject_program.h"
 
 /* One in this many runs of the built-in election has permanent faults. */
-enum { PERMANENT_EVERY = 3 };
+enum { PERMANENT_ONE_IN = 3 };
 
 enum {
     FIRST_SEED_NODES = 3,
@@ -36,9 +36,9 @@ enum {
 
 /* With an amount of 0, DELAY, LOSS and the like switch their fault off. */
 static void add_final_repair(struct fault_plan *self, enum command_kind kind) {
-    REQUIRE(self->count < FAULTS_MAX);
+    REQUIRE(self->command_count < PLAN_COMMANDS_MAX);
 
-    self->fault[self->count++] = (struct fault){
+    self->commands[self->command_count++] = (struct planned_command){
         .at_us = self->faults_end_us,
         .is_final_repair = true,
         .command = command_for(kind, set_all(self->config.nodes)),
@@ -50,7 +50,8 @@ void plan_add_final_repairs(struct fault_plan *self) {
         COMMAND_DELAY, COMMAND_LOSS,  COMMAND_DUPLICATE, COMMAND_REORDER, COMMAND_HEAL,
         COMMAND_DRIFT, COMMAND_CLOCK, COMMAND_DISK,      COMMAND_RESUME,  COMMAND_REVIVE,
     };
-    const bool steps_clocks = (self->options->profile.survives.claimed & SURVIVES(CLOCK_STEP)) != 0;
+    const bool steps_clocks =
+        (self->options->profile.tolerance.claimed & SURVIVES(CLOCK_STEP)) != 0;
 
     for (size_t i = 0; i < COUNT_OF(repairs); i++) {
         if (self->has_permanent_faults &&
@@ -63,7 +64,7 @@ void plan_add_final_repairs(struct fault_plan *self) {
 
 /* Draws a cluster size.  For programs, whose runs cost more with each node, it favours the smallest
  * sizes that expose a class of bugs: three, and five or four for bugs in quorum counting. */
-static uint8_t draw_size(struct rng *rng, const struct plan_options *options) {
+static uint8_t draw_cluster_size(struct rng *rng, const struct plan_options *options) {
     static const uint8_t weights[NODES_MAX + 1] = { 0, 0, 4, 24, 6, 9, 1, 1, 1, 1, 1 };
     if (options->programs == NULL)
         return (uint8_t)(options->nodes_min +
@@ -104,7 +105,7 @@ static void draw_ring(struct rng *rng, uint8_t nodes, uint8_t ring[NODES_MAX]) {
     }
 }
 
-void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
+void plan_generate(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
     memset(self, 0, sizeof *self);
     self->seed = seed;
     self->options = options;
@@ -116,21 +117,21 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     struct rng rng;
     rng_init(&rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
     const uint8_t first_nodes = (uint8_t)time_max(FIRST_SEED_NODES, options->nodes_min);
-    const uint8_t nodes = ramp_up(self, first_nodes, draw_size(&rng, options));
-    draw_ring(&rng, nodes, self->ring);
-    elect_set_ring(&self->config, self->ring, nodes);
+    const uint8_t nodes = ramp_up(self, first_nodes, draw_cluster_size(&rng, options));
+    draw_ring(&rng, nodes, self->ring_order);
+    elect_set_ring(&self->config, self->ring_order, nodes);
     self->config.policy = options->policy;
-    self->config.broken = options->broken;
+    self->config.broken_rules = options->broken;
     self->config.timers = timers_derive(nodes, options->policy, &options->timers);
 
     self->has_permanent_faults = options->has_permanent_faults;
-    if (options->programs == NULL && options->faults_us == 0)
-        self->has_permanent_faults |= rng_below(&rng, PERMANENT_EVERY) == 0;
+    if (options->programs == NULL && options->fault_phase_us == 0)
+        self->has_permanent_faults |= rng_below(&rng, PERMANENT_ONE_IN) == 0;
 }
 
-int plan_count_schedules(const struct fault_plan *self) {
-    if (self->options->faults_us > 0)
-        return FAULTS_MAX;
+int plan_max_schedules(const struct fault_plan *self) {
+    if (self->options->fault_phase_us > 0)
+        return PLAN_COMMANDS_MAX;
     if (self->options->profile.has_memory || self->has_permanent_faults)
         return 1;
 
@@ -140,15 +141,15 @@ int plan_count_schedules(const struct fault_plan *self) {
 /* ---- recorded plans ---- */
 
 int plan_count_faults(const struct fault_plan *self) {
-    int count = self->count;
-    while (count > 0 && self->fault[count - 1].is_final_repair)
+    int count = self->command_count;
+    while (count > 0 && self->commands[count - 1].is_final_repair)
         count--;
     return count;
 }
 
 void plan_from_recording(struct fault_plan *self, const struct fault_plan *recorded) {
     *self = *recorded;
-    self->count = (uint16_t)plan_count_faults(recorded);
+    self->command_count = (uint16_t)plan_count_faults(recorded);
     if (self->faults_end_us < self->end_us)
         plan_add_final_repairs(self);
 }
@@ -170,18 +171,18 @@ int64_t plan_recovery_us(const struct fault_plan *self) {
 }
 
 /* Returns the set without the removed node, and with every later node numbered one lower. */
-static struct node_set close_gap(struct node_set set, uint8_t removed) {
+static struct node_set renumber_set(struct node_set set, uint8_t removed) {
     const uint16_t below = (uint16_t)(set.bits & set_all(removed).bits);
     return (struct node_set){ (uint16_t)(below | (set.bits >> (removed + 1)) << removed) };
 }
 
 /* Rewrites a command for a ring without this node.  Returns false if nothing is left of it. */
-static bool remove_node(struct command *command, uint8_t removed) {
+static bool remove_node_from_command(struct command *command, uint8_t removed) {
     if (set_equal(command->nodes, set_of(removed)) || command->from == removed ||
         command->to == removed)
         return false;
 
-    command->nodes = close_gap(command->nodes, removed);
+    command->nodes = renumber_set(command->nodes, removed);
     if (command->from != NODE_NONE && command->from > removed)
         command->from--;
     if (command->to != NODE_NONE && command->to > removed)
@@ -190,7 +191,7 @@ static bool remove_node(struct command *command, uint8_t removed) {
     const uint8_t groups = command->group_count;
     command->group_count = 0;
     for (uint8_t i = 0; i < groups; i++) {
-        const struct node_set group = close_gap(command->group[i], removed);
+        const struct node_set group = renumber_set(command->group[i], removed);
         command->group[i] = SET_EMPTY;
         if (!set_is_empty(group))
             command->group[command->group_count++] = group;
@@ -200,7 +201,7 @@ static bool remove_node(struct command *command, uint8_t removed) {
 }
 
 bool plan_remove_node(struct fault_plan *self, uint8_t removed) {
-    const uint16_t count = self->count;
+    const uint16_t count = self->command_count;
     uint8_t nodes = 0;
     REQUIRE(removed < self->config.nodes);
 
@@ -212,33 +213,33 @@ bool plan_remove_node(struct fault_plan *self, uint8_t removed) {
         return false;
 
     for (uint8_t i = 0; i < self->config.nodes; i++) {
-        const uint8_t node = self->ring[i];
+        const uint8_t node = self->ring_order[i];
         if (node != removed)
-            self->ring[nodes++] = node > removed ? (uint8_t)(node - 1) : node;
+            self->ring_order[nodes++] = node > removed ? (uint8_t)(node - 1) : node;
     }
 
-    self->ring[nodes] = 0;
+    self->ring_order[nodes] = 0;
     /* Clear the successors of the larger ring. */
     memset(self->config.next, 0, sizeof self->config.next);
-    elect_set_ring(&self->config, self->ring, nodes);
+    elect_set_ring(&self->config, self->ring_order, nodes);
 
     /* Keep the user-settable timers, so that the faults keep their relative timing. */
     self->config.timers = timers_derive(nodes, self->config.policy, &self->config.timers);
 
-    self->count = 0;
+    self->command_count = 0;
     for (uint16_t i = 0; i < count; i++) {
-        struct fault fault = self->fault[i];
-        if (remove_node(&fault.command, removed))
-            self->fault[self->count++] = fault;
+        struct planned_command fault = self->commands[i];
+        if (remove_node_from_command(&fault.command, removed))
+            self->commands[self->command_count++] = fault;
     }
 
     return true;
 }
 
-struct trace_header plan_header(const struct fault_plan *self, const char *program) {
+struct trace_header plan_trace_header(const struct fault_plan *self, const char *program) {
     struct trace_header header;
     memset(&header, 0, sizeof header);
-    text_copy(header.program, sizeof header.program, program);
+    text_copy(header.tool_version, sizeof header.tool_version, program);
     text_format(header.scenario, sizeof header.scenario, "seed-%" PRIu64, self->seed);
     header.subject = &subject_builtin;
     header.engine = ENGINE_SIM;
@@ -249,12 +250,12 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
     if (self->programs != NULL) {
         /* The policy and the broken rules belong to the built-in election. */
         header.elect.policy = QUORUM_NONE;
-        header.elect.broken = (struct rule_set){ 0 };
+        header.elect.broken_rules = (struct rule_set){ 0 };
         header.subject = &subject_program;
         header.programs = *self->programs;
     }
 
     header.max_downtime_us = self->options->max_downtime_us;
-    memcpy(header.ring, self->ring, sizeof header.ring);
+    memcpy(header.ring, self->ring_order, sizeof header.ring);
     return header;
 }

@@ -20,13 +20,13 @@
 #include "core/trace/header.h"
 
 /* A command and its time. */
-struct fault {
+struct planned_command {
     int64_t at_us;
     bool is_final_repair; /* ends the faults; never removed by shrinking */
     struct command command;
 };
 
-enum { FAULTS_MAX = 190, PLAN_FINAL_REPAIRS_MAX = 10 };
+enum { PLAN_COMMANDS_MAX = 190, PLAN_FINAL_REPAIRS_MAX = 10 };
 
 struct plan_options;
 
@@ -39,16 +39,16 @@ struct schedule_subset {
 struct fault_plan {
     uint64_t seed;
     struct elect_config config;
-    uint8_t ring[NODES_MAX]; /* the order of the nodes */
-    uint8_t nodes_min;       /* lower limit for shrinking */
-    bool is_recorded;        /* `fault` has all commands, and the nemesis is not used */
+    uint8_t ring_order[NODES_MAX]; /* the order of the nodes */
+    uint8_t nodes_min;             /* lower limit for shrinking */
+    bool is_recorded;              /* `fault` has all commands, and the nemesis is not used */
     int64_t faults_end_us, end_us;
-    const struct programs *programs;    /* borrowed; NULL: the built-in election */
-    const struct plan_options *options; /* borrowed */
+    const struct program_config *programs; /* borrowed; NULL: the built-in election */
+    const struct plan_options *options;    /* borrowed */
     struct schedule_subset subset;
     bool has_permanent_faults; /* the final repairs exclude cuts and crashes */
-    uint16_t count;
-    struct fault fault[FAULTS_MAX]; /* in time order */
+    uint16_t command_count;
+    struct planned_command commands[PLAN_COMMANDS_MAX]; /* in time order */
 };
 
 /* The options shared by all seeds of a test. */
@@ -57,10 +57,10 @@ struct plan_options {
     enum quorum_policy policy;
     struct timers timers; /* for timers_derive() */
     struct rule_set broken;
-    int64_t faults_us;               /* duration of the fault phase; 0: a few failovers */
-    const struct programs *programs; /* borrowed; NULL: the built-in election */
-    int64_t max_downtime_us;         /* 0: unlimited */
-    int64_t recover_us;              /* built-in election; 0: only its own bounds apply */
+    int64_t fault_phase_us;                /* duration of the fault phase; 0: a few failovers */
+    const struct program_config *programs; /* borrowed; NULL: the built-in election */
+    int64_t max_downtime_us;               /* 0: unlimited */
+    int64_t recover_us;                    /* built-in election; 0: only its own bounds apply */
 
     /* Only for programs. */
     struct program_profile profile;
@@ -70,10 +70,10 @@ struct plan_options {
 };
 
 /* Draws the cluster of a seed.  The same options and seed always give the same plan. */
-void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
+void plan_generate(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
 
 /* Returns the maximum number of consecutive fault schedules in the run. */
-int plan_count_schedules(const struct fault_plan *self);
+int plan_max_schedules(const struct fault_plan *self);
 
 /* Appends the commands that end the faults at faults_end_us, except for permanent faults. */
 void plan_add_final_repairs(struct fault_plan *self);
@@ -94,4 +94,4 @@ bool plan_remove_node(struct fault_plan *self, uint8_t removed);
 int64_t plan_recovery_us(const struct fault_plan *self);
 
 /* Returns the trace header for this plan.  `program` names the program that writes the trace. */
-struct trace_header plan_header(const struct fault_plan *self, const char *program);
+struct trace_header plan_trace_header(const struct fault_plan *self, const char *program);

@@ -35,8 +35,8 @@ enum {
     EPISODES_TAIL_TENTHS = 15,
 };
 
-static int64_t tenths_us(const struct nemesis *self, int tenths) {
-    return self->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
+static int64_t failover_tenths_us(const struct nemesis *self, int tenths) {
+    return self->elect.timers.vote_timeout_us * tenths / TENTHS_PER_FAILOVER;
 }
 
 static int64_t draw_below_us(struct nemesis *self, int64_t bound_us) {
@@ -55,19 +55,19 @@ static uint8_t draw_node(struct nemesis *self, struct node_set among) {
  * tenth of P, since many vulnerable windows are shorter than that. */
 static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *fault,
                            int64_t now_us) {
-    int64_t length_us = tenths_us(self, fault->length_tenths);
+    int64_t length_us = failover_tenths_us(self, fault->duration_tenths);
     if (length_us > 0)
-        length_us -= draw_below_us(self, tenths_us(self, 1));
-    return now_us + length_us + fault->length_hops * self->elect.timers.hop_us;
+        length_us -= draw_below_us(self, failover_tenths_us(self, 1));
+    return now_us + length_us + fault->duration_hops * self->elect.timers.hop_us;
 }
 
 /* ---- waiting for a stage ---- */
 
 /* Starts the final period of the faults that have outlasted enough stages, or with `all`, of every
  * fault. */
-static void age_faults(struct nemesis *self, int64_t now_us, bool all) {
+static void schedule_fault_ends(struct nemesis *self, int64_t now_us, bool all) {
     for (int i = 0; i < self->active.count; i++) {
-        struct active_fault *active = &self->active.fault[i];
+        struct active_fault *active = &self->active.faults[i];
         struct scheduled_fault *fault = &active->fault;
         if (active->end_us != TIME_NEVER || fault->is_permanent)
             continue;
@@ -77,17 +77,18 @@ static void age_faults(struct nemesis *self, int64_t now_us, bool all) {
 
         /* If the awaited stage never comes, add a random time in its place. */
         const int64_t from_us =
-            all ? now_us + draw_below_us(self, tenths_us(self, TENTHS_PER_P)) : now_us;
+            all ? now_us + draw_below_us(self, failover_tenths_us(self, TENTHS_PER_FAILOVER))
+                : now_us;
         active->end_us = draw_end_us(self, fault, from_us);
     }
 }
 
 /* Returns the latest known end time of the active faults. */
-static int64_t repaired_us(const struct nemesis *self, int64_t now_us) {
+static int64_t last_repair_us(const struct nemesis *self, int64_t now_us) {
     int64_t last_us = now_us;
     for (int i = 0; i < self->active.count; i++) {
-        if (self->active.fault[i].end_us != TIME_NEVER)
-            last_us = time_max(last_us, self->active.fault[i].end_us);
+        if (self->active.faults[i].end_us != TIME_NEVER)
+            last_us = time_max(last_us, self->active.faults[i].end_us);
     }
 
     return last_us;
@@ -96,96 +97,97 @@ static int64_t repaired_us(const struct nemesis *self, int64_t now_us) {
 /* Starts waiting for the trigger of the next fault. */
 static void await_stage(struct nemesis *self, int64_t now_us) {
     self->actor = NODE_NONE;
-    self->is_watching = false;
+    self->is_awaiting_trigger = false;
     self->has_extended_wait = false;
-    self->renewals = 0;
+    self->renewal_count = 0;
     self->inject_us = TIME_NEVER;
 
-    const struct scheduled_fault *fault = &self->schedule.fault[self->next_fault];
+    const struct scheduled_fault *fault = &self->schedule.faults[self->next_fault];
     const bool is_over = self->next_fault == self->schedule.count;
     if (is_over || fault->trigger == TRIGGER_STABLE)
-        age_faults(self, time_max(now_us + 1, self->quiet_until_us), true);
+        schedule_fault_ends(self, time_max(now_us + 1, self->quiet_until_us), true);
     if (is_over)
         return;
 
-    const int64_t free_us = time_max(repaired_us(self, now_us), self->quiet_until_us) + 1;
-    const int64_t delay_us = tenths_us(self, fault->delay_tenths);
-    self->skips = fault->skips;
-    self->watch_from_us = time_max(now_us, self->quiet_until_us);
-    self->is_watching =
+    const int64_t earliest_us = time_max(last_repair_us(self, now_us), self->quiet_until_us) + 1;
+    const int64_t delay_us = failover_tenths_us(self, fault->delay_tenths);
+    self->steps_to_skip = fault->steps_to_skip;
+    self->await_from_us = time_max(now_us, self->quiet_until_us);
+    self->is_awaiting_trigger =
         fault->trigger != TRIGGER_FAILOVER && fault->trigger != TRIGGER_AFTER_REPAIR;
 
     if (fault->trigger == TRIGGER_STABLE) {
         /* If no leader appears in that time the run has failed, except on a slow network. */
-        const int64_t wait_us =
-            self->is_slow ? tenths_us(self, SLOW_ELECTION_TENTHS) : plan_recovery_us(self->plan);
-        self->watch_from_us = free_us;
-        self->inject_us = free_us + wait_us + delay_us;
+        const int64_t wait_us = self->has_slow_network
+                                    ? failover_tenths_us(self, SLOW_ELECTION_TENTHS)
+                                    : plan_recovery_us(self->plan);
+        self->await_from_us = earliest_us;
+        self->inject_us = earliest_us + wait_us + delay_us;
     } else if (fault->trigger == TRIGGER_FAILOVER) {
         self->inject_us = now_us + 1 + delay_us;
     } else if (fault->trigger == TRIGGER_TAKEOVER) {
-        self->inject_us = now_us + tenths_us(self, TAKEOVER_TENTHS);
+        self->inject_us = now_us + failover_tenths_us(self, TAKEOVER_TENTHS);
     } else {
-        self->inject_us = free_us + delay_us;
+        self->inject_us = earliest_us + delay_us;
     }
 
     if (fault->trigger == TRIGGER_STABLE)
-        self->poll_us = free_us;
+        self->poll_us = earliest_us;
 }
 
 /* Checks whether the instant that has just ended triggers the next fault. */
 static void poll_trigger(struct nemesis *self, int64_t now_us) {
     const struct scheduled_fault *fault =
-        &self->schedule.fault[self->is_watching ? self->next_fault : 0];
+        &self->schedule.faults[self->is_awaiting_trigger ? self->next_fault : 0];
     const enum fault_trigger trigger =
         fault->trigger == TRIGGER_TAKEOVER ? TRIGGER_ELECTION : fault->trigger;
     const struct node_set renewers =
         triggers_matching_nodes(&self->triggers, self->state, TRIGGER_RENEWAL);
     struct node_set actors = triggers_consume(&self->triggers, self->state, trigger);
 
-    self->poll_us =
-        self->is_watching && now_us < self->watch_from_us ? self->watch_from_us : TIME_NEVER;
-    if (!self->is_watching || now_us < self->watch_from_us)
+    self->poll_us = self->is_awaiting_trigger && now_us < self->await_from_us ? self->await_from_us
+                                                                              : TIME_NEVER;
+    if (!self->is_awaiting_trigger || now_us < self->await_from_us)
         return;
 
     if (trigger == TRIGGER_STABLE) {
         if (set_is_empty(state_leaders(self->state, now_us)))
             return;
 
-        self->inject_us = now_us + tenths_us(self, fault->delay_tenths);
-        self->is_watching = false;
+        self->inject_us = now_us + failover_tenths_us(self, fault->delay_tenths);
+        self->is_awaiting_trigger = false;
         return;
     }
 
     /* A stable leader causes no other steps, so trigger on a renewal instead of waiting. */
-    self->renewals += !set_is_empty(renewers);
-    if (self->renewals > STEADY_RENEWALS && trigger != TRIGGER_RENEWAL &&
+    self->renewal_count += !set_is_empty(renewers);
+    if (self->renewal_count > STEADY_RENEWALS && trigger != TRIGGER_RENEWAL &&
         fault->trigger != TRIGGER_TAKEOVER) {
         actors = renewers;
-    } else if (set_is_empty(actors) || self->skips-- > 0) {
+    } else if (set_is_empty(actors) || self->steps_to_skip-- > 0) {
         return;
     }
 
     self->actor = draw_node(self, actors);
     self->inject_us = now_us + fault->delay_hops * self->elect.timers.hop_us;
-    self->is_watching = false;
+    self->is_awaiting_trigger = false;
 }
 
 /* Extends the wait for a trigger once, if an election can still succeed. */
 static void extend_wait(struct nemesis *self, int64_t now_us) {
-    if (!self->is_watching || self->has_extended_wait || !state_can_elect(self->state))
+    if (!self->is_awaiting_trigger || self->has_extended_wait || !state_can_elect(self->state))
         return;
 
     self->has_extended_wait = true;
-    self->inject_us = now_us + tenths_us(self, EXTRA_WAIT_TENTHS);
+    self->inject_us = now_us + failover_tenths_us(self, EXTRA_WAIT_TENTHS);
 }
 
 /* ---- injecting ---- */
 
 /* Returns the context for resolving node selectors in a stage.  `next_fault` and `minority` are
  * relative to the actor, which also stands in for the leader if there is none. */
-static struct selector_context context_of(const struct nemesis *self, uint8_t actor,
-                                          int64_t now_us) {
+static struct selector_context selector_context_for(const struct nemesis *self, uint8_t actor,
+                                                    int64_t now_us) {
     const uint8_t leader = state_leader(self->state, now_us);
     struct selector_context context =
         selector_context_current(self->state, leader != NODE_NONE ? leader : actor);
@@ -200,7 +202,7 @@ static struct node_set voters_of(struct nemesis *self, uint8_t actor) {
     const struct node_set others = set_without(set_all(self->elect.nodes), actor);
     struct node_set voters = others;
     for (int i = 0; i < self->active.count; i++)
-        voters = set_minus(voters, self->active.fault[i].disabled);
+        voters = set_minus(voters, self->active.faults[i].disabled);
 
     return set_is_empty(voters) ? set_of(draw_node(self, others)) : voters;
 }
@@ -233,14 +235,15 @@ static void begin_fault(struct nemesis *self, const struct scheduled_fault *faul
     if (fault->definition->family == FAMILY_WIPE && self->has_wiped)
         return;
     self->has_wiped |= fault->definition->family == FAMILY_WIPE;
-    self->is_slow |= fault->definition->family == FAMILY_LATENCY;
+    self->has_slow_network |= fault->definition->family == FAMILY_LATENCY;
 
     const struct node_set target = target_of(self, fault, context);
     const struct short_text names = short_set(target);
     const struct fault_params params = {
         .target = set_is_empty(target) ? NULL : names.data,
-        .message =
-            fault->definition->family == FAMILY_TELL ? self->options->messages[fault->message] : "",
+        .message = fault->definition->family == FAMILY_TELL
+                       ? self->options->messages[fault->message_index]
+                       : "",
     };
     struct text statements = text_local(2 * NOTE_BYTES);
     fault_format_injection(fault, params, &self->elect.timers, "\n", &statements);
@@ -258,14 +261,14 @@ static void inject_stage(struct nemesis *self, int64_t now_us, struct command_ba
     if (actor == NODE_NONE)
         actor = draw_node(self, set_all(self->elect.nodes));
 
-    const struct selector_context context = context_of(self, actor, now_us);
-    const struct scheduled_fault *faults = self->schedule.fault;
+    const struct selector_context context = selector_context_for(self, actor, now_us);
+    const struct scheduled_fault *faults = self->schedule.faults;
     int end = self->next_fault;
     while (end < self->schedule.count &&
            (end == self->next_fault || faults[end].trigger == TRIGGER_WITH_PREVIOUS))
         end++;
 
-    age_faults(self, now_us, false);
+    schedule_fault_ends(self, now_us, false);
     for (int i = self->next_fault; i < end; i++) {
         if (faults[i].definition->repair[0] == '\0')
             begin_fault(self, &faults[i], &context, now_us, out);
@@ -276,8 +279,8 @@ static void inject_stage(struct nemesis *self, int64_t now_us, struct command_ba
     }
 
     for (int i = self->next_fault; i < end; i++)
-        self->quiet_until_us =
-            time_max(self->quiet_until_us, now_us + tenths_us(self, faults[i].quiet_tenths));
+        self->quiet_until_us = time_max(self->quiet_until_us,
+                                        now_us + failover_tenths_us(self, faults[i].quiet_tenths));
 
     self->next_fault = end;
     await_stage(self, now_us);
@@ -287,12 +290,12 @@ static void inject_stage(struct nemesis *self, int64_t now_us, struct command_ba
 
 static void end_faults(struct nemesis *self, int64_t faults_end_us) {
     const struct schedule *last = &self->schedule;
-    const bool has_stages = last->count > 0 && last->fault[0].trigger != TRIGGER_STABLE &&
-                            !last->fault[last->count - 1].is_permanent;
+    const bool has_stages = last->count > 0 && last->faults[0].trigger != TRIGGER_STABLE &&
+                            !last->faults[last->count - 1].is_permanent;
 
     self->faults_end_us = faults_end_us;
-    self->end_us =
-        faults_end_us + tenths_us(self, has_stages ? STAGES_TAIL_TENTHS : EPISODES_TAIL_TENTHS);
+    self->end_us = faults_end_us +
+                   failover_tenths_us(self, has_stages ? STAGES_TAIL_TENTHS : EPISODES_TAIL_TENTHS);
 
     if (self->plan->programs != NULL)
         return;
@@ -312,8 +315,9 @@ static void begin_schedule(struct nemesis *self, int64_t now_us) {
     self->generator.is_continuation = index > 0;
     self->schedule = schedule_generate(&self->generator, index == 0 ? seed : rng_splitmix64(&seed));
 
-    for (int i = 0; i < self->schedule.count && self->reached_faults < ITEMS_MAX; i++)
-        dropped |= (uint64_t)item_set_has(self->plan->subset.dropped, self->reached_faults++) << i;
+    for (int i = 0; i < self->schedule.count && self->reached_fault_count < ITEMS_MAX; i++)
+        dropped |= (uint64_t)item_set_has(self->plan->subset.dropped, self->reached_fault_count++)
+                   << i;
     schedule_drop(&self->schedule, dropped);
 
     self->next_fault = 0;
@@ -324,7 +328,7 @@ static void begin_schedule(struct nemesis *self, int64_t now_us) {
 
 void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const struct state *state) {
     const struct plan_options *options = plan->options;
-    const struct trace_header header = plan_header(plan, "");
+    const struct trace_header header = plan_trace_header(plan, "");
     memset(self, 0, sizeof *self);
     self->options = options;
     self->state = state;
@@ -337,7 +341,7 @@ void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const str
         schedule_generator_for_simulation(&header, &options->profile, options->message_count);
     self->generator.has_permanent_faults = plan->has_permanent_faults;
     self->has_permanent_faults = self->generator.is_mild;
-    self->commands_left = FAULTS_MAX - PLAN_FINAL_REPAIRS_MAX;
+    self->commands_left = PLAN_COMMANDS_MAX - PLAN_FINAL_REPAIRS_MAX;
     cuts_init(&self->active.cuts, self->elect.nodes);
 
     self->faults_end_us = TIME_NEVER;
@@ -346,7 +350,7 @@ void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const str
     for (int node = 0; node < NODES_MAX; node++)
         self->revive_us[node] = TIME_NEVER;
 
-    self->schedule_count = plan_count_schedules(plan);
+    self->max_schedules = plan_max_schedules(plan);
 
     uint64_t seed = ~plan->seed - plan->subset.variation; /* the run uses the plain seed */
     rng_init(&self->rng, rng_splitmix64(&seed));
@@ -367,7 +371,7 @@ void nemesis_on_event(struct nemesis *self, const struct event *event) {
 static int64_t next_repair_us(const struct nemesis *self) {
     int64_t next_us = TIME_NEVER;
     for (int i = 0; i < self->active.count; i++)
-        next_us = time_min(next_us, self->active.fault[i].end_us);
+        next_us = time_min(next_us, self->active.faults[i].end_us);
     for (int node = 0; node < self->elect.nodes; node++)
         next_us = time_min(next_us, self->revive_us[node]);
     return next_us;
@@ -378,8 +382,8 @@ int64_t nemesis_next_us(const struct nemesis *self) {
         return TIME_NEVER;
 
     int64_t next_us = time_min(time_min(self->poll_us, self->inject_us), next_repair_us(self));
-    if (self->options->faults_us > 0)
-        next_us = time_min(next_us, self->options->faults_us);
+    if (self->options->fault_phase_us > 0)
+        next_us = time_min(next_us, self->options->fault_phase_us);
     return next_us;
 }
 
@@ -391,14 +395,14 @@ static void end_mid_response_crashes(struct nemesis *self, int64_t now_us) {
 
         self->revive_us[node] = TIME_NEVER;
         for (int i = 0; i < self->active.count; i++)
-            self->active.fault[i].crash_pending =
-                set_without(self->active.fault[i].crash_pending, node);
+            self->active.faults[i].crash_pending =
+                set_without(self->active.faults[i].crash_pending, node);
     }
 }
 
 /* Begins the next schedule, or ends the faults if there is none. */
 static void advance_schedule(struct nemesis *self, int64_t now_us) {
-    if (self->schedules_begun >= self->schedule_count) {
+    if (self->schedules_begun >= self->max_schedules) {
         self->has_permanent_faults |= self->generator.has_permanent_faults;
         end_faults(self, now_us + 1);
         return;
@@ -409,7 +413,7 @@ static void advance_schedule(struct nemesis *self, int64_t now_us) {
 
 void nemesis_invoke(struct nemesis *self, int64_t now_us, struct command_batch *out) {
     out->count = 0;
-    if (self->options->faults_us > 0 && now_us >= self->options->faults_us) {
+    if (self->options->fault_phase_us > 0 && now_us >= self->options->fault_phase_us) {
         end_faults(self, now_us);
         return;
     }
@@ -424,12 +428,12 @@ void nemesis_invoke(struct nemesis *self, int64_t now_us, struct command_batch *
     if (now_us >= self->inject_us)
         inject_stage(self, now_us, out);
     end_mid_response_crashes(self, now_us);
-    const struct selector_context context = context_of(self, 0, now_us);
+    const struct selector_context context = selector_context_for(self, 0, now_us);
     active_faults_repair(&self->active, now_us, &context, out);
 
     /* If the plan is full, its final repairs end all active faults. */
     self->commands_left -= out->count;
-    if (self->commands_left < 0 || out->count > (int)COUNT_OF(out->command)) {
+    if (self->commands_left < 0 || out->count > (int)COUNT_OF(out->commands)) {
         out->count = 0;
         end_faults(self, now_us);
     } else if (self->inject_us == TIME_NEVER && next_repair_us(self) == TIME_NEVER) {

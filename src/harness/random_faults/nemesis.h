@@ -20,13 +20,13 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Large.  The members up to reached_faults are public. */
+/* Large.  The members up to reached_fault_count are public. */
 struct nemesis {
     /* end_us is the end of the run; both are TIME_NEVER until known. */
     int64_t faults_end_us, end_us;
     bool has_permanent_faults; /* some faults are never repaired; false if the plan overflowed */
     /* Upper bound on the scheduled faults reached so far, including dropped ones. */
-    int reached_faults;
+    int reached_fault_count;
 
     const struct fault_plan *plan; /* borrowed, like the options and the state */
     const struct plan_options *options;
@@ -39,22 +39,22 @@ struct nemesis {
 
     struct schedule schedule;
     int schedules_begun;
-    int schedule_count; /* maximum for the whole run */
-    int next_fault;     /* index of the next fault to inject */
-    int skips;          /* matching steps to skip before injecting it */
-    bool is_watching;   /* waiting for its trigger */
+    int max_schedules;        /* maximum for the whole run */
+    int next_fault;           /* index of the next fault to inject */
+    int steps_to_skip;        /* matching steps to skip before injecting it */
+    bool is_awaiting_trigger; /* waiting for its trigger */
     bool has_extended_wait;
-    int renewals;           /* seen while waiting */
+    int renewal_count;      /* seen while waiting */
     uint8_t actor;          /* the node whose step triggered it, or NODE_NONE */
     int64_t quiet_until_us; /* end of the previous stage's quiet period */
-    int64_t watch_from_us;  /* earlier triggers are ignored */
+    int64_t await_from_us;  /* earlier triggers are ignored */
     int64_t inject_us;      /* latest time of injection */
     int64_t poll_us;        /* just after an instant with steps, or TIME_NEVER */
 
     int64_t revive_us[NODES_MAX]; /* per node that crashed mid-response, or TIME_NEVER */
     int commands_left;
     bool has_wiped;
-    bool is_slow; /* the network is slow until the faults end */
+    bool has_slow_network; /* the network is slow until the faults end */
 };
 
 /* Initializes the nemesis for a plan whose faults are yet to be generated.  `state` is the state of

@@ -21,7 +21,7 @@ void fault_format_injection(const struct scheduled_fault *self, struct fault_par
     static const char *const targets[TARGET_COUNT] = { FAULT_TARGETS(X) };
 #undef X
     const struct short_text step =
-        short_duration(timers->vote_timeout_us * CLOCK_STEP_TENTHS / TENTHS_PER_P);
+        short_duration(timers->vote_timeout_us * CLOCK_STEP_TENTHS / TENTHS_PER_FAILOVER);
     const struct short_text drift = short_format("%d", (int)timers->drift_ppm);
     const struct short_text slack = short_duration(slack_us(timers));
     const struct short_text latency =
@@ -31,7 +31,7 @@ void fault_format_injection(const struct scheduled_fault *self, struct fault_par
         params.target = targets[self->target];
     params.from = node_name(self->link[0]);
     params.to = node_name(self->link[1]);
-    params.step = step.data;
+    params.clock_step = step.data;
     params.drift = drift.data;
     params.slack = slack.data;
     params.latency = latency.data;
@@ -48,44 +48,44 @@ enum fault_target_class fault_target_class(const struct scheduled_fault *self) {
 /* ---- subsets ---- */
 
 struct schedule schedule_select(const struct schedule *self, unsigned mask) {
-    struct schedule kept = { .count = 0 };
+    struct schedule selected = { .count = 0 };
     enum fault_trigger most_distant = TRIGGER_STABLE; /* since the last fault that was kept */
 
     for (int i = 0; i < self->count; i++) {
-        if (self->fault[i].trigger < most_distant)
-            most_distant = self->fault[i].trigger;
+        if (self->faults[i].trigger < most_distant)
+            most_distant = self->faults[i].trigger;
         if ((mask >> i & 1) == 0)
             continue;
 
-        kept.fault[kept.count] = self->fault[i];
-        kept.fault[kept.count++].trigger = most_distant;
+        selected.faults[selected.count] = self->faults[i];
+        selected.faults[selected.count++].trigger = most_distant;
         most_distant = TRIGGER_WITH_PREVIOUS;
     }
 
-    return kept;
+    return selected;
 }
 
 void schedule_drop(struct schedule *self, uint64_t dropped) {
-    int kept = 0;
+    int count = 0;
     for (int i = 0; i < self->count; i++) {
-        struct scheduled_fault *fault = &self->fault[i];
+        struct scheduled_fault *fault = &self->faults[i];
         if ((dropped >> i & 1) == 0) {
-            self->fault[kept++] = *fault;
+            self->faults[count++] = *fault;
         } else if (i + 1 < self->count && fault[1].trigger == TRIGGER_WITH_PREVIOUS) {
             fault[1].trigger = fault->trigger;
             fault[1].delay_tenths = fault->delay_tenths;
             fault[1].delay_hops = fault->delay_hops;
-            fault[1].skips = fault->skips;
+            fault[1].steps_to_skip = fault->steps_to_skip;
         }
     }
 
-    self->count = kept;
+    self->count = count;
 }
 
-unsigned schedule_last_episode(const struct schedule *self) {
+unsigned schedule_last_episode_mask(const struct schedule *self) {
     int first = 0;
     for (int i = 0; i < self->count; i++) {
-        if (self->fault[i].trigger == TRIGGER_STABLE)
+        if (self->faults[i].trigger == TRIGGER_STABLE)
             first = i;
     }
 

@@ -78,9 +78,9 @@ enum fault_trigger {
 };
 
 enum {
-    SCHEDULE_FAULTS_MAX = 5, /* in a schedule of episodes */
+    EPISODE_SCHEDULE_FAULTS_MAX = 5, /* in a schedule of episodes */
     SCHEDULE_CAPACITY = 48,
-    TENTHS_PER_P = 10,
+    TENTHS_PER_FAILOVER = 10,
     OUTLASTS_ALL = UINT8_MAX,
 };
 
@@ -89,23 +89,23 @@ struct scheduled_fault {
     enum fault_target target;
     uint8_t link[2]; /* two different nodes */
     enum fault_trigger trigger;
-    int delay_tenths;  /* after the trigger; for a step trigger, the maximum wait */
-    int length_tenths; /* two faults that overlap end together, after the length of the second */
+    int delay_tenths;    /* after the trigger; for a step trigger, the maximum wait */
+    int duration_tenths; /* two faults that overlap end together, after the length of the second */
 
     /* The rest is 0 in episodes. */
-    uint8_t skips;              /* matching steps to skip first */
+    uint8_t steps_to_skip;      /* matching steps to skip first */
     uint8_t delay_hops;         /* after that step; with 1, the step's messages arrive first */
     uint8_t quiet_tenths;       /* minimum time until the next stage */
     uint8_t outlasted_stages;   /* the duration starts this many stages later */
-    uint8_t length_hops;        /* added to the duration */
+    uint8_t duration_hops;      /* added to the duration */
     bool is_permanent;          /* never repaired */
     uint8_t round_trip_percent; /* round-trip time added by a slow network, in percent of P */
-    uint16_t message;           /* index of a --send message */
+    uint16_t message_index;     /* index of a --send message */
 };
 
 struct schedule {
     int count;
-    struct scheduled_fault fault[SCHEDULE_CAPACITY];
+    struct scheduled_fault faults[SCHEDULE_CAPACITY];
 };
 
 /* Appends the statements that inject a fault, joined by `separator`.  `params` supplies the message
@@ -114,7 +114,7 @@ void fault_format_injection(const struct scheduled_fault *self, struct fault_par
                             const struct timers *timers, const char *separator, struct text *out);
 
 /* Returns true if the fault is injected while the previous one is active. */
-static inline bool fault_overlaps(const struct scheduled_fault *self) {
+static inline bool fault_overlaps_previous(const struct scheduled_fault *self) {
     return self->trigger >= TRIGGER_TAKEOVER;
 }
 enum fault_target_class fault_target_class(const struct scheduled_fault *self);
@@ -130,4 +130,4 @@ struct schedule schedule_select(const struct schedule *self, unsigned mask);
  * trigger. */
 void schedule_drop(struct schedule *self, uint64_t dropped);
 /* Returns the mask of the faults in the last episode. */
-unsigned schedule_last_episode(const struct schedule *self);
+unsigned schedule_last_episode_mask(const struct schedule *self);

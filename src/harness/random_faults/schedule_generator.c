@@ -32,7 +32,7 @@
 #define TARGET(symbol) (1u << TARGET_##symbol)
 
 /* A system that offers this action waits for an operator once it has lost its majority. */
-#define VERB_BOOTSTRAP "bootstrap"
+#define ACTION_NAME_BOOTSTRAP "bootstrap"
 
 enum {
     FAULTS_MIN = 3,
@@ -40,17 +40,17 @@ enum {
     BRIEF_MAX_TENTHS = 7,
     LONG_MIN_TENTHS = 15,
     LONG_MAX_TENTHS = 25,
-    DRAWS_MAX = 400,     /* per fault; the second half draws from all families */
-    EPISODES_EVERY = 16, /* one in this many seeds of a program uses episodes */
-    OUTAGES_EVERY = 47,
+    DRAWS_MAX = 400,      /* per fault; the second half draws from all families */
+    EPISODES_ONE_IN = 16, /* one in this many seeds of a program uses episodes */
+    OUTAGES_ONE_IN = 47,
     OUTAGE_MIN_TENTHS = 100,
     OUTAGE_MAX_TENTHS = 500,
-    STABILITY_EVERY = 3,
-    SLOW_ELECTIONS_EVERY = 5,
+    STABILITY_ONE_IN = 3,
+    SLOW_ELECTIONS_ONE_IN = 5,
     SLOW_FAILOVERS = 2,
-    SLOW_FLAPPING_EVERY = 7,
-    SLOW_STAGES_EVERY = 13,
-    SCATTERED_EVERY = 2, /* built-in election only */
+    SLOW_FLAPPING_ONE_IN = 7,
+    SLOW_STAGES_ONE_IN = 13,
+    SCATTERED_ONE_IN = 2, /* built-in election only */
     SCATTERED_FAULTS = 8,
     RECOVERY_TENTHS = 35,
 };
@@ -58,7 +58,7 @@ enum {
 /* ---- applicable faults ---- */
 
 static int count_members(const struct trace_header *header) {
-    return header->elect.nodes - system_setup(header)->store_nodes -
+    return header->elect.nodes - system_setup(header)->store_node_count -
            set_count(kinds_non_members(&header->programs.kinds));
 }
 
@@ -71,8 +71,8 @@ static unsigned targets_of_run(const struct trace_header *header) {
     targets |= count_members(header) >= 2 ? TARGET(NEXT) : 0;
     targets |= count_members(header) >= 3 ? TARGET(OTHERS) : 0;
     targets |= count_members(header) >= 5 ? TARGET(MINORITY) : 0;
-    targets |= system_setup(header)->store_nodes >= 1 ? TARGET(STORE) : 0;
-    targets |= system_setup(header)->store_nodes >= 2 ? TARGET(STORE_LEADER) : 0;
+    targets |= system_setup(header)->store_node_count >= 1 ? TARGET(STORE) : 0;
+    targets |= system_setup(header)->store_node_count >= 2 ? TARGET(STORE_LEADER) : 0;
 
     for (enum kind kind = 0; kind < KIND_COUNT; kind++)
         targets |= set_is_empty(header->programs.kinds.declared[kind]) ? 0 : of_kind[kind];
@@ -82,8 +82,8 @@ static unsigned targets_of_run(const struct trace_header *header) {
 /* Returns true if the run has the nodes that the template names, and they communicate. */
 static bool untargeted_fault_applies(const struct fault_template *definition,
                                      const struct trace_header *header) {
-    const int store_nodes = system_setup(header)->store_nodes;
-    if (fault_template_has(definition, TRAIT_REPLICATED_STORE))
+    const int store_nodes = system_setup(header)->store_node_count;
+    if (fault_template_has_trait(definition, TRAIT_REPLICATED_STORE))
         return store_nodes > 1;
     if (definition->min_peers > 0)
         return store_nodes == 0 && count_members(header) >= definition->min_peers;
@@ -92,31 +92,33 @@ static bool untargeted_fault_applies(const struct fault_template *definition,
 
 static unsigned targets_of_template(const struct fault_template *definition,
                                     const struct trace_header *header) {
-    const bool is_of_disk = definition->family == FAMILY_DISK || definition->family == FAMILY_WIPE;
-    if (definition->based_on != NULL || fault_template_has(definition, TRAIT_NOT_RANDOM) ||
+    const bool is_disk_fault =
+        definition->family == FAMILY_DISK || definition->family == FAMILY_WIPE;
+    if (definition->based_on != NULL || fault_template_has_trait(definition, TRAIT_NOT_RANDOM) ||
         !fault_template_applies_to(definition, header->subject))
         return 0;
-    if (fault_template_has(definition, TRAIT_FIXED_TARGET))
+    if (fault_template_has_trait(definition, TRAIT_FIXED_TARGET))
         return untargeted_fault_applies(definition, header) ? TARGET(LEADER) : 0;
 
     /* A service keeps its lock on the store's disk, and only the store has a manager or server. */
-    const bool is_of_component =
+    const bool is_component_fault =
         definition->family == FAMILY_MANAGER || definition->family == FAMILY_SERVER;
-    if ((is_of_disk || is_of_component) && system_setup(header)->store_nodes > 0)
-        return system_setup(header)->store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
-    if (fault_template_has(definition, TRAIT_DAMAGES))
+    if ((is_disk_fault || is_component_fault) && system_setup(header)->store_node_count > 0)
+        return system_setup(header)->store_node_count > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
+    if (fault_template_has_trait(definition, TRAIT_DESTRUCTIVE))
         return count_members(header) >= 3 ? TARGET(LEADER) | TARGET(NEXT) : 0;
 
     return targets_of_run(header) &
-           ~(fault_template_has(definition, TRAIT_NOT_ALL) ? TARGET(ALL) : 0);
+           ~(fault_template_has_trait(definition, TRAIT_TARGET_NOT_ALL) ? TARGET(ALL) : 0);
 }
 
-struct schedule_generator schedule_generator_for(const struct trace_header *header) {
+struct schedule_generator schedule_generator_for_run(const struct trace_header *header) {
     struct schedule_generator generator = {
         .subject = header->subject,
         .nodes = header->elect.nodes,
-        .preserves_majority = header->subject != &subject_service &&
-                              action_is_listed(system_setup(header)->actions, VERB_BOOTSTRAP),
+        .preserves_majority =
+            header->subject != &subject_service &&
+            action_is_listed(system_setup(header)->actions, ACTION_NAME_BOOTSTRAP),
         .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
     };
 
@@ -126,9 +128,9 @@ struct schedule_generator schedule_generator_for(const struct trace_header *head
         if (targets == 0)
             continue;
 
-        ENSURE(generator.count < GENERATOR_TEMPLATES_MAX);
-        generator.templates[generator.count] = definition;
-        generator.targets[generator.count++] = (uint16_t)targets;
+        ENSURE(generator.template_count < GENERATOR_TEMPLATES_MAX);
+        generator.templates[generator.template_count] = definition;
+        generator.targets[generator.template_count++] = (uint16_t)targets;
     }
 
     return generator;
@@ -137,7 +139,7 @@ struct schedule_generator schedule_generator_for(const struct trace_header *head
 /* Returns a bit for each allowed target of the template. */
 static unsigned allowed_targets(const struct schedule_generator *generator,
                                 const struct fault_template *definition) {
-    for (int i = 0; i < generator->count; i++) {
+    for (int i = 0; i < generator->template_count; i++) {
         if (generator->templates[i] == definition)
             return generator->targets[i];
     }
@@ -148,7 +150,7 @@ static unsigned allowed_targets(const struct schedule_generator *generator,
 /* Returns true if the nodes are expected to survive this fault. */
 static bool is_survivable(const struct schedule_generator *generator,
                           const struct fault_template *definition) {
-    if (generator->is_mild && !fault_template_has(definition, TRAIT_MILD))
+    if (generator->is_mild && !fault_template_has_trait(definition, TRAIT_MILD))
         return false;
     return (waiver_faults_of_statements(definition->inject) & generator->exempt_faults) == 0;
 }
@@ -156,16 +158,16 @@ static bool is_survivable(const struct schedule_generator *generator,
 struct schedule_generator schedule_generator_for_simulation(const struct trace_header *header,
                                                             const struct program_profile *profile,
                                                             int message_count) {
-    struct schedule_generator generator = schedule_generator_for(header);
+    struct schedule_generator generator = schedule_generator_for_run(header);
     generator.has_stages = true;
-    generator.tests_stability = header->programs.stable && generator.nodes > 2;
+    generator.tests_stability = header->programs.checks_stability && generator.nodes > 2;
     generator.is_mild = header->subject->has_known_rules && header->elect.policy == QUORUM_NONE;
     generator.message_count = (uint16_t)message_count;
     generator.election_steps = profile->election_steps;
-    generator.exempt_faults = fault_tolerance_exemptions(profile->survives) |
+    generator.exempt_faults = fault_tolerance_exemptions(profile->tolerance) |
                               (profile->uses_storage ? 0 : SURVIVES(SLOW_DISK));
 
-    for (int i = 0; i < generator.count; i++) {
+    for (int i = 0; i < generator.template_count; i++) {
         const struct fault_template *definition = generator.templates[i];
         if (!is_survivable(&generator, definition) ||
             (definition->family == FAMILY_TELL && message_count == 0))
@@ -181,12 +183,12 @@ struct schedule_generator schedule_generator_for_simulation(const struct trace_h
 static bool may_overlap(const struct schedule_generator *generator,
                         const struct scheduled_fault *first, const struct scheduled_fault *second) {
     const bool first_targets_leader = fault_target_class(first) == TARGET_CLASS_LEADER;
-    if (fault_overlaps(first) || fault_target_class(first) == TARGET_CLASS_MOST)
+    if (fault_overlaps_previous(first) || fault_target_class(first) == TARGET_CLASS_MOST)
         return false;
 
     if (second->trigger == TRIGGER_TAKEOVER)
         return generator->can_fail_over && first_targets_leader &&
-               fault_template_has(first->definition, TRAIT_DEPOSES) &&
+               fault_template_has_trait(first->definition, TRAIT_FORCES_FAILOVER) &&
                second->target == TARGET_LEADER;
     if (second->trigger == TRIGGER_FAILOVER && !first_targets_leader)
         return false;
@@ -200,13 +202,13 @@ static bool may_follow(const struct schedule_generator *generator, const struct 
     if (fault->trigger == TRIGGER_STABLE)
         return true;
 
-    const struct scheduled_fault *last = &schedule->fault[schedule->count - 1];
+    const struct scheduled_fault *last = &schedule->faults[schedule->count - 1];
     if (generator->preserves_majority ||
-        ((last->definition->traits | fault->definition->traits) & TRAIT_DAMAGES) != 0 ||
-        __builtin_popcount(schedule_last_episode(schedule)) == EPISODE_FAULTS_MAX)
+        ((last->definition->traits | fault->definition->traits) & TRAIT_DESTRUCTIVE) != 0 ||
+        __builtin_popcount(schedule_last_episode_mask(schedule)) == EPISODE_FAULTS_MAX)
         return false;
 
-    return !fault_overlaps(fault) || may_overlap(generator, last, fault);
+    return !fault_overlaps_previous(fault) || may_overlap(generator, last, fault);
 }
 
 /* ---- drawing ---- */
@@ -241,18 +243,18 @@ static int draw_template(struct rng *rng, const struct schedule_generator *gener
     const int family = draw_weighted(rng, family_weights, FAMILY_COUNT, families);
 
     uint8_t weights[GENERATOR_TEMPLATES_MAX] = { 0 };
-    for (int i = 0; i < generator->count; i++)
+    for (int i = 0; i < generator->template_count; i++)
         weights[i] = (int)generator->templates[i]->family == family && generator->targets[i] != 0;
-    return draw_weighted(rng, weights, generator->count, UINT64_MAX);
+    return draw_weighted(rng, weights, generator->template_count, UINT64_MAX);
 }
 
 /* P is the time to replace a lost leader.  Returns the extra time needed to detect a partial
  * fault. */
 static int detection_tenths(const struct fault_template *definition) {
-    return fault_template_has(definition, TRAIT_DEPOSES) ? 0 : TENTHS_PER_P;
+    return fault_template_has_trait(definition, TRAIT_FORCES_FAILOVER) ? 0 : TENTHS_PER_FAILOVER;
 }
 
-static int draw_length_tenths(struct rng *rng, const struct fault_template *definition) {
+static int draw_duration_tenths(struct rng *rng, const struct fault_template *definition) {
     /* A node that votes with an empty disk before the failover is over may elect any node. */
     const bool is_long = definition->family == FAMILY_WIPE ||
                          (definition->repair[0] != '\0' && rng_below(rng, 4) > 0);
@@ -289,21 +291,21 @@ draw_fault(struct rng *rng, const struct schedule_generator *generator, int defi
     fault.trigger =
         (enum fault_trigger)draw_weighted(rng, trigger_weights, sizeof trigger_weights, UINT64_MAX);
     fault.delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS);
-    fault.length_tenths = draw_length_tenths(rng, fault.definition);
+    fault.duration_tenths = draw_duration_tenths(rng, fault.definition);
     return fault;
 }
 
 /* Appends a fault.  An overlapped fault lasts until the later one ends, so its own duration is set
  * to match; it then stays the same if shrinking removes the later one. */
-static void append(struct schedule *schedule, const struct scheduled_fault *fault) {
-    const int lead_tenths[] = { [TRIGGER_TAKEOVER] = TENTHS_PER_P,
-                                [TRIGGER_FAILOVER] = fault->delay_tenths,
-                                [TRIGGER_WITH_PREVIOUS] = 0 };
-    struct scheduled_fault *added = &schedule->fault[schedule->count++];
+static void append_fault(struct schedule *schedule, const struct scheduled_fault *fault) {
+    const int overlap_offset_tenths[] = { [TRIGGER_TAKEOVER] = TENTHS_PER_FAILOVER,
+                                          [TRIGGER_FAILOVER] = fault->delay_tenths,
+                                          [TRIGGER_WITH_PREVIOUS] = 0 };
+    struct scheduled_fault *added = &schedule->faults[schedule->count++];
 
     *added = *fault;
-    if (fault_overlaps(fault) && added[-1].definition->repair[0] != '\0')
-        added[-1].length_tenths = lead_tenths[fault->trigger] + fault->length_tenths;
+    if (fault_overlaps_previous(fault) && added[-1].definition->repair[0] != '\0')
+        added[-1].duration_tenths = overlap_offset_tenths[fault->trigger] + fault->duration_tenths;
 }
 
 /* Adds a fault, preferably from `families`.  Returns false if no fault may follow. */
@@ -321,7 +323,7 @@ static bool add_fault(struct schedule *schedule, struct rng *rng,
             fault.trigger = TRIGGER_STABLE;
 
         if (may_follow(generator, schedule, &fault)) {
-            append(schedule, &fault);
+            append_fault(schedule, &fault);
             return true;
         }
     }
@@ -338,15 +340,15 @@ static bool add_plain_fault(struct schedule *schedule, const struct schedule_gen
     struct scheduled_fault fault = { .definition = fault_template_by_name(generator->subject, name),
                                      .target = target,
                                      .trigger = TRIGGER_STABLE,
-                                     .delay_tenths = TENTHS_PER_P / 2,
-                                     .length_tenths = 1 };
+                                     .delay_tenths = TENTHS_PER_FAILOVER / 2,
+                                     .duration_tenths = 1 };
     if (fault.definition->repair[0] != '\0')
-        fault.length_tenths = LONG_MAX_TENTHS + detection_tenths(fault.definition);
+        fault.duration_tenths = LONG_MAX_TENTHS + detection_tenths(fault.definition);
     if ((allowed_targets(generator, fault.definition) >> target & 1) == 0 ||
         !may_follow(generator, schedule, &fault))
         return false;
 
-    append(schedule, &fault);
+    append_fault(schedule, &fault);
     return true;
 }
 
@@ -378,13 +380,13 @@ static struct schedule draw_episodes(struct rng *rng, const struct schedule_gene
     struct schedule schedule = initial_faults(generator, seed);
     const int initial_count = schedule.count;
     const uint64_t families = rng_next(rng);
-    const int count = draw_between(rng, FAULTS_MIN, SCHEDULE_FAULTS_MAX);
+    const int count = draw_between(rng, FAULTS_MIN, EPISODE_SCHEDULE_FAULTS_MAX);
 
     while (schedule.count < count &&
            add_fault(&schedule, rng, generator, families, schedule.count == initial_count)) {
         /* There is no way to know when a wiped node has its data again, so a wipe ends the
          * schedule. */
-        if (schedule.fault[schedule.count - 1].definition->family == FAMILY_WIPE)
+        if (schedule.faults[schedule.count - 1].definition->family == FAMILY_WIPE)
             break;
     }
 
@@ -397,16 +399,17 @@ static struct schedule draw_flapping_follower(struct rng *rng,
                                               const struct schedule_generator *generator) {
     static const char *const names[] = { "isolate",     "isolate", "loss-inbound", "loss-inbound",
                                          "cut-inbound", "pause",   "kill" };
-    struct schedule schedule = { .count = SCHEDULE_FAULTS_MAX };
+    struct schedule schedule = { .count = EPISODE_SCHEDULE_FAULTS_MAX };
 
     for (int i = 0; i < schedule.count; i++) {
-        struct scheduled_fault *fault = &schedule.fault[i];
+        struct scheduled_fault *fault = &schedule.faults[i];
         fault->definition =
             fault_template_by_name(generator->subject, names[rng_below(rng, COUNT_OF(names))]);
         fault->target = TARGET_NEXT;
         /* Stability applies only after the leader has been followed for a while. */
-        fault->delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS) + (i == 0) * TENTHS_PER_P;
-        fault->length_tenths = draw_between(rng, TENTHS_PER_P, LONG_MAX_TENTHS);
+        fault->delay_tenths =
+            draw_between(rng, 1, BRIEF_MAX_TENTHS) + (i == 0) * TENTHS_PER_FAILOVER;
+        fault->duration_tenths = draw_between(rng, TENTHS_PER_FAILOVER, LONG_MAX_TENTHS);
     }
 
     return schedule;
@@ -423,7 +426,7 @@ static struct schedule draw_long_outage(struct rng *rng,
         .delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS),
     };
 
-    outage.length_tenths = draw_between(rng, OUTAGE_MIN_TENTHS, OUTAGE_MAX_TENTHS);
+    outage.duration_tenths = draw_between(rng, OUTAGE_MIN_TENTHS, OUTAGE_MAX_TENTHS);
     return (struct schedule){ 1, { outage } };
 }
 
@@ -436,13 +439,13 @@ static struct schedule draw_scattered(struct rng *rng, const struct schedule_gen
     struct schedule schedule = { .count = SCATTERED_FAULTS };
 
     for (int i = 0; i < schedule.count; i++) {
-        struct scheduled_fault *fault = &schedule.fault[i];
+        struct scheduled_fault *fault = &schedule.faults[i];
         fault->definition =
             fault_template_by_name(generator->subject, names[draw_between(rng, 0, name_count - 1)]);
         fault->target = TARGET_LEADER;
         fault->trigger = TRIGGER_FAILOVER;
         fault->delay_tenths = rng_below(rng, 3) == 0 ? 0 : draw_between(rng, 1, LONG_MAX_TENTHS);
-        fault->length_tenths = draw_between(rng, 1, 3 * LONG_MAX_TENTHS);
+        fault->duration_tenths = draw_between(rng, 1, 3 * LONG_MAX_TENTHS);
         draw_link(rng, generator, fault);
     }
 
@@ -455,18 +458,19 @@ static struct schedule draw_scattered(struct rng *rng, const struct schedule_gen
 static struct schedule draw_mass_rejoin(struct rng *rng,
                                         const struct schedule_generator *generator) {
     const int delay_tenths = draw_between(rng, LONG_MIN_TENTHS, LONG_MAX_TENTHS);
-    const int length_tenths = draw_between(rng, 1, LONG_MAX_TENTHS);
+    const int duration_tenths = draw_between(rng, 1, LONG_MAX_TENTHS);
     const struct fault_template *kill = fault_template_by_name(generator->subject, "kill");
     const struct scheduled_fault isolation = {
         fault_template_by_name(generator->subject, "isolate"), TARGET_LEADER,
-        .trigger = TRIGGER_STABLE, .delay_tenths = 1, .length_tenths = delay_tenths + length_tenths
+        .trigger = TRIGGER_STABLE, .delay_tenths = 1,
+        .duration_tenths = delay_tenths + duration_tenths
     };
     const struct scheduled_fault successor = { kill, TARGET_LEADER, .trigger = TRIGGER_FAILOVER,
                                                .delay_tenths = delay_tenths,
-                                               .length_tenths = length_tenths };
+                                               .duration_tenths = duration_tenths };
     const struct scheduled_fault others = {
         kill, rng_below(rng, 2) == 0 ? TARGET_VOTERS : TARGET_MINORITY,
-        .trigger = TRIGGER_WITH_PREVIOUS, .length_tenths = length_tenths
+        .trigger = TRIGGER_WITH_PREVIOUS, .duration_tenths = duration_tenths
     };
 
     /* A further fault would postpone the recovery deadline. */
@@ -492,7 +496,7 @@ struct stage_builder {
     struct schedule schedule;
     const struct schedule_generator *generator;
     struct rng *rng;
-    enum turn_phase phase; /* of the last stage; PHASE_COUNT before the first */
+    enum stage_phase phase; /* of the last stage; PHASE_COUNT before the first */
 };
 
 static bool one_in(struct stage_builder *self, uint32_t bound) {
@@ -508,7 +512,7 @@ enum template_use { AS_STAGE, AS_COMPANION, AS_PERMANENT };
 
 /* A node that stays down is the most common permanent fault. */
 static uint8_t permanent_weight(const struct fault_template *definition) {
-    if (!fault_template_has(definition, TRAIT_REPAIR_OPTIONAL))
+    if (!fault_template_has_trait(definition, TRAIT_REPAIR_OPTIONAL))
         return 0;
     return definition->family == FAMILY_RESTART     ? 6
            : definition->family == FAMILY_PARTITION ? 2
@@ -518,7 +522,7 @@ static uint8_t permanent_weight(const struct fault_template *definition) {
 static const struct fault_template *draw_template_for(struct stage_builder *self,
                                                       enum template_use use) {
     uint8_t weights[GENERATOR_TEMPLATES_MAX] = { 0 };
-    for (int i = 0; i < self->generator->count; i++) {
+    for (int i = 0; i < self->generator->template_count; i++) {
         const struct fault_template *definition = self->generator->templates[i];
         if (self->generator->targets[i] == 0)
             continue;
@@ -526,20 +530,21 @@ static const struct fault_template *draw_template_for(struct stage_builder *self
         if (use == AS_PERMANENT)
             weights[i] = permanent_weight(definition);
         else
-            weights[i] = (use == AS_STAGE ? definition->turn_weight
+            weights[i] = (use == AS_STAGE ? definition->stage_weight
                                           : definition->companion_weight)[self->phase];
     }
 
-    const int drawn = draw_weighted(self->rng, weights, self->generator->count, UINT64_MAX);
+    const int drawn =
+        draw_weighted(self->rng, weights, self->generator->template_count, UINT64_MAX);
     return drawn >= 0 ? self->generator->templates[drawn]
                       : fault_template_by_name(self->generator->subject, "nothing");
 }
 
 /* Draws the duration of a fault.  Usually its node returns as soon as the next one is disabled, or
  * once the votes for that one have expired. */
-static void draw_end(struct stage_builder *self, struct scheduled_fault *fault) {
-    if (fault_template_has(fault->definition, TRAIT_BRIEF)) {
-        fault->length_hops =
+static void draw_fault_duration(struct stage_builder *self, struct scheduled_fault *fault) {
+    if (fault_template_has_trait(fault->definition, TRAIT_BRIEF)) {
+        fault->duration_hops =
             (uint8_t)(fault->definition->family == FAMILY_NETWORK ? draw_between(self->rng, 1, 3)
                                                                   : DRAW(self, 6, 1, 1));
         return;
@@ -547,24 +552,26 @@ static void draw_end(struct stage_builder *self, struct scheduled_fault *fault) 
 
     fault->outlasted_stages = (uint8_t)DRAW(self, 14, 72, 12, 2);
     if (fault->outlasted_stages == 0) {
-        const int max_tenths = one_in(self, 4) ? 2 * TENTHS_PER_P : BRIEF_MAX_TENTHS;
-        fault->length_tenths = draw_between(self->rng, 1, max_tenths);
+        const int max_tenths = one_in(self, 4) ? 2 * TENTHS_PER_FAILOVER : BRIEF_MAX_TENTHS;
+        fault->duration_tenths = draw_between(self->rng, 1, max_tenths);
         return;
     }
 
     enum { IMMEDIATELY, AFTER_HOPS, SOON, AFTER_VOTES_EXPIRE, LATE };
     switch (DRAW(self, 44, 8, 6, 38, 4)) {
     case AFTER_HOPS:
-        fault->length_hops = (uint8_t)draw_between(self->rng, 1, 3);
+        fault->duration_hops = (uint8_t)draw_between(self->rng, 1, 3);
         break;
     case SOON:
-        fault->length_tenths = draw_between(self->rng, 1, TENTHS_PER_P / 2);
+        fault->duration_tenths = draw_between(self->rng, 1, TENTHS_PER_FAILOVER / 2);
         break;
     case AFTER_VOTES_EXPIRE:
-        fault->length_tenths = draw_between(self->rng, TENTHS_PER_P / 2 + 1, TENTHS_PER_P);
+        fault->duration_tenths =
+            draw_between(self->rng, TENTHS_PER_FAILOVER / 2 + 1, TENTHS_PER_FAILOVER);
         break;
     case LATE:
-        fault->length_tenths = draw_between(self->rng, TENTHS_PER_P + 1, 2 * TENTHS_PER_P);
+        fault->duration_tenths =
+            draw_between(self->rng, TENTHS_PER_FAILOVER + 1, 2 * TENTHS_PER_FAILOVER);
         break;
     default:
         break;
@@ -572,34 +579,36 @@ static void draw_end(struct stage_builder *self, struct scheduled_fault *fault) 
 }
 
 /* Adds a fault that is injected together with the previous one, and returns it. */
-static struct scheduled_fault *add_together(struct stage_builder *self,
-                                            const struct fault_template *definition,
-                                            enum fault_target target) {
-    struct scheduled_fault *fault = &self->schedule.fault[self->schedule.count++];
+static struct scheduled_fault *add_simultaneous_fault(struct stage_builder *self,
+                                                      const struct fault_template *definition,
+                                                      enum fault_target target) {
+    struct scheduled_fault *fault = &self->schedule.faults[self->schedule.count++];
     *fault = (struct scheduled_fault){ .definition = definition,
                                        .target = target,
                                        .trigger = TRIGGER_WITH_PREVIOUS };
     draw_link(self->rng, self->generator, fault);
-    draw_end(self, fault);
+    draw_fault_duration(self, fault);
     return fault;
 }
 
 /* Adds a fault that begins a stage, and returns it. */
-static struct scheduled_fault *add_at_step(struct stage_builder *self, enum fault_trigger trigger,
-                                           const struct fault_template *definition) {
+static struct scheduled_fault *add_triggered_fault(struct stage_builder *self,
+                                                   enum fault_trigger trigger,
+                                                   const struct fault_template *definition) {
     static const enum fault_target targets[] = { TARGET_ACTOR, TARGET_LEADER, TARGET_NEXT };
     const int target = DRAW(self, 92, 4, 4);
     ENSURE(target >= 0);
 
-    struct scheduled_fault *fault = add_together(self, definition, targets[target]);
+    struct scheduled_fault *fault = add_simultaneous_fault(self, definition, targets[target]);
     fault->trigger = trigger;
-    fault->delay_tenths = draw_between(self->rng, TENTHS_PER_P / 2, LONG_MIN_TENTHS);
-    fault->skips = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
+    fault->delay_tenths = draw_between(self->rng, TENTHS_PER_FAILOVER / 2, LONG_MIN_TENTHS);
+    fault->steps_to_skip = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
     fault->delay_hops = one_in(self, 7);
 
     /* If an election has several phases, target each equally often. */
     if (trigger == TRIGGER_REQUEST && self->generator->election_steps > 1)
-        fault->skips += (uint8_t)rng_below(self->rng, (uint32_t)self->generator->election_steps);
+        fault->steps_to_skip +=
+            (uint8_t)rng_below(self->rng, (uint32_t)self->generator->election_steps);
     return fault;
 }
 
@@ -610,7 +619,7 @@ static void add_injected_messages(struct stage_builder *self,
                                   struct scheduled_fault *stage) {
     const enum fault_target target = one_in(self, 4) ? TARGET_NEXT : TARGET_ACTOR;
     for (int left = draw_between(self->rng, 1, MESSAGES_PER_STAGE_MAX); left > 0; left--) {
-        add_together(self, definition, target)->message =
+        add_simultaneous_fault(self, definition, target)->message_index =
             (uint16_t)rng_below(self->rng, self->generator->message_count);
     }
 
@@ -619,16 +628,16 @@ static void add_injected_messages(struct stage_builder *self,
     if (allowed_targets(self->generator, minority) != 0 && one_in(self, 2)) {
         stage->definition = minority;
         stage->outlasted_stages = (uint8_t)draw_between(self->rng, 0, 2);
-        stage->length_tenths = draw_between(self->rng, TENTHS_PER_P, LONG_MAX_TENTHS);
+        stage->duration_tenths = draw_between(self->rng, TENTHS_PER_FAILOVER, LONG_MAX_TENTHS);
     }
 
     if (one_in(self, 2))
         return;
 
-    struct scheduled_fault *restart =
-        add_together(self, fault_template_by_name(self->generator->subject, "kill"), target);
+    struct scheduled_fault *restart = add_simultaneous_fault(
+        self, fault_template_by_name(self->generator->subject, "kill"), target);
     restart->outlasted_stages = 0;
-    restart->length_tenths = 0;
+    restart->duration_tenths = 0;
 }
 
 /* Adds another fault to a stage, usually on the nodes that are still running: a voter that restarts
@@ -638,12 +647,13 @@ static void add_companion(struct stage_builder *self, struct scheduled_fault *st
     if (definition->family == FAMILY_TELL)
         add_injected_messages(self, definition, stage);
     else if (definition->family == FAMILY_WIPE)
-        (void)add_together(self, definition, TARGET_NEXT);
+        (void)add_simultaneous_fault(self, definition, TARGET_NEXT);
     else
-        (void)add_together(self, definition, one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
+        (void)add_simultaneous_fault(self, definition,
+                                     one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
 }
 
-static enum fault_trigger draw_step(struct stage_builder *self) {
+static enum fault_trigger draw_step_trigger(struct stage_builder *self) {
 #define X(symbol, words, first, after_electing, after_leading)                                     \
     [TRIGGER_##symbol] = {                                                                         \
         [PHASE_ELECTING] = after_electing, [PHASE_LEADING] = after_leading, [PHASE_COUNT] = first  \
@@ -662,18 +672,20 @@ static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
     const int first = self->schedule.count;
     self->phase = trigger < TRIGGER_ELECTION ? PHASE_ELECTING : PHASE_LEADING;
 
-    struct scheduled_fault *stage = add_at_step(self, trigger, draw_template_for(self, AS_STAGE));
+    struct scheduled_fault *stage =
+        add_triggered_fault(self, trigger, draw_template_for(self, AS_STAGE));
     for (int left = DRAW(self, 20, 68, 12); left > 0; left--)
         add_companion(self, stage);
 
     /* A partition has an effect only if both sides run undisturbed for a failover. */
     if (stage->outlasted_stages > 0 &&
         one_in(self, stage->definition->family == FAMILY_PARTITION ? 2 : 10))
-        stage->quiet_tenths = (uint8_t)draw_between(self->rng, TENTHS_PER_P, 2 * TENTHS_PER_P);
+        stage->quiet_tenths =
+            (uint8_t)draw_between(self->rng, TENTHS_PER_FAILOVER, 2 * TENTHS_PER_FAILOVER);
 
     bool resigns = false;
     for (int i = first; i < self->schedule.count; i++)
-        resigns |= self->schedule.fault[i].definition->family == FAMILY_SWITCHOVER;
+        resigns |= self->schedule.faults[i].definition->family == FAMILY_SWITCHOVER;
     return resigns;
 }
 
@@ -681,21 +693,21 @@ static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
  * timeouts expire together; isolating them makes each start its own election. */
 static void add_contested_election(struct stage_builder *self) {
     const bool pauses = !one_in(self, 3);
-    self->schedule.fault[self->schedule.count++] =
+    self->schedule.faults[self->schedule.count++] =
         (struct scheduled_fault){ .definition = fault_template_by_name(
                                       self->generator->subject, pauses ? "pause" : "isolate"),
                                   .target = TARGET_ALL,
                                   .trigger = TRIGGER_FAILOVER,
-                                  .length_tenths = ALL_TIMERS_TENTHS,
+                                  .duration_tenths = ALL_TIMERS_TENTHS,
                                   .quiet_tenths = pauses ? 0 : ALL_TIMERS_TENTHS };
 }
 
 /* Adds a fault that lasts from the start until after the last stage.  An insufficient safety margin
  * shows only if messages are slow or clocks drift throughout. */
-static void add_background(struct stage_builder *self) {
+static void add_background_fault(struct stage_builder *self) {
     static const char *const names[] = { "slow-links",  "slower-links",  "slower-links",
                                          "lossy-links", "duplicate-all", "slow-clock" };
-    self->schedule.fault[self->schedule.count++] = (struct scheduled_fault){
+    self->schedule.faults[self->schedule.count++] = (struct scheduled_fault){
         .definition = fault_template_by_name(self->generator->subject,
                                              names[rng_below(self->rng, COUNT_OF(names))]),
         .target = TARGET_ACTOR,
@@ -709,7 +721,7 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
     const int count = generator->has_permanent_faults ? DRAW(&self, 3, 1, 1)
                                                       : draw_between(rng, STAGES_MIN, STAGES_MAX);
     if (!generator->has_permanent_faults && one_in(&self, 4))
-        add_background(&self);
+        add_background_fault(&self);
     if (one_in(&self, generator->has_permanent_faults ? 2 : 4))
         add_contested_election(&self);
 
@@ -719,7 +731,7 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
             break;
 
         const bool awaits_handover = resigns && one_in(&self, 3);
-        resigns = add_stage(&self, awaits_handover ? TRIGGER_HANDOVER : draw_step(&self));
+        resigns = add_stage(&self, awaits_handover ? TRIGGER_HANDOVER : draw_step_trigger(&self));
     }
 
     return self.schedule;
@@ -728,21 +740,22 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
 /* Adds one or two permanent faults, either in a stable cluster or during an election that the other
  * nodes must then finish. */
 static void add_permanent_faults(struct stage_builder *self) {
-    const bool is_settled = one_in(self, 3);
+    const bool starts_stable = one_in(self, 3);
     self->phase = PHASE_COUNT;
 
     /* Each draw has its own statement, since compilers differ in the order of arguments. */
     const struct fault_template *definition = draw_template_for(self, AS_PERMANENT);
-    struct scheduled_fault *first =
-        add_at_step(self, is_settled ? TRIGGER_STABLE : draw_step(self), definition);
+    struct scheduled_fault *first = add_triggered_fault(
+        self, starts_stable ? TRIGGER_STABLE : draw_step_trigger(self), definition);
     first->is_permanent = true;
-    if (is_settled) {
+    if (starts_stable) {
         first->target = one_in(self, 3) ? TARGET_NEXT : TARGET_LEADER;
         first->delay_tenths = draw_between(self->rng, 1, BRIEF_MAX_TENTHS);
     }
 
     if (one_in(self, 4))
-        add_together(self, draw_template_for(self, AS_PERMANENT), TARGET_NEXT)->is_permanent = true;
+        add_simultaneous_fault(self, draw_template_for(self, AS_PERMANENT), TARGET_NEXT)
+            ->is_permanent = true;
 }
 
 /* Permanently cuts many links one way, which an election that forwards messages must survive.  A
@@ -755,10 +768,10 @@ static void add_permanent_cuts(struct stage_builder *self) {
     while (2 * set_count(minority) >= nodes)
         minority = set_without(minority, (uint8_t)rng_below(self->rng, nodes));
 
-    (void)add_stage(self, draw_step(self));
+    (void)add_stage(self, draw_step_trigger(self));
     for (int left = draw_between(self->rng, 1, 3 * nodes);
          left > 0 && self->schedule.count < SCHEDULE_CAPACITY; left--) {
-        struct scheduled_fault *cut = add_together(self, definition, TARGET_LEADER);
+        struct scheduled_fault *cut = add_simultaneous_fault(self, definition, TARGET_LEADER);
         cut->is_permanent = true;
         if (!set_has(minority, cut->link[0]) && !set_has(minority, cut->link[1]))
             self->schedule.count--;
@@ -767,19 +780,19 @@ static void add_permanent_cuts(struct stage_builder *self) {
 
 /* ---- slow network ---- */
 
-static void prepend(struct schedule *schedule, struct scheduled_fault fault) {
+static void prepend_fault(struct schedule *schedule, struct scheduled_fault fault) {
     REQUIRE(schedule->count < SCHEDULE_CAPACITY);
     for (int i = schedule->count++; i > 0; i--)
-        schedule->fault[i] = schedule->fault[i - 1];
-    schedule->fault[0] = fault;
+        schedule->faults[i] = schedule->faults[i - 1];
+    schedule->faults[0] = fault;
 }
 
-static void slow_down(struct schedule *schedule, const struct schedule_generator *generator,
-                      int percent) {
-    prepend(schedule,
-            (struct scheduled_fault){ fault_template_by_name(generator->subject, "slow-network"),
-                                      .trigger = TRIGGER_FAILOVER, .is_permanent = true,
-                                      .round_trip_percent = (uint8_t)percent });
+static void add_slow_network(struct schedule *schedule, const struct schedule_generator *generator,
+                             int percent) {
+    prepend_fault(schedule, (struct scheduled_fault){
+                                fault_template_by_name(generator->subject, "slow-network"),
+                                .trigger = TRIGGER_FAILOVER, .is_permanent = true,
+                                .round_trip_percent = (uint8_t)percent });
 }
 
 /* Tests stability on a slow network.  The checker learns the tolerable latency from the loss of the
@@ -787,10 +800,11 @@ static void slow_down(struct schedule *schedule, const struct schedule_generator
 static struct schedule draw_slow_flapping_follower(struct rng *rng,
                                                    const struct schedule_generator *generator) {
     struct schedule schedule = draw_flapping_follower(rng, generator);
-    prepend(&schedule, (struct scheduled_fault){ fault_template_by_name(generator->subject, "kill"),
-                                                 TARGET_LEADER, .delay_tenths = TENTHS_PER_P,
-                                                 .length_tenths = LONG_MIN_TENTHS });
-    slow_down(&schedule, generator, draw_between(rng, 5, 50));
+    prepend_fault(&schedule,
+                  (struct scheduled_fault){ fault_template_by_name(generator->subject, "kill"),
+                                            TARGET_LEADER, .delay_tenths = TENTHS_PER_FAILOVER,
+                                            .duration_tenths = LONG_MIN_TENTHS });
+    add_slow_network(&schedule, generator, draw_between(rng, 5, 50));
     return schedule;
 }
 
@@ -804,16 +818,16 @@ static struct schedule draw_slow_elections(struct rng *rng,
     struct schedule schedule = { .count = SLOW_FAILOVERS + 1 };
 
     for (int i = 0; i < schedule.count; i++) {
-        schedule.fault[i] = (struct scheduled_fault){
+        schedule.faults[i] = (struct scheduled_fault){
             .definition =
                 fault_template_by_name(generator->subject, i < SLOW_FAILOVERS ? "kill" : "nothing"),
             .target = TARGET_LEADER,
             .trigger = TRIGGER_STABLE,
-            .delay_tenths = 2 * percent * TENTHS_PER_P / 100,
+            .delay_tenths = 2 * percent * TENTHS_PER_FAILOVER / 100,
         };
     }
 
-    slow_down(&schedule, generator, percent);
+    add_slow_network(&schedule, generator, percent);
     return schedule;
 }
 
@@ -821,7 +835,7 @@ static struct schedule draw_slow_elections(struct rng *rng,
 static struct schedule draw_slow_stages(struct rng *rng,
                                         const struct schedule_generator *generator) {
     struct schedule schedule = draw_stages(rng, generator);
-    slow_down(&schedule, generator, draw_between(rng, 25, 110));
+    add_slow_network(&schedule, generator, draw_between(rng, 25, 110));
     return schedule;
 }
 
@@ -832,7 +846,7 @@ static void drop_unsurvivable(struct schedule *schedule,
                               const struct schedule_generator *generator) {
     uint64_t dropped = 0;
     for (int i = 0; i < schedule->count; i++) {
-        struct scheduled_fault *fault = &schedule->fault[i];
+        struct scheduled_fault *fault = &schedule->faults[i];
         REQUIRE(fault->definition != NULL);
         if (generator->is_mild)
             fault->is_permanent = fault->definition->family == FAMILY_RESTART;
@@ -850,22 +864,22 @@ struct schedule schedule_generate(const struct schedule_generator *generator, ui
         !generator->is_continuation && !generator->has_permanent_faults &&
         allowed_targets(generator, fault_template_by_name(generator->subject, "slow-network")) != 0;
 
-    if (may_be_slow && generator->tests_stability && seed % SLOW_FLAPPING_EVERY == 0)
+    if (may_be_slow && generator->tests_stability && seed % SLOW_FLAPPING_ONE_IN == 0)
         drawn.schedule = draw_slow_flapping_follower(&rng, generator);
-    else if (generator->tests_stability && seed % STABILITY_EVERY == 0)
+    else if (generator->tests_stability && seed % STABILITY_ONE_IN == 0)
         drawn.schedule = draw_flapping_follower(&rng, generator);
-    else if (may_be_slow && generator->tests_stability && seed % SLOW_ELECTIONS_EVERY == 0)
+    else if (may_be_slow && generator->tests_stability && seed % SLOW_ELECTIONS_ONE_IN == 0)
         drawn.schedule = draw_slow_elections(&rng, generator);
     else if (!generator->has_stages ||
-             (seed % EPISODES_EVERY == 0 && !generator->has_permanent_faults))
+             (seed % EPISODES_ONE_IN == 0 && !generator->has_permanent_faults))
         drawn.schedule = draw_episodes(&rng, generator, seed);
-    else if (generator->subject->has_known_rules && seed % SCATTERED_EVERY == 0 &&
+    else if (generator->subject->has_known_rules && seed % SCATTERED_ONE_IN == 0 &&
              !generator->has_permanent_faults)
         drawn.schedule =
             one_in(&drawn, 2) ? draw_scattered(&rng, generator) : draw_mass_rejoin(&rng, generator);
-    else if (seed % OUTAGES_EVERY == 0 && !generator->has_permanent_faults)
+    else if (seed % OUTAGES_ONE_IN == 0 && !generator->has_permanent_faults)
         drawn.schedule = draw_long_outage(&rng, generator);
-    else if (may_be_slow && seed % SLOW_STAGES_EVERY == 0)
+    else if (may_be_slow && seed % SLOW_STAGES_ONE_IN == 0)
         drawn.schedule = draw_slow_stages(&rng, generator);
     else
         drawn.schedule = draw_stages(&rng, generator);

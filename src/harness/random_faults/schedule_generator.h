@@ -14,7 +14,7 @@ enum { GENERATOR_TEMPLATES_MAX = 64 };
 struct schedule_generator {
     const struct subject *subject;
     uint8_t nodes;
-    int count;
+    int template_count;
     const struct fault_template *templates[GENERATOR_TEMPLATES_MAX];
     uint16_t targets[GENERATOR_TEMPLATES_MAX]; /* per template, a bit per allowed target */
     bool preserves_majority;                   /* at most a minority is affected at a time */
@@ -36,13 +36,13 @@ struct program_profile {
     int64_t failover_us; /* P: a positive estimate */
     int election_steps;  /* instants in one election that match TRIGGER_REQUEST */
     bool uses_storage, has_memory;
-    struct fault_tolerance survives;
+    struct fault_tolerance tolerance;
 };
 
 /* Returns a generator with the faults that apply to the nodes of this run.  The caller removes
  * those that the subject or the machine does not support. */
-struct schedule_generator schedule_generator_for(const struct trace_header *header);
-/* Like schedule_generator_for(), but for virtual time, with message_count --send messages. */
+struct schedule_generator schedule_generator_for_run(const struct trace_header *header);
+/* Like schedule_generator_for_run(), but for virtual time, with message_count --send messages. */
 struct schedule_generator schedule_generator_for_simulation(const struct trace_header *header,
                                                             const struct program_profile *profile,
                                                             int message_count);

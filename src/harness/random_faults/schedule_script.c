@@ -20,12 +20,12 @@ struct script_writer {
     int count;
 };
 
-static int64_t tenths_us(const struct trace_header *header, int tenths) {
-    return header->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
+static int64_t failover_tenths_us(const struct trace_header *header, int tenths) {
+    return header->elect.timers.vote_timeout_us * tenths / TENTHS_PER_FAILOVER;
 }
 
-static void add_injection(const struct scheduled_fault *fault, const struct trace_header *header,
-                          const char *separator, struct text *out) {
+static void append_injection(const struct scheduled_fault *fault, const struct trace_header *header,
+                             const char *separator, struct text *out) {
     fault_format_injection(fault, (struct fault_params){ 0 }, &header->elect.timers, separator,
                            out);
 }
@@ -33,14 +33,15 @@ static void add_injection(const struct scheduled_fault *fault, const struct trac
 /* ---- the scenario ---- */
 
 /* Appends statements, the first of which comes after_tenths after the previous line. */
-static void put(struct script_writer *self, int after_tenths, const char *statements) {
+static void put_statements(struct script_writer *self, int after_tenths, const char *statements) {
     for (const char *at = statements, *end = at + strlen(at); at < end; after_tenths = 0) {
         size_t length;
         const char *line = text_next_line(&at, end, &length);
-        const struct short_text time = short_format(
-            "+%s%c", short_decimal(after_tenths, TENTHS_PER_P).data, after_tenths > 0 ? 'P' : 's');
+        const struct short_text time =
+            short_format("+%s%c", short_decimal(after_tenths, TENTHS_PER_FAILOVER).data,
+                         after_tenths > 0 ? 'P' : 's');
 
-        text_addf(&self->text, "%-6s %.*s\n", time.data, (int)length, line);
+        text_appendf(&self->text, "%-6s %.*s\n", time.data, (int)length, line);
         self->count++;
     }
 }
@@ -48,8 +49,8 @@ static void put(struct script_writer *self, int after_tenths, const char *statem
 static void put_expectation(struct script_writer *self, int after_tenths, const char *condition) {
     const int64_t recover_us = self->header->programs.recover_us;
     const int64_t limit_us = recover_us > 0 ? recover_us : header_wait_timeout_us(self->header);
-    put(self, after_tenths,
-        text_temp("expect %s within %s", condition, short_duration(limit_us).data));
+    put_statements(self, after_tenths,
+                   text_temp("expect %s within %s", condition, short_duration(limit_us).data));
 }
 
 /* Appends the statements that wait for a fault's trigger.  Returns the remaining delay in tenths of
@@ -60,7 +61,7 @@ static int put_trigger(struct script_writer *self, const struct scheduled_fault 
         if (!header_is_scheduled(self->header))
             return fault->delay_tenths;
 
-        put(self, 0, "wait job"); /* a random time would rarely hit a short job */
+        put_statements(self, 0, "wait job"); /* a random time would rarely hit a short job */
         return 0;
     case TRIGGER_FAILOVER:
         return fault->delay_tenths;
@@ -68,7 +69,7 @@ static int put_trigger(struct script_writer *self, const struct scheduled_fault 
         put_expectation(self, fault->delay_tenths, "leader");
         return 0;
     case TRIGGER_TAKEOVER:
-        put(self, 0, "wait leader in others");
+        put_statements(self, 0, "wait leader in others");
         return 0;
     case TRIGGER_WITH_PREVIOUS:
         return 0;
@@ -80,34 +81,34 @@ static int put_trigger(struct script_writer *self, const struct scheduled_fault 
 /* Repairs a fault, and the one before it if they overlap. */
 static void put_repairs(struct script_writer *self, const struct scheduled_fault *fault) {
     const char *repair = fault->definition->repair;
-    const char *earlier = fault_overlaps(fault) ? fault[-1].definition->repair : "";
+    const char *earlier = fault_overlaps_previous(fault) ? fault[-1].definition->repair : "";
 
     /* `revive` does nothing for the manager or server of a node that is still paused. */
     const bool is_repair_first = fault->definition->family == FAMILY_PAUSE || earlier[0] == '\0';
-    put(self, fault->length_tenths, is_repair_first ? repair : earlier);
+    put_statements(self, fault->duration_tenths, is_repair_first ? repair : earlier);
     if (!text_equal(repair, earlier))
-        put(self, 0, is_repair_first ? earlier : repair);
+        put_statements(self, 0, is_repair_first ? earlier : repair);
 }
 
 static void put_recovery(struct script_writer *self, int after_tenths) {
     put_expectation(self, after_tenths, "single leader");
-    if (header_limits_losses(self->header))
+    if (header_checks_lost_writes(self->header))
         put_expectation(self, 0, "writes");
 }
 
 /* Ends an episode.  A restored node can cause a failure immediately, or only after it has rejoined.
  * A node that never rejoins ends the run, and is reported by the final check of the members. */
 static void put_checks(struct script_writer *self) {
-    put_recovery(self, TENTHS_PER_P);
-    put(self, 0, "wait ready");
+    put_recovery(self, TENTHS_PER_FAILOVER);
+    put_statements(self, 0, "wait ready");
     put_recovery(self, 0);
     if (system_setup(self->header)->has_app)
-        put(self, 0, "wait app settled");
+        put_statements(self, 0, "wait app settled");
 
     /* The monitor checks for lost writes.  After a plain `read`, the next fault would not wait for
      * that check. */
-    if (header_limits_losses(self->header))
-        put(self, 0, "wait nothing lost");
+    if (header_checks_lost_writes(self->header))
+        put_statements(self, 0, "wait nothing lost");
 }
 
 void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
@@ -115,44 +116,44 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     struct script_writer self = { header, text_init(out->text, sizeof out->text), 0 };
 
     for (int i = 0; i < schedule->count; i++) {
-        const struct scheduled_fault *fault = &schedule->fault[i];
+        const struct scheduled_fault *fault = &schedule->faults[i];
         struct text statements = text_local(STATEMENTS_BYTES);
         if (i > 0 && fault->trigger == TRIGGER_STABLE)
             put_checks(&self);
 
         const int after_tenths = put_trigger(&self, fault);
-        out->injections[i] = self.count;
-        add_injection(fault, header, "\n", &statements);
-        put(&self, after_tenths, statements.data);
+        out->injection_indexes[i] = self.count;
+        append_injection(fault, header, "\n", &statements);
+        put_statements(&self, after_tenths, statements.data);
 
-        if (i + 1 == schedule->count || !fault_overlaps(fault + 1))
+        if (i + 1 == schedule->count || !fault_overlaps_previous(fault + 1))
             put_repairs(&self, fault);
     }
 
     put_checks(&self);
-    out->final_crash = self.count;
+    out->final_crash_index = self.count;
 
     /* Damage to standby nodes shows only when they take over. */
     if (set_count(header_instances(header)) > 1) {
-        put(&self, 1, "crash leader");
+        put_statements(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
-        if (header_limits_losses(header))
+        if (header_checks_lost_writes(header))
             put_expectation(&self, 0, "writes");
-        put(&self, TENTHS_PER_P / 2, "end");
+        put_statements(&self, TENTHS_PER_FAILOVER / 2, "end");
     }
 
-    out->count = self.count;
+    out->statement_count = self.count;
     ENSURE(!self.text.truncated);
 }
 
-void schedule_scenario(const struct schedule *schedule, const struct trace_header *header,
-                       struct scenario *out) {
+void schedule_to_scenario(const struct schedule *schedule, const struct trace_header *header,
+                          struct scenario *out) {
     struct schedule_script script;
     struct statement_error error;
     schedule_script_write(schedule, header, &script);
 
     ENSURE(scenario_parse(script.text, strlen(script.text), "random", out, &error, 1) == 0);
-    scenario_use_real_times(out, &header->elect.timers);
+    scenario_resolve_durations(out, &header->elect.timers);
 }
 
 /* ---- description ---- */
@@ -167,15 +168,16 @@ void schedule_describe(const struct schedule *schedule, const struct trace_heade
                                               [TRIGGER_WITH_PREVIOUS] = " together with " };
 
     for (int i = 0; i < schedule->count; i++) {
-        const struct scheduled_fault *fault = &schedule->fault[i];
-        text_addf(out, "%s`", i > 0 ? separators[fault->trigger] : "");
-        add_injection(fault, header, "` with `", out);
-        text_add_char(out, '`');
+        const struct scheduled_fault *fault = &schedule->faults[i];
+        text_appendf(out, "%s`", i > 0 ? separators[fault->trigger] : "");
+        append_injection(fault, header, "` with `", out);
+        text_append_char(out, '`');
 
-        const bool ends_later = i + 1 < schedule->count && fault_overlaps(fault + 1);
+        const bool ends_later = i + 1 < schedule->count && fault_overlaps_previous(fault + 1);
         if (!ends_later && fault->definition->repair[0] != '\0')
-            text_addf(out, " for %s%s",
-                      fault_template_has(fault->definition, TRAIT_MAY_SELF_HEAL) ? "at most " : "",
-                      short_seconds(tenths_us(header, fault->length_tenths)).data);
+            text_appendf(
+                out, " for %s%s",
+                fault_template_has_trait(fault->definition, TRAIT_MAY_SELF_HEAL) ? "at most " : "",
+                short_seconds(failover_tenths_us(header, fault->duration_tenths)).data);
     }
 }

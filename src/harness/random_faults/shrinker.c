@@ -26,11 +26,12 @@ bool shrinker_can_improve(const struct shrinker *self, struct item_set subset) {
 }
 
 bool shrinker_is_done(const struct shrinker *self) {
-    return self->runs_required > self->task.tries;
+    return self->runs_required > self->task.passes_required;
 }
 
 /* Returns the record of a subset.  A new record replaces the oldest. */
-static struct shrink_candidate *record_of(struct shrinker *self, struct item_set subset) {
+static struct shrink_candidate *find_or_add_candidate(struct shrinker *self,
+                                                      struct item_set subset) {
     for (int i = 0; i < self->candidate_count && i < SHRINKER_CANDIDATES_MAX; i++) {
         if (memcmp(&self->candidates[i].subset, &subset, sizeof subset) == 0)
             return &self->candidates[i];
@@ -45,7 +46,8 @@ static struct shrink_candidate *record_of(struct shrinker *self, struct item_set
 static bool awaits_result(const struct shrinker *self) {
     for (int i = 0; i < SHRINKER_CANDIDATES_MAX; i++) {
         const struct shrink_candidate *candidate = &self->candidates[i];
-        if (candidate->ended < candidate->started && shrinker_can_improve(self, candidate->subset))
+        if (candidate->runs_ended < candidate->runs_started &&
+            shrinker_can_improve(self, candidate->subset))
             return true;
     }
 
@@ -57,19 +59,19 @@ static bool awaits_result(const struct shrinker *self) {
 /* A round has one position per item; the first has two more, for the whole guess and the empty
  * set. */
 static bool is_round_over(const struct shrinker *self) {
-    return self->position >= self->task.count + (self->block_size == 0 ? 2 : 0);
+    return self->position >= self->task.item_count + (self->block_size == 0 ? 2 : 0);
 }
 
 /* Returns the guess, then each of its items from the last, and then the empty set. */
 static struct item_set guess_at(const struct shrinker *self, int position) {
-    const int item = self->task.count - position;
+    const int item = self->task.item_count - position;
     struct item_set subset = { { 0 } };
     if (item < 0)
         return subset;
     if (position == 0 || !item_set_has(self->task.guess, item))
         return self->task.guess;
 
-    item_set_flip(&subset, item);
+    item_set_toggle(&subset, item);
     return subset;
 }
 
@@ -79,9 +81,9 @@ static struct item_set next_subset(const struct shrinker *self, int *position) {
         return guess_at(self, (*position)++);
 
     struct item_set subset = self->best;
-    for (int left = self->block_size; left > 0 && *position < self->task.count; ++*position) {
+    for (int left = self->block_size; left > 0 && *position < self->task.item_count; ++*position) {
         if (item_set_has(subset, *position)) {
-            item_set_flip(&subset, *position);
+            item_set_toggle(&subset, *position);
             left--;
         }
     }
@@ -118,18 +120,18 @@ static void advance(struct shrinker *self) {
         int position = self->position;
         const struct item_set subset = next_subset(self, &position);
         if (shrinker_can_improve(self, subset) &&
-            record_of(self, subset)->started < self->runs_required)
+            find_or_add_candidate(self, subset)->runs_started < self->runs_required)
             return;
         self->position = position;
     }
 }
 
 void shrinker_init(struct shrinker *self, struct shrink_task task) {
-    REQUIRE(task.count <= ITEMS_MAX && task.tries > 0);
+    REQUIRE(task.item_count <= ITEMS_MAX && task.passes_required > 0);
 
     *self = (struct shrinker){ .task = task, .runs_required = 1 };
-    for (int i = 0; i < task.count; i++)
-        item_set_flip(&self->best, i);
+    for (int i = 0; i < task.item_count; i++)
+        item_set_toggle(&self->best, i);
     advance(self);
 }
 
@@ -138,14 +140,14 @@ bool shrinker_next(struct shrinker *self, struct item_set *subset) {
         return false;
 
     *subset = next_subset(self, &self->position);
-    record_of(self, *subset)->started++;
+    find_or_add_candidate(self, *subset)->runs_started++;
     advance(self);
     return true;
 }
 
 bool shrinker_report(struct shrinker *self, struct item_set subset, bool has_failed) {
     const bool is_best = has_failed && shrinker_can_improve(self, subset);
-    record_of(self, subset)->ended++;
+    find_or_add_candidate(self, subset)->runs_ended++;
     if (is_best) {
         self->best = subset;
         self->has_shrunk = true;

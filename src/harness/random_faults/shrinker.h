@@ -20,14 +20,14 @@ struct item_set {
 static inline bool item_set_has(struct item_set self, int item) {
     return (self.bits[item / 64] >> item % 64 & 1) != 0;
 }
-static inline void item_set_flip(struct item_set *self, int item) {
+static inline void item_set_toggle(struct item_set *self, int item) {
     self->bits[item / 64] ^= UINT64_C(1) << item % 64;
 }
 
 struct shrink_task {
-    int count;             /* number of items in the failing run */
+    int item_count;        /* number of items in the failing run */
     struct item_set guess; /* a subset that is likely to suffice */
-    int tries;             /* an item is required if this many runs pass without it */
+    int passes_required;   /* an item is required if this many runs pass without it */
     bool tries_empty;      /* also try the empty set */
 };
 
@@ -43,7 +43,7 @@ struct shrinker {
     int candidate_count;
     struct shrink_candidate {
         struct item_set subset;
-        int started, ended;
+        int runs_started, runs_ended;
     } candidates[SHRINKER_CANDIDATES_MAX]; /* the most recent; also limits the parallel runs */
 };
 

@@ -10,7 +10,7 @@
 #include "core/trace/state.h"
 
 #define X(symbol, policies, help) { help, policies },
-const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
+const struct sometimes_info sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
 #undef X
 
 static void mark_seen(struct sometimes *self, enum sometimes_kind kind, bool happened) {
@@ -22,7 +22,7 @@ static void on_role(struct sometimes *self, const struct state *before, const st
         self->leading_since_cut = set_without(self->leading_since_cut, event->node);
     if (event->reason == REASON_LEASE_EXPIRED) {
         mark_seen(self, SOMETIMES_MINORITY,
-                  !state_is_quorum(before, cuts_mutual(&before->cuts, event->node)));
+                  !state_is_quorum(before, cuts_two_way_peers(&before->cuts, event->node)));
     }
 
     mark_seen(self, SOMETIMES_NEVER_LED, event->reason == REASON_CANDIDATE_TIMEOUT);
@@ -34,9 +34,9 @@ static void on_role(struct sometimes *self, const struct state *before, const st
 }
 
 static bool has_one_way_link(const struct cuts *cuts) {
-    for (uint8_t node = 0; node < cuts->nodes; node++) {
-        const struct node_set reached = set_minus(set_all(cuts->nodes), cuts->blocked[node]);
-        if (!set_equal(reached, cuts_mutual(cuts, node)))
+    for (uint8_t node = 0; node < cuts->node_count; node++) {
+        const struct node_set reached = set_minus(set_all(cuts->node_count), cuts->blocked[node]);
+        if (!set_equal(reached, cuts_two_way_peers(cuts, node)))
             return true;
     }
 
@@ -58,23 +58,24 @@ static void on_lease(struct sometimes *self, const struct state *before,
                   event->t_us > self->cut_us + before->elect.timers.lease_us);
     mark_seen(self, SOMETIMES_BARE_QUORUM, votes < nodes && votes == state_quorum_size(before));
     mark_seen(self, SOMETIMES_FAST_AND_SLOW,
-              !set_is_empty(self->fast) && !set_is_empty(self->slow));
+              !set_is_empty(self->fast_clocks) && !set_is_empty(self->slow_clocks));
 }
 
 /* Detects reordering (ids rise in send order) and the delivery of both copies of a message. */
 static void on_deliver(struct sometimes *self, const struct event *event) {
-    uint64_t *max = &self->delivered_max[event->from][event->to];
+    uint64_t *max = &self->max_delivered_id[event->from][event->to];
     if (event->id < *max)
         mark_seen(self, SOMETIMES_OVERTAKEN, true);
     else
         *max = event->id;
 
-    struct sometimes_copy *copy = &self->copy[event->id % SOMETIMES_COPIES_MAX];
+    struct sometimes_duplicate *copy = &self->duplicates[event->id % SOMETIMES_DUPLICATES_MAX];
     /* The message has no duplicate, or a later one has taken its place in the array. */
     if (copy->id != event->id)
         return;
 
-    const struct sometimes_copy *other = &self->copy[copy->other % SOMETIMES_COPIES_MAX];
+    const struct sometimes_duplicate *other =
+        &self->duplicates[copy->other % SOMETIMES_DUPLICATES_MAX];
     copy->delivered = true;
     mark_seen(self, SOMETIMES_DUPLICATE, other->id == copy->other && other->delivered);
 }
@@ -91,16 +92,16 @@ static void on_command(struct sometimes *self, const struct state *before,
     if (command->kind != COMMAND_DRIFT)
         return;
 
-    self->fast = set_minus(self->fast, command->nodes);
-    self->slow = set_minus(self->slow, command->nodes);
+    self->fast_clocks = set_minus(self->fast_clocks, command->nodes);
+    self->slow_clocks = set_minus(self->slow_clocks, command->nodes);
     if (command->drift_ppm > 0)
-        self->fast = set_union(self->fast, command->nodes);
+        self->fast_clocks = set_union(self->fast_clocks, command->nodes);
     if (command->drift_ppm < 0)
-        self->slow = set_union(self->slow, command->nodes);
+        self->slow_clocks = set_union(self->slow_clocks, command->nodes);
 }
 
-void sometimes_event(struct sometimes *self, const struct state *before,
-                     const struct event *event) {
+void sometimes_handle_event(struct sometimes *self, const struct state *before,
+                            const struct event *event) {
     const uint8_t node = event->node;
     switch (event->kind) {
     case EVENT_STOP:
@@ -127,12 +128,12 @@ void sometimes_event(struct sometimes *self, const struct state *before,
             mark_seen(self, SOMETIMES_LATE_RELEASE,
                       state_accepted_leader(before, event->from, event->t_us) == event->origin);
         }
-        if (event->copy_of == 0)
+        if (event->duplicate_of == 0)
             break;
-        self->copy[event->id % SOMETIMES_COPIES_MAX] =
-            (struct sometimes_copy){ .id = event->id, .other = event->copy_of };
-        self->copy[event->copy_of % SOMETIMES_COPIES_MAX] =
-            (struct sometimes_copy){ .id = event->copy_of, .other = event->id };
+        self->duplicates[event->id % SOMETIMES_DUPLICATES_MAX] =
+            (struct sometimes_duplicate){ .id = event->id, .other = event->duplicate_of };
+        self->duplicates[event->duplicate_of % SOMETIMES_DUPLICATES_MAX] =
+            (struct sometimes_duplicate){ .id = event->duplicate_of, .other = event->id };
         break;
     case EVENT_DROP:
         mark_seen(self, SOMETIMES_LOST_ON_CUT, event->drop_reason == DROP_PARTITION);

@@ -13,40 +13,42 @@
 
 /* Sets of quorum policies. */
 enum {
-    BY_ACTIVE = 1 << QUORUM_ACTIVE,
-    BY_QUORUM = BY_ACTIVE | 1 << QUORUM_MAJORITY,
-    BY_ALL = BY_QUORUM | 1 << QUORUM_NONE,
+    POLICIES_ACTIVE = 1 << QUORUM_ACTIVE,
+    POLICIES_WITH_QUORUM = POLICIES_ACTIVE | 1 << QUORUM_MAJORITY,
+    POLICIES_ALL = POLICIES_WITH_QUORUM | 1 << QUORUM_NONE,
 };
 
 /* symbol, policies under which it can occur, description */
 #define SOMETIMES(X)                                                                               \
-    X(NODE_DOWN, BY_ALL, "a leader was elected with a node down")                                  \
-    X(MINORITY, BY_QUORUM, "the lease of a leader in a minority partition expired")                \
-    X(HALF_CONNECTED, BY_QUORUM, "a leader was kept although some links worked one way only")      \
-    X(TWO_CANDIDATES, BY_QUORUM, "two nodes were candidates at the same time")                     \
-    X(TWO_ROLES, BY_QUORUM,                                                                        \
+    X(NODE_DOWN, POLICIES_ALL, "a leader was elected with a node down")                            \
+    X(MINORITY, POLICIES_WITH_QUORUM, "the lease of a leader in a minority partition expired")     \
+    X(HALF_CONNECTED, POLICIES_WITH_QUORUM,                                                        \
+      "a leader was kept although some links worked one way only")                                 \
+    X(TWO_CANDIDATES, POLICIES_WITH_QUORUM, "two nodes were candidates at the same time")          \
+    X(TWO_ROLES, POLICIES_WITH_QUORUM,                                                             \
       "a node got a lease before the old leader noticed that its own had expired")                 \
-    X(RETURNED_UNUSED, BY_QUORUM, "a message returned to its sender and had no effect")            \
-    X(EXTINCT, BY_ALL, "a better node discarded a worse candidate")                                \
-    X(NEVER_LED, BY_QUORUM, "a candidate gave up without a quorum")                                \
-    X(TERM_NEEDED, BY_QUORUM, "a node that was free to vote asked for a higher term")              \
-    X(BARE_QUORUM, BY_QUORUM, "a lease was granted by a bare quorum")                              \
-    X(LIST_QUEUED, BY_ACTIVE, "a change of the membership had to wait")                            \
-    X(LIST_EMPTY, BY_ACTIVE, "the membership was empty")                                           \
-    X(LIST_JOIN, BY_ACTIVE, "a revived node rejoined the membership")                              \
-    X(ALL_DOWN, BY_QUORUM, "all nodes were down at the same time")                                 \
-    X(LATE_WRITE, BY_QUORUM, "the resource rejected a late write")                                 \
-    X(BEFORE_WRITE, BY_QUORUM, "a leader paused between checking its lease and writing")           \
-    X(RESUMED_LATE, BY_QUORUM, "a paused leader resumed after its lease had expired")              \
-    X(RESIGNED, BY_ALL, "a leader resigned and released its voters")                               \
-    X(LATE_RELEASE, BY_QUORUM, "a late resignation did not end a vote of a later term")            \
-    X(DUPLICATE, BY_ALL, "both copies of a message were delivered")                                \
-    X(OVERTAKEN, BY_QUORUM, "a message was delivered after a later one")                           \
-    X(LOST, BY_QUORUM, "a link lost a message")                                                    \
-    X(LOST_ON_CUT, BY_QUORUM, "a message was lost to a partition or a cut link")                   \
-    X(SKIPPED_LIVE, BY_QUORUM, "a running node was skipped because it did not reply")              \
-    X(SUPERSEDED, BY_QUORUM, "a newer message replaced one still waiting")                         \
-    X(FAST_AND_SLOW, BY_ALL, "a lease was granted while one clock ran fast and another slow")
+    X(RETURNED_UNUSED, POLICIES_WITH_QUORUM, "a message returned to its sender and had no effect") \
+    X(EXTINCT, POLICIES_ALL, "a better node discarded a worse candidate")                          \
+    X(NEVER_LED, POLICIES_WITH_QUORUM, "a candidate gave up without a quorum")                     \
+    X(TERM_NEEDED, POLICIES_WITH_QUORUM, "a node that was free to vote asked for a higher term")   \
+    X(BARE_QUORUM, POLICIES_WITH_QUORUM, "a lease was granted by a bare quorum")                   \
+    X(LIST_QUEUED, POLICIES_ACTIVE, "a change of the membership had to wait")                      \
+    X(LIST_EMPTY, POLICIES_ACTIVE, "the membership was empty")                                     \
+    X(LIST_JOIN, POLICIES_ACTIVE, "a revived node rejoined the membership")                        \
+    X(ALL_DOWN, POLICIES_WITH_QUORUM, "all nodes were down at the same time")                      \
+    X(LATE_WRITE, POLICIES_WITH_QUORUM, "the resource rejected a late write")                      \
+    X(BEFORE_WRITE, POLICIES_WITH_QUORUM,                                                          \
+      "a leader paused between checking its lease and writing")                                    \
+    X(RESUMED_LATE, POLICIES_WITH_QUORUM, "a paused leader resumed after its lease had expired")   \
+    X(RESIGNED, POLICIES_ALL, "a leader resigned and released its voters")                         \
+    X(LATE_RELEASE, POLICIES_WITH_QUORUM, "a late resignation did not end a vote of a later term") \
+    X(DUPLICATE, POLICIES_ALL, "both copies of a message were delivered")                          \
+    X(OVERTAKEN, POLICIES_WITH_QUORUM, "a message was delivered after a later one")                \
+    X(LOST, POLICIES_WITH_QUORUM, "a link lost a message")                                         \
+    X(LOST_ON_CUT, POLICIES_WITH_QUORUM, "a message was lost to a partition or a cut link")        \
+    X(SKIPPED_LIVE, POLICIES_WITH_QUORUM, "a running node was skipped because it did not reply")   \
+    X(SUPERSEDED, POLICIES_WITH_QUORUM, "a newer message replaced one still waiting")              \
+    X(FAST_AND_SLOW, POLICIES_ALL, "a lease was granted while one clock ran fast and another slow")
 
 enum sometimes_kind {
 #define X(symbol, policies, help) SOMETIMES_##symbol,
@@ -56,30 +58,31 @@ enum sometimes_kind {
 };
 _Static_assert(SOMETIMES_COUNT <= 64, "`seen` has a bit for each");
 
-extern const struct sometimes_row {
+extern const struct sometimes_info {
     const char *description;
     int policies;
 } sometimes_table[SOMETIMES_COUNT];
 
-enum { SOMETIMES_COPIES_MAX = 256 };
+enum { SOMETIMES_DUPLICATES_MAX = 256 };
 
 /* Zeroed at the start of a run. */
 struct sometimes {
-    uint64_t seen;                     /* a bit for each enum sometimes_kind */
-    struct node_set fast, slow;        /* clocks */
-    struct node_set leading_since_cut; /* nodes that have led continuously since cut_us */
-    int64_t cut_us;                    /* when links were last cut or healed */
-    uint64_t delivered_max[NODES_MAX][NODES_MAX]; /* the highest id */
-    struct sometimes_copy {
+    uint64_t seen;                            /* a bit for each enum sometimes_kind */
+    struct node_set fast_clocks, slow_clocks; /* clocks */
+    struct node_set leading_since_cut;        /* nodes that have led continuously since cut_us */
+    int64_t cut_us;                           /* when links were last cut or healed */
+    uint64_t max_delivered_id[NODES_MAX][NODES_MAX]; /* the highest id */
+    struct sometimes_duplicate {
         uint64_t id, other; /* a message and its duplicate */
         bool delivered;
-    } copy[SOMETIMES_COPIES_MAX];      /* recent ones, at id % SOMETIMES_COPIES_MAX */
-    struct node_set leader_write_node; /* the node and time of the last leader write */
+    } duplicates[SOMETIMES_DUPLICATES_MAX]; /* recent ones, at id % SOMETIMES_DUPLICATES_MAX */
+    struct node_set leader_write_node;      /* the node and time of the last leader write */
     int64_t leader_write_us;
 };
 
 /* Records the situations that an event shows.  `before` is the state before the event. */
-void sometimes_event(struct sometimes *self, const struct state *before, const struct event *event);
+void sometimes_handle_event(struct sometimes *self, const struct state *before,
+                            const struct event *event);
 
 static inline bool sometimes_applies(enum sometimes_kind kind, enum quorum_policy policy) {
     return (sometimes_table[kind].policies >> policy & 1) != 0;

@@ -21,12 +21,14 @@ static unsigned triggers_of_leader(const struct triggers *self, const struct sta
         return TRIGGER(ELECTION);
 
     /* Heartbeats are sent on a timer.  Any other message may name a successor. */
-    if (set_has(self->resigning, node) && !step->by_timer && step->sends > 0)
+    if (set_has(self->resigning, node) && !step->is_from_timer && step->send_count > 0)
         return TRIGGER(HANDOVER);
 
     /* Without a lease, a heartbeat is the nearest thing to a renewal. */
     const bool has_lease = state->node[node].lease_until_us != TIME_NEVER;
-    return (has_lease ? step->renews : step->by_timer && step->sends > 0) ? TRIGGER(RENEWAL) : 0;
+    return (has_lease ? step->renews : step->is_from_timer && step->send_count > 0)
+               ? TRIGGER(RENEWAL)
+               : 0;
 }
 
 /* A custom role such as "discovery" may be a candidate. */
@@ -39,26 +41,26 @@ static bool is_follower(const struct state_node *node) {
 static unsigned triggers_of_step(const struct triggers *self, const struct state *state,
                                  uint8_t node) {
     const struct node_step *step = &self->node[node];
-    if (set_has(self->leading, node))
+    if (set_has(self->leaders, node))
         return triggers_of_leader(self, state, node);
     if (step->steps_down)
         return TRIGGER(HANDOVER);
-    if (step->sends == 0)
+    if (step->send_count == 0)
         return 0;
 
     /* A program that persists state does so in its decisive steps.  Other steps, such as a pre-vote
      * or a retransmission, commit to nothing. */
     const bool commits = step->stores || step->changes_term;
-    if (step->by_timer)
+    if (step->is_from_timer)
         return TRIGGER(TIMEOUT) | (commits ? TRIGGER(REQUEST) : 0);
     if (self->has_stored && !commits)
         return 0;
-    if (step->sends > 1 || (commits && !is_follower(&state->node[node])))
+    if (step->send_count > 1 || (commits && !is_follower(&state->node[node])))
         return TRIGGER(REQUEST);
 
     /* A reply from a node without a leader may be a vote. */
     const bool is_free = state->node[node].follows == NODE_NONE;
-    return step->by_message && (commits || is_free) ? TRIGGER(VOTE) : 0;
+    return step->is_from_message && (commits || is_free) ? TRIGGER(VOTE) : 0;
 }
 
 /* Classifies the node's last step and resets the record for the next. */
@@ -70,20 +72,20 @@ static void end_step(struct triggers *self, const struct state *state, uint8_t n
 
 static void on_role(struct triggers *self, const struct event *event) {
     struct node_step *step = &self->node[event->node];
-    const bool led = set_has(self->leading, event->node), leads = event->role == ROLE_LEADER;
+    const bool led = set_has(self->leaders, event->node), leads = event->role == ROLE_LEADER;
 
     step->is_elected |= leads && !led;
     step->steps_down |= led && !leads;
     step->changes_term |= event->term != step->term;
     step->term = event->term;
 
-    self->leading =
-        leads ? set_with(self->leading, event->node) : set_without(self->leading, event->node);
-    self->resigning = set_intersect(self->resigning, self->leading);
+    self->leaders =
+        leads ? set_with(self->leaders, event->node) : set_without(self->leaders, event->node);
+    self->resigning = set_intersect(self->resigning, self->leaders);
 }
 
 /* The events of the built-in election identify their step directly. */
-static unsigned triggers_of_known_event(struct triggers *self, const struct event *event) {
+static unsigned triggers_of_builtin_event(struct triggers *self, const struct event *event) {
     switch (event->kind) {
     case EVENT_SEND:
         return event->message == MESSAGE_PRE_VOTE && event->from == event->origin ? TRIGGER(TIMEOUT)
@@ -107,7 +109,7 @@ static unsigned triggers_of_known_event(struct triggers *self, const struct even
 bool triggers_on_event(struct triggers *self, const struct state *state,
                        const struct event *event) {
     if (state->subject->has_known_rules) {
-        const unsigned triggers = triggers_of_known_event(self, event);
+        const unsigned triggers = triggers_of_builtin_event(self, event);
         if (triggers != 0)
             self->node[event->kind == EVENT_SEND ? event->from : event->node].triggers |= triggers;
         return triggers != 0;
@@ -116,14 +118,14 @@ bool triggers_on_event(struct triggers *self, const struct state *state,
     switch (event->kind) {
     case EVENT_ALARM:
         end_step(self, state, event->node);
-        self->node[event->node].by_timer = true;
+        self->node[event->node].is_from_timer = true;
         return true;
     case EVENT_DELIVER:
         end_step(self, state, event->to);
-        self->node[event->to].by_message = true;
+        self->node[event->to].is_from_message = true;
         return true;
     case EVENT_SEND:
-        self->node[event->from].sends += event->copy_of == 0;
+        self->node[event->from].send_count += event->duplicate_of == 0;
         return true;
     case EVENT_STORE:
         self->node[event->node].stores = true;
@@ -138,11 +140,11 @@ bool triggers_on_event(struct triggers *self, const struct state *state,
     case EVENT_COMMAND:
         if (event->command.kind == COMMAND_RESIGN)
             self->resigning =
-                set_intersect(set_union(self->resigning, event->command.nodes), self->leading);
+                set_intersect(set_union(self->resigning, event->command.nodes), self->leaders);
         return false;
     case EVENT_STOP:
-        self->leading = set_without(self->leading, event->node);
-        self->resigning = set_intersect(self->resigning, self->leading);
+        self->leaders = set_without(self->leaders, event->node);
+        self->resigning = set_intersect(self->resigning, self->leaders);
         self->node[event->node] = (struct node_step){ .term = self->node[event->node].term };
         return false;
     default:

@@ -16,12 +16,12 @@
 /* Initialize to zero. */
 struct triggers {
     bool has_stored;           /* any node has ever stored */
-    struct node_set leading;   /* nodes in the leader role */
+    struct node_set leaders;   /* nodes in the leader role */
     struct node_set resigning; /* leaders that were asked to resign */
     struct node_step {
-        bool by_timer, by_message; /* the input; neither: a command or the node's start */
+        bool is_from_timer, is_from_message; /* the input; neither: a command or the node's start */
         bool stores, renews, changes_term, is_elected, steps_down;
-        uint32_t sends;
+        uint32_t send_count;
         uint32_t term;     /* last reported */
         unsigned triggers; /* of its completed steps: a bit per enum fault_trigger */
     } node[NODES_MAX];

@@ -41,20 +41,20 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     survey_row_init(run->private_data, (struct survey_plan){ fault, request->fault_us });
 
     struct text name = text_init(run->name, sizeof run->name);
-    text_add(&name, fault->name);
+    text_append(&name, fault->name);
     if (run->order.part > 0)
-        text_addf(&name, "-%d", (int)run->order.part + 1);
+        text_appendf(&name, "-%d", (int)run->order.part + 1);
 
     run->spec = request->spec;
     text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, run->name);
 
     /* Only the rows that move a clock pay for tracing. */
     system_setup(&run->spec.header)->movable_clocks =
-        fault->survey->expected_impact == IMPACT_CLOCKS_MOVED || request->has_movable_clocks;
+        fault->survey->expected_impact == IMPACT_CLOCKS_STEPPED || request->virtualizes_clocks;
 
     run->priority = (int)fault->survey->priority;
     if (run->order.part > 0 && (int)run->order.part == self->shared->link_count) {
-        system_setup(&run->spec.header)->moves_first_leader = true;
+        system_setup(&run->spec.header)->switches_over_first = true;
         run->priority = PRIORITY_LONG;
     }
 }
@@ -70,8 +70,8 @@ static enum err check_fault(struct survey *self, const struct fault_template *fa
                 lines = text_local(SURVEY_SCRIPT_BYTES);
     survey_fault_format_injection(fault, (struct fault_params){ .from = "A", .to = "B" },
                                   &statements);
-    survey_statements_add(statements.data, 0, &lines);
-    survey_statements_add(survey_fault_repair(fault), 0, &lines);
+    survey_statements_append(statements.data, 0, &lines);
+    survey_statements_append(survey_fault_repair(fault), 0, &lines);
     survey_statements_parse(lines.data, &self->scenario);
 
     struct statement_error error;
@@ -86,12 +86,12 @@ static enum err check_fault(struct survey *self, const struct fault_template *fa
 
 static bool has_next_link(const struct survey *self) {
     const int part = (int)self->next_link.part, links = self->shared->link_count;
-    return part > 0 && part < self->request->links_max &&
+    return part > 0 && part < self->request->link_rows_max &&
            part < links + self->shared->can_move_leader;
 }
 
 static enum campaign_next next_fault(struct survey *self, struct campaign_run *run) {
-    const struct fault_template *fault = self->request->fault[run->order.position];
+    const struct fault_template *fault = self->request->faults[run->order.position];
     struct results *results = &self->reporter.results;
 
     struct err_info error_info;
@@ -109,19 +109,19 @@ static enum campaign_next next_fault(struct survey *self, struct campaign_run *r
     return NEXT_RUN;
 }
 
-static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     struct survey *self = campaign->context;
     if (has_next_link(self)) {
         run->order = self->next_link;
         self->next_link.part++;
-        plan_run(self, self->request->fault[run->order.position], run);
+        plan_run(self, self->request->faults[run->order.position], run);
         return NEXT_PART;
     }
 
     return run->order.position < campaign->count ? next_fault(self, run) : NEXT_NONE;
 }
 
-static void execute(const struct campaign *campaign, struct campaign_run *run) {
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     const struct survey *self = campaign->context;
     survey_run_execute(run, self->shared);
 }
@@ -133,12 +133,12 @@ static void add_repeat_command(struct results *results, const struct survey_row 
         .unmet_needs = UNMET_UNLESS(LINK_CUT, text_equal(row->plan.fault->name, "link-cut")),
     };
 
-    entry->repeat_command = results_command(results, &changes);
+    entry->repeat_command = results_format_command(results, &changes);
 }
 
 /* Reports an entry.  The final "show" command refers to the failure in the conclusion, if that was
  * saved. */
-static void report(struct reporter *reporter, struct entry *entry, struct campaign_run *run) {
+static void report_entry(struct reporter *reporter, struct entry *entry, struct campaign_run *run) {
     struct results *results = &reporter->results;
     const char *shown = results->show_command;
     if (entry == survey_worst_entry(results))
@@ -158,18 +158,18 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
 
     /* The recording of a link row names the link's ends by role, but has no expectations. */
     const bool prefers_record = row->plan.fault->survey->sequence == SEQUENCE_EACH_LINK &&
-                                survey_row_missed_phase(row) == SURVEY_PHASES;
+                                survey_row_failed_phase(row) == SURVEY_PHASE_COUNT;
     survey_statements_parse(row->script[0] != '\0' ? row->script : "+0s end\n", &self->scenario);
     entry->scenario = prefers_record ? NULL : &self->scenario;
 
     add_repeat_command(&self->reporter.results, row, entry);
-    report(&self->reporter, entry, run);
+    report_entry(&self->reporter, entry, run);
     entry->scenario = NULL;
 }
 
 static int check_all_faults(struct survey *self) {
     for (int i = 0; i < self->request->fault_count; i++) {
-        const struct fault_template *fault = self->request->fault[i];
+        const struct fault_template *fault = self->request->faults[i];
         struct err_info error_info, info;
         const enum err err = check_fault(self, fault, &error_info);
         if (err != ERR_NONE)
@@ -189,12 +189,12 @@ static int execute_all(struct survey *self) {
         return exit_code;
 
     struct results *results = &self->reporter.results;
-    results->subject = results_copy(results, phrases_of(&request->spec.header).name);
-    results->total[SURVEY_NODES] = request->spec.header.elect.nodes;
-    results->total[SURVEY_FAULT_US] = request->fault_us;
-    results->total[SURVEY_REPEATS] = (int64_t)request->limits.repeats;
+    results->subject = results_copy_string(results, phrases_of(&request->spec.header).name);
+    results->totals[SURVEY_NODES] = request->spec.header.elect.nodes;
+    results->totals[SURVEY_FAULT_US] = request->fault_us;
+    results->totals[SURVEY_REPEATS] = (int64_t)request->limits.repeats;
     for (int i = 0; i < request->fault_count; i++)
-        survey_entry_widen_table(results, &request->spec.header, request->fault[i]);
+        survey_entry_widen_table(results, &request->spec.header, request->faults[i]);
     reporter_print_header(&self->reporter);
 
     struct campaign campaign = {
@@ -203,8 +203,8 @@ static int execute_all(struct survey *self) {
         .private_data_bytes = sizeof(struct survey_row),
         .mode = CAMPAIGN_WORKERS,
         .accepts_any_order = true,
-        .next = next,
-        .execute = execute,
+        .next = next_run,
+        .execute = execute_run,
         .on_result = handle_result,
     };
     campaign_execute(&campaign, &request->limits);

@@ -26,8 +26,8 @@ enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 #define LEASE_ADVICE "give the lock a lease, and make the waiting instances retry"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
-static void advise(struct advice *out, const char *recommendation) {
-    text_addf(&out->recommendations, "%s\n", recommendation);
+static void add_recommendation(struct advice *out, const char *recommendation) {
+    text_appendf(&out->recommendations, "%s\n", recommendation);
 }
 
 /* ---- evidence ---- */
@@ -38,7 +38,8 @@ static int64_t measured_us(const struct survey_row *row) {
 }
 
 static bool targets_holder(const struct survey_row *row) {
-    return row->plan.fault->survey->target == NULL && row->plan.fault->survey->scope == FOR_SERVICE;
+    return row->plan.fault->survey->target == NULL &&
+           row->plan.fault->survey->scope == SCOPE_SERVICE;
 }
 
 static bool shuts_holder_down(const struct survey_row *row) {
@@ -52,27 +53,27 @@ static int64_t takeover_us(const struct survey_row *row) {
 }
 
 /* A period in which an instance waited for a response from the store. */
-struct advice_wait {
+struct store_wait {
     uint8_t node; /* NODE_NONE: there was none */
     int64_t length_us;
     bool is_ongoing;
 };
 
 /* Returns the longest wait of these instances that overlaps [from_us, until_us]. */
-static struct advice_wait longest_wait_between(const struct survey_row *row,
-                                               struct node_set instances, int64_t from_us,
-                                               int64_t until_us) {
-    struct advice_wait longest = { .node = NODE_NONE };
+static struct store_wait longest_wait_between(const struct survey_row *row,
+                                              struct node_set instances, int64_t from_us,
+                                              int64_t until_us) {
+    struct store_wait longest = { .node = NODE_NONE };
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         const struct work_instance *instance = &row->service.work.instance[i];
         const bool is_ongoing = instance->store_wait_since_us != TIME_NEVER;
-        const struct work_gap wait =
-            is_ongoing ? (struct work_gap){ instance->store_wait_since_us,
-                                            measured_us(row) - instance->store_wait_since_us }
+        const struct work_period wait =
+            is_ongoing ? (struct work_period){ instance->store_wait_since_us,
+                                               measured_us(row) - instance->store_wait_since_us }
                        : instance->longest_store_wait;
         if (set_has(instances, i) && wait.length_us > longest.length_us &&
             wait.from_us <= until_us && wait.from_us + wait.length_us >= from_us)
-            longest = (struct advice_wait){ i, wait.length_us, is_ongoing };
+            longest = (struct store_wait){ i, wait.length_us, is_ongoing };
     }
 
     return longest;
@@ -84,14 +85,14 @@ static int64_t repaired_us(const struct survey_row *row) {
 }
 
 /* If an outage outlasted the fault, returns the wait that ended together with the outage. */
-static struct advice_wait wait_causing_outage(const struct survey_row *row,
-                                              struct work_gap outage) {
+static struct store_wait wait_causing_outage(const struct survey_row *row,
+                                             struct work_period outage) {
     const int64_t end_us = outage.from_us + outage.length_us;
     const bool outlasts =
         outage.from_us <= repaired_us(row) && end_us - repaired_us(row) >= NOTABLE_US;
     struct node_set instances = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX && outlasts; i++) {
-        const struct work_gap wait = row->service.work.instance[i].longest_store_wait;
+        const struct work_period wait = row->service.work.instance[i].longest_store_wait;
         if (wait.from_us + wait.length_us <= end_us + WAIT_LAG_US)
             instances = set_with(instances, i);
     }
@@ -99,9 +100,9 @@ static struct advice_wait wait_causing_outage(const struct survey_row *row,
     return longest_wait_between(row, instances, end_us - NOTABLE_US, end_us - NOTABLE_US);
 }
 
-static void add_wait(struct advice_wait wait, struct advice *out) {
-    text_addf(&out->notes, "%s %s %s for a response from the store\n", node_name(wait.node),
-              wait.is_ongoing ? "has waited" : "waited", summary_time(wait.length_us).data);
+static void add_wait(struct store_wait wait, struct advice *out) {
+    text_appendf(&out->notes, "%s %s %s for a response from the store\n", node_name(wait.node),
+                 wait.is_ongoing ? "has waited" : "waited", summary_time(wait.length_us).data);
 }
 
 /* ---- failures ---- */
@@ -119,60 +120,65 @@ static void explain_overlap(const struct survey_row *row, const struct work_over
     const char *old = node_name(overlap->old_holder);
     const int64_t end_reported_us = row->service.work.instance[overlap->old_holder].ended_us;
     const bool has_reported_end = end_reported_us > row->fault_us;
-    const bool is_ongoing = row->service.is_still_split &&
-                            overlap->number == row->service.work.lock[overlap->lock].overlap.number;
-    const struct advice_wait wait =
+    const bool is_ongoing =
+        row->service.is_split_brain_ongoing &&
+        overlap->number == row->service.work.lock[overlap->lock_index].overlap.number;
+    const struct store_wait wait =
         longest_wait_between(row, set_of(overlap->old_holder), overlap->from_us, overlap->until_us);
 
     if (has_reported_end && overlap->until_us - end_reported_us > NOTABLE_US &&
         !row->service.work.uses_begin_end) {
-        text_addf(&out->notes, "%s kept working after a line that matches --ends\n", old);
-        advise(out, "stop the work itself when the lock is lost");
+        text_appendf(&out->notes, "%s kept working after a line that matches --ends\n", old);
+        add_recommendation(out, "stop the work itself when the lock is lost");
     } else if (wait.is_ongoing ||
                (wait.node != NODE_NONE && !is_ongoing && !overlap->after_pause)) {
         add_wait(wait, out);
-        advise(out, TIMEOUT_ADVICE
-               ", counting the time between two renewals, and stop working when one fails");
-    } else if (!row->service.is_store_wiped && !row->service.has_store_moved) {
+        add_recommendation(
+            out, TIMEOUT_ADVICE
+            ", counting the time between two renewals, and stop working when one fails");
+    } else if (!row->service.is_store_wiped && !row->service.has_store_failed_over) {
         /* A wiped or failed-over store might have confirmed the lock to both instances. */
         if (is_ongoing && !has_reported_end && overlap->length_us > NOTABLE_US)
-            text_addf(&out->notes, "%s never noticed that it had lost the lock, or ignored it\n",
-                      old);
-        advise(out, "check the lock before each batch, and stop working when that fails");
+            text_appendf(&out->notes, "%s never noticed that it had lost the lock, or ignored it\n",
+                         old);
+        add_recommendation(out,
+                           "check the lock before each batch, and stop working when that fails");
     }
 }
 
 static void describe_split_brain(const struct survey_row *row, struct advice *out) {
     const struct work *work = &row->service.work;
-    const struct work_metrics cost = work_metrics(work, measured_us(row));
-    const struct work_overlap *overlap = &cost.worst;
-    const bool is_main_part = 2 * overlap->length_us >= cost.split_us;
+    const struct work_metrics metrics = work_metrics(work, measured_us(row));
+    const struct work_overlap *overlap = &metrics.longest_overlap;
+    const bool is_main_part = 2 * overlap->length_us >= metrics.split_brain_us;
 
     if (is_main_part)
         work_describe_overlap(work, overlap, &out->reason);
     else
-        text_addf(&out->reason, "instances worked concurrently %u times, for %s in total",
-                  (unsigned)work->overlap_count, summary_time(cost.split_us).data);
+        text_appendf(&out->reason, "instances worked concurrently %u times, for %s in total",
+                     (unsigned)work->overlap_count, summary_time(metrics.split_brain_us).data);
 
     if (overlap->from_us < row->fault_us) {
-        text_add(&out->reason, ", before any fault");
-        advise(out, "make sure that each instance holds the lock before it works");
+        text_append(&out->reason, ", before any fault");
+        add_recommendation(out, "make sure that each instance holds the lock before it works");
         return;
     }
 
     if (is_main_part && was_affected(row, overlap->old_holder) &&
-        !work_has_breaks(work, overlap->lock) && !work_overlap_is_late_batch(overlap))
+        !work_lock_is_intermittent(work, overlap->lock_index) &&
+        !work_overlap_is_in_flight(overlap))
         explain_overlap(row, overlap, out);
-    if (work_needs_fencing(work, overlap) && !row->service.is_still_split)
-        advise(out, WORK_FENCING_ADVICE);
+    if (work_needs_fencing(work, overlap) && !row->service.is_split_brain_ongoing)
+        add_recommendation(out, WORK_FENCING_ADVICE);
 }
 
 static void explain_no_failover(const struct survey_row *row, struct advice *out) {
     const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
     if (row->was_forced_down)
-        advise(out, "release the lock on SIGTERM, and exit");
-    else if (phase->successor == NODE_NONE && phase->gap == GAP_SERVICE && targets_holder(row))
-        advise(
+        add_recommendation(out, "release the lock on SIGTERM, and exit");
+    else if (phase->successor == NODE_NONE && phase->problem == PROBLEM_NOT_SERVED &&
+             targets_holder(row))
+        add_recommendation(
             out,
             row->service.fault_command == COMMAND_KILL
                 ? "give the lock a lease, or let the store end silent connections (TCP keepalive)"
@@ -180,96 +186,101 @@ static void explain_no_failover(const struct survey_row *row, struct advice *out
 }
 
 static void explain_no_recovery(const struct survey_row *row, struct advice *out) {
-    const struct advice_wait wait =
+    const struct store_wait wait =
         longest_wait_between(row, set_all(NODES_MAX), measured_us(row), measured_us(row));
 
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
-        advise(out, TIMEOUT_ADVICE);
+        add_recommendation(out, TIMEOUT_ADVICE);
     } else if (row->service.is_store_wiped) {
-        advise(out,
-               "make the service recreate its data in the store, such as a schedule or a session");
+        add_recommendation(
+            out,
+            "make the service recreate its data in the store, such as a schedule or a session");
     }
 
-    if (row->service.exits >= EXITS_NOTABLE)
-        text_addf(&out->notes, "the instances exited %u times after the repair%s%s\n",
-                  (unsigned)row->service.exits,
-                  row->service.last_output[0] != '\0' ? ", last with: " : "",
-                  row->service.last_output);
+    if (row->service.exit_count >= EXITS_NOTABLE)
+        text_appendf(&out->notes, "the instances exited %u times after the repair%s%s\n",
+                     (unsigned)row->service.exit_count,
+                     row->service.last_output[0] != '\0' ? ", last with: " : "",
+                     row->service.last_output);
 }
 
-static void explain_no_successor(const struct survey_row *row, struct advice *out) {
+static void explain_no_final_takeover(const struct survey_row *row, struct advice *out) {
     if (row->phase[PHASE_LAST_STEP].successor != NODE_NONE || row->service.is_store_wiped)
         return;
 
-    advise(out, row->phase[PHASE_FAILOVER].successor != NODE_NONE
-                    ? "make a waiting instance keep retrying the lock"
-                    : LEASE_ADVICE);
+    add_recommendation(out, row->phase[PHASE_FAILOVER].successor != NODE_NONE
+                                ? "make a waiting instance keep retrying the lock"
+                                : LEASE_ADVICE);
 }
 
 static void describe_two_successors(const struct survey_row *row, const struct work *work,
                                     struct advice *out) {
-    struct work_overlap latest = row->service.work.worst;
+    struct work_overlap latest = row->service.work.longest_overlap;
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         if (work->lock[lock].overlap.number > latest.number)
             latest = work->lock[lock].overlap;
     }
 
-    text_addf(&out->reason, "%s worked concurrently when the leader was crashed in the last step",
-              short_names(latest.nodes).data);
+    text_appendf(&out->reason,
+                 "%s worked concurrently when the leader was crashed in the last step",
+                 short_names(latest.nodes).data);
 }
 
 static void describe_long_outage(const struct survey_row *row, int64_t max_downtime_us,
                                  struct advice *out) {
-    const struct advice_wait wait = wait_causing_outage(row, row->service.outage);
-    text_addf(&out->reason, "no instance worked for %s%s, and --max-downtime is %s",
-              summary_time(row->service.outage.length_us).data,
-              row->service.outage.from_us == row->service.store_down_us
-                  ? " after the store was back"
-                  : "",
-              summary_time(max_downtime_us).data);
+    const struct store_wait wait = wait_causing_outage(row, row->service.longest_outage);
+    text_appendf(&out->reason, "no instance worked for %s%s, and --max-downtime is %s",
+                 summary_time(row->service.longest_outage.length_us).data,
+                 row->service.longest_outage.from_us == row->service.store_down_us
+                     ? " after the store was back"
+                     : "",
+                 summary_time(max_downtime_us).data);
 
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
-        advise(out, TIMEOUT_ADVICE);
+        add_recommendation(out, TIMEOUT_ADVICE);
     } else if (targets_holder(row) && takeover_us(row) > max_downtime_us) {
-        advise(out, "shorten the lease, or the interval between attempts to get the lock");
+        add_recommendation(out,
+                           "shorten the lease, or the interval between attempts to get the lock");
     }
 }
 
 /* ---- notes on a passing row ---- */
 
-static void add_slow_recovery(const struct survey_row *row, struct work_gap outage,
+static void add_slow_recovery(const struct survey_row *row, struct work_period outage,
                               struct advice *out) {
-    const struct advice_wait wait = wait_causing_outage(row, outage);
+    const struct store_wait wait = wait_causing_outage(row, outage);
     if (wait.node == NODE_NONE)
         return;
 
-    text_addf(&out->notes, "the downtime outlasted the fault by %s\n",
-              summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
+    text_appendf(&out->notes, "the downtime outlasted the fault by %s\n",
+                 summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
     add_wait(wait, out);
-    advise(out, "give the client a timeout, since TCP retransmits less and less often");
+    add_recommendation(out, "give the client a timeout, since TCP retransmits less and less often");
 }
 
 /* Returns true if the handover after SIGTERM caused downtime comparable to that of a crash. */
 static bool is_shutdown_like_crash(const struct survey_row *row) {
-    return shuts_holder_down(row) && row->service.outage.length_us >= NOTABLE_US &&
-           takeover_us(row) >= survey_row_last_step_us(row) / 2;
+    return shuts_holder_down(row) && row->service.longest_outage.length_us >= NOTABLE_US &&
+           takeover_us(row) >= survey_row_final_takeover_us(row) / 2;
 }
 
 static void describe_pass(const struct survey_row *row, struct advice *out) {
-    const struct work_metrics cost = work_metrics(&row->service.work, measured_us(row));
-    if (cost.worst.number > 0) {
-        work_describe_overlap(&row->service.work, &cost.worst, &out->notes);
-        text_add(&out->notes, cost.worst.after_pause ? "\n" : ", which --overlap allows\n");
-        if (work_needs_fencing(&row->service.work, &cost.worst))
-            advise(out, WORK_FENCING_ADVICE);
+    const struct work_metrics metrics = work_metrics(&row->service.work, measured_us(row));
+    if (metrics.longest_overlap.number > 0) {
+        work_describe_overlap(&row->service.work, &metrics.longest_overlap, &out->notes);
+        text_append(&out->notes,
+                    metrics.longest_overlap.after_pause ? "\n" : ", which --overlap allows\n");
+        if (work_needs_fencing(&row->service.work, &metrics.longest_overlap))
+            add_recommendation(out, WORK_FENCING_ADVICE);
     }
 
     if (is_shutdown_like_crash(row))
-        advise(out, "for a faster handover, make the service release the lock on SIGTERM");
+        add_recommendation(out,
+                           "for a faster handover, make the service release the lock on SIGTERM");
 
-    add_slow_recovery(row, cost.longest, out);
+    add_slow_recovery(row, metrics.longest_outage, out);
 }
 
 /* ---- the whole row ---- */
@@ -277,9 +288,9 @@ static void describe_pass(const struct survey_row *row, struct advice *out) {
 static void describe_tokens(const struct system_state *final_state, struct advice *out) {
     tokens_describe_wrong(&final_state->tokens, &final_state->work,
                           out->reason.length > 0 ? &out->notes : &out->reason);
-    text_add_char(&out->notes, '\n');
+    text_append_char(&out->notes, '\n');
     tokens_describe_late(&final_state->tokens, &final_state->work, &out->notes);
-    text_add_char(&out->notes, '\n');
+    text_append_char(&out->notes, '\n');
 }
 
 /* Describes what happened to the store in a failing row. */
@@ -287,46 +298,49 @@ static void describe_store(const struct survey_row *row, const struct system_sta
                            struct advice *out) {
     const bool has_lost_writes = final_state->writes.lost > 0;
     if (row->service.is_store_wiped)
-        text_add(&out->notes, "the store had lost all its data\n");
-    else if (row->service.has_store_moved)
-        text_add(&out->notes, "the store had changed its leader\n");
+        text_append(&out->notes, "the store had lost all its data\n");
+    else if (row->service.has_store_failed_over)
+        text_append(&out->notes, "the store had changed its leader\n");
 
     if (final_state->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
-        advise(out, "take the tokens from a counter that survives a loss of the store's data");
-    if (row->service.has_split_brain && row->service.has_store_moved && has_lost_writes &&
+        add_recommendation(
+            out, "take the tokens from a counter that survives a loss of the store's data");
+    if (row->service.has_split_brain && row->service.has_store_failed_over && has_lost_writes &&
         !row->service.is_store_wiped)
-        advise(out, "keep the lock in a store whose failover loses no writes, such as etcd");
+        add_recommendation(out,
+                           "keep the lock in a store whose failover loses no writes, such as etcd");
 }
 
 /* Returns true if the row failed because of a job that was running when its instance got
  * SIGTERM. */
 static bool has_dropped_job(const struct survey_row *row, const struct job_skip *skip) {
-    return skip->count > 0 && skip->periods == 0 && !skip->may_run && shuts_holder_down(row) &&
-           skip->node == row->phase[PHASE_FAULT].leader;
+    return skip->count > 0 && skip->periods == 0 && !skip->may_be_running &&
+           shuts_holder_down(row) && skip->node == row->phase[PHASE_FAULT].leader;
 }
 
-static void describe_moves(const struct survey_row *row, struct advice *out) {
+static void describe_lock_moves(const struct survey_row *row, struct advice *out) {
     const struct lock_moves *moves = &row->service.moves;
-    const bool is_regular =
-        moves->count >= REGULAR_MOVES_MIN && moves->longest_us <= moves->shortest_us * 3 / 2;
+    const bool is_regular = moves->count >= REGULAR_MOVES_MIN &&
+                            moves->longest_interval_us <= moves->shortest_interval_us * 3 / 2;
 
     if (is_regular)
-        text_addf(&out->notes, "the lock moved every %s without any fault\n",
-                  summary_time((moves->shortest_us + moves->longest_us) / 2).data);
+        text_appendf(
+            &out->notes, "the lock moved every %s without any fault\n",
+            summary_time((moves->shortest_interval_us + moves->longest_interval_us) / 2).data);
     else if (moves->count > 0)
-        text_addf(&out->notes, "the lock moved %u time%s without any fault\n",
-                  (unsigned)moves->count, plural(moves->count));
+        text_appendf(&out->notes, "the lock moved %u time%s without any fault\n",
+                     (unsigned)moves->count, plural(moves->count));
 
     /* The lock was repeatedly taken from a holder that kept working. */
     if (is_regular && row->service.has_split_brain &&
-        moves->shortest_us > work_idle_us(&row->service.work, 0))
-        advise(out, "make sure that the holder's renewal extends the lease");
+        moves->shortest_interval_us > work_idle_timeout_us(&row->service.work, 0))
+        add_recommendation(out, "make sure that the holder's renewal extends the lease");
 }
 
 void advice_describe(const struct survey_row *row, const struct system_state *final_state,
                      enum property violated, int64_t max_downtime_us, struct advice *out) {
-    const enum survey_phase missed = survey_row_missed_phase(row);
-    describe_moves(row, out);
+    const enum survey_phase failed_phase = survey_row_failed_phase(row);
+    describe_lock_moves(row, out);
     if (row->fault_us == TIME_NEVER)
         return;
 
@@ -334,19 +348,20 @@ void advice_describe(const struct survey_row *row, const struct system_state *fi
         describe_split_brain(row, out);
     else if (violated == PROPERTY_SINGLE_LEADER && survey_row_has_last_step(row))
         describe_two_successors(row, &final_state->work, out);
-    else if (missed == PHASE_FAILOVER)
+    else if (failed_phase == PHASE_FAILOVER)
         explain_no_failover(row, out);
-    else if (missed == PHASE_RECOVERY && row->phase[missed].gap != GAP_STORE)
+    else if (failed_phase == PHASE_RECOVERY &&
+             row->phase[failed_phase].problem != PROBLEM_STORE_DOWN)
         explain_no_recovery(row, out);
-    else if (missed == PHASE_LAST_STEP)
-        explain_no_successor(row, out);
+    else if (failed_phase == PHASE_LAST_STEP)
+        explain_no_final_takeover(row, out);
     else if (violated == PROPERTY_DOWNTIME_LIMIT && !survey_row_has_last_step(row))
         describe_long_outage(row, max_downtime_us, out);
-    else if (missed == SURVEY_PHASES && violated == PROPERTY_COUNT)
+    else if (failed_phase == SURVEY_PHASE_COUNT && violated == PROPERTY_COUNT)
         describe_pass(row, out);
 
     if (has_dropped_job(row, &final_state->jobs.first_failure))
-        advise(out, "on SIGTERM, finish the running job or hand it back");
+        add_recommendation(out, "on SIGTERM, finish the running job or hand it back");
 
     describe_tokens(final_state, out);
     if (out->reason.length > 0)

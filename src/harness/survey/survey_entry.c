@@ -36,7 +36,7 @@
 #define OTHER_OUTAGES_NOTABLE_US (5 * US_PER_S)
 enum {
     DESCRIPTION_BYTES = 4000,
-    ELECTIONS_USUAL = 2, /* one for the fault, and one for its end */
+    ELECTIONS_EXPECTED = 2, /* one for the fault, and one for its end */
 };
 
 /* ---- the fault ---- */
@@ -47,31 +47,31 @@ static bool has_cut_link(const struct survey_row *row) {
 
 static void describe_link(const struct survey_row *row, struct text *out) {
     const struct survey_link_end *end = row->link.end;
-    text_addf(out, "%s (%s) and %s (%s)", node_name(end[0].node), end[0].role,
-              node_name(end[1].node), end[1].role);
+    text_appendf(out, "%s (%s) and %s (%s)", node_name(end[0].node), end[0].role,
+                 node_name(end[1].node), end[1].role);
 }
 
 static void describe_details(const struct survey_row *row, struct text *out) {
-    text_addf(out, "%s\n", row->plan.fault->survey->legend);
+    text_appendf(out, "%s\n", row->plan.fault->survey->legend);
     if (has_cut_link(row)) {
-        text_add(out, "this link is between ");
+        text_append(out, "this link is between ");
         describe_link(row, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 
-    for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
+    for (enum survey_phase phase = 0; phase < SURVEY_PHASE_COUNT; phase++) {
         if (phase == PHASE_LAST_STEP && !survey_row_has_last_step(row))
             break;
 
         evidence_describe_labelled(row, phase, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 
-    if (survey_row_last_step_us(row) != SUMMARY_UNMEASURED)
-        text_addf(
+    if (survey_row_final_takeover_us(row) != SUMMARY_UNMEASURED)
+        text_appendf(
             out,
             "that takeover, after a final crash of the leader, took %s and is not in the table\n",
-            summary_time(survey_row_last_step_us(row)).data);
+            summary_time(survey_row_final_takeover_us(row)).data);
 }
 
 /* Names the link that was cut, and the operator procedure that the recovery relied on. */
@@ -81,25 +81,25 @@ static void add_label(struct results *results, const struct survey_row *row, str
     struct text label = text_local(DESCRIPTION_BYTES);
 
     if (has_cut_link(row))
-        text_addf(&label, "%s%s-%s", node_name(end[0].node),
-                  end[0].node == row->phase[PHASE_FAULT].leader ? "(leader)" : "",
-                  node_name(end[1].node));
+        text_appendf(&label, "%s%s-%s", node_name(end[0].node),
+                     end[0].node == row->phase[PHASE_FAULT].leader ? "(leader)" : "",
+                     node_name(end[1].node));
     if (!set_is_empty(row->procedure.nodes)) {
-        text_addf(&label, "%s[%s]", label.length > 0 ? " " : "", procedure);
+        text_appendf(&label, "%s[%s]", label.length > 0 ? " " : "", procedure);
         results_add_lines(
             results, &results->notes,
             text_temp("[%s]: The repair included this operator procedure.", procedure));
     }
 
-    entry->label = results_copy(results, label.data);
+    entry->label = results_copy_string(results, label.data);
 }
 
 /* Returns how long the fault was held, or 0 if it is instantaneous or may heal by itself. */
-static int64_t held_us(const struct survey_row *row) {
+static int64_t fault_duration_us(const struct survey_row *row) {
     const struct fault_template *fault = row->plan.fault;
-    const enum survey_sequence course = fault->survey->sequence;
-    if ((course != SEQUENCE_FAILOVER && course != SEQUENCE_EACH_LINK &&
-         course != SEQUENCE_MIXED_VERSIONS) ||
+    const enum survey_sequence sequence = fault->survey->sequence;
+    if ((sequence != SEQUENCE_FAILOVER && sequence != SEQUENCE_EACH_LINK &&
+         sequence != SEQUENCE_MIXED_VERSIONS) ||
         row->is_rolling || (fault->traits & TRAIT_MAY_SELF_HEAL) != 0 ||
         survey_fault_repair(fault)[0] == '\0' || row->repair_us == TIME_NEVER)
         return 0;
@@ -109,11 +109,11 @@ static int64_t held_us(const struct survey_row *row) {
 
 static void describe_jobs(const struct campaign_run *run, struct text *out) {
     const struct jobs jobs = jobs_at(&system_state(&run->result.details)->jobs, run->result.end_us);
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
     jobs_describe(&jobs, out);
 }
 
-static void write_facts(const void *context, struct writer *out) {
+static void write_json_members(const void *context, struct writer *out) {
     const struct survey_row *row = context;
     evidence_write_json(row, out);
 
@@ -127,11 +127,12 @@ static void write_facts(const void *context, struct writer *out) {
 /* ---- a real system ---- */
 
 /* Returns the downtime before the fault that is due only to writes that were lost later. */
-static int64_t lost_before_us(const struct survey_row *row, const struct writes *writes) {
-    if (row->fault_us == TIME_NEVER || writes->past.until_us >= row->fault_us)
+static int64_t downtime_from_lost_writes_us(const struct survey_row *row,
+                                            const struct writes *writes) {
+    if (row->fault_us == TIME_NEVER || writes->evicted.until_us >= row->fault_us)
         return 0;
 
-    return writes_metrics(writes, 0, row->fault_us).downtime_us - row->down_before_us;
+    return writes_metrics(writes, 0, row->fault_us).downtime_us - row->downtime_before_fault_us;
 }
 
 /* Describes what the metrics do not show: a stale leader, and the most important other
@@ -139,64 +140,65 @@ static int64_t lost_before_us(const struct survey_row *row, const struct writes 
 static void describe_side_effects(const struct campaign_run *run, struct text *out) {
     const struct survey_row *row = run->private_data;
     const struct summary *summary = &run->result.verdict.summary;
-    const int64_t before_us = lost_before_us(row, &system_state(&run->result.details)->writes);
+    const int64_t before_us =
+        downtime_from_lost_writes_us(row, &system_state(&run->result.details)->writes);
     const bool has_split = summary->split_brain_us > 0;
 
     if (!has_split && summary_has_excess_claims(summary)) {
         summary_describe_claims(summary, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 
     if (run->result.details.hint[0] != '\0')
-        text_addf(out, "%s", run->result.details.hint);
+        text_appendf(out, "%s", run->result.details.hint);
     else if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
         summary_describe_stale(summary, out);
-    else if (2 * row->down_before_us > row->fault_us - row->phase[PHASE_BASELINE].from_us)
-        text_add(out, "writes took more than half a second even before the fault");
+    else if (2 * row->downtime_before_fault_us > row->fault_us - row->phase[PHASE_BASELINE].from_us)
+        text_append(out, "writes took more than half a second even before the fault");
     else if (before_us >= US_PER_S)
-        text_addf(out, "the downtime includes %s of lost writes before the fault",
-                  short_seconds(before_us).data);
-    else if (row->elections > ELECTIONS_USUAL && !row->is_rolling)
-        text_addf(out, "a leader was elected %d times", (int)row->elections);
+        text_appendf(out, "the downtime includes %s of lost writes before the fault",
+                     short_seconds(before_us).data);
+    else if (row->election_count > ELECTIONS_EXPECTED && !row->is_rolling)
+        text_appendf(out, "a leader was elected %d times", (int)row->election_count);
     else if (summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
-        text_addf(out, "there were several outages, the longest of %s",
-                  short_seconds(summary->longest_outage.length_us).data);
+        text_appendf(out, "there were several outages, the longest of %s",
+                     short_seconds(summary->longest_outage.length_us).data);
 }
 
 static void describe_versions(const struct campaign_run *run, struct text *out) {
     const struct survey_row *row = run->private_data;
-    if (!survey_upgrades(row->plan.fault->survey) || set_is_empty(row->restarted))
+    if (!survey_needs_upgrade(row->plan.fault->survey) || set_is_empty(row->restarted))
         return;
 
-    text_add(out, "at the end: ");
+    text_append(out, "at the end: ");
     versions_describe(system_state(&run->result.details)->settings.version, out);
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
 }
 
 static void describe_system(const struct campaign_run *run, struct entry *entry,
                             struct advice *advice) {
-    const enum property violated = entry->exit == EXIT_VIOLATED && run->result.has_started
+    const enum property violated = entry->exit_code == EXIT_VIOLATED && run->result.has_started
                                        ? run->result.property
                                        : PROPERTY_COUNT;
     if (violated == PROPERTY_DURABILITY && entry->summary.lost_writes > 0)
-        entry->metric[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
+        entry->metrics[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
     if (violated == PROPERTY_SINGLE_LEADER && entry->summary.split_brain_us > 0)
-        entry->metric[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
+        entry->metrics[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
     const bool is_by_app = violated == PROPERTY_APPLICATION ||
                            (entry->summary.app.has_jobs && (violated == PROPERTY_AT_MOST_ONCE ||
                                                             violated == PROPERTY_AT_LEAST_ONCE));
     if (is_by_app)
-        entry->metric[SURVEY_FAILED_BY] = SURVEY_BY_APP;
+        entry->metrics[SURVEY_FAILED_BY] = SURVEY_FAILED_BY_APP;
 
     /* What delays an application is useful even if the row passes. */
     const bool is_advice =
-        is_by_app || (entry->exit == EXIT_PASS && entry->summary.app.is_measured);
-    run_explain(run, is_advice ? &advice->recommendations : &advice->notes);
+        is_by_app || (entry->exit_code == EXIT_PASS && entry->summary.app.is_measured);
+    run_describe_explanation(run, is_advice ? &advice->recommendations : &advice->notes);
     summary_describe_client_anomalies(&entry->summary, "", &advice->notes);
     describe_versions(run, &advice->notes);
     describe_side_effects(run, &advice->notes);
     run_describe_advice(run, &advice->recommendations);
-    text_add_char(&advice->recommendations, '\n');
+    text_append_char(&advice->recommendations, '\n');
 }
 
 /* ---- a service ---- */
@@ -205,10 +207,10 @@ static void describe_service(const struct campaign_run *run, const struct entry 
                              struct advice *advice) {
     advice_describe(run->private_data, system_state(&run->result.details), run->result.property,
                     run->spec.header.max_downtime_us, advice);
-    if (entry->exit != EXIT_PASS)
+    if (entry->exit_code != EXIT_PASS)
         describe_jobs(run, &advice->notes);
     if (entry->cause == CAUSE_BUSY_MACHINE && advice->reason.length > 0)
-        text_add(&advice->reason, ", but CPU contention can explain that");
+        text_append(&advice->reason, ", but CPU contention can explain that");
 }
 
 /* ---- both ---- */
@@ -220,7 +222,7 @@ static void mark_lower_bounds(struct summary *summary, const struct phase_eviden
     summary->failover_us = SUMMARY_UNMEASURED;
     summary->is_busy[SUMMARY_FAILOVER] = false;
     summary->leadership = LEADERSHIP_VACANT;
-    summary->failover_due_us = failover->until_us - failover->from_us;
+    summary->failover_pending_us = failover->until_us - failover->from_us;
 }
 
 /* A row's times exclude its last step and the final read of a store, but lost or repeated writes
@@ -228,43 +230,44 @@ static void mark_lower_bounds(struct summary *summary, const struct phase_eviden
 static void set_metrics(const struct survey_row *row, struct entry *entry) {
     struct summary *summary = &entry->summary;
     if (survey_row_has_last_step(row) ||
-        (survey_row_is_of_service(row) && row->service.closed_us > 0)) {
+        (survey_row_tests_service(row) && row->service.closed_us > 0)) {
         const struct summary full_run = *summary;
         *summary = row->summary;
         summary->lost_writes = full_run.lost_writes;
         summary->machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
-        if (entry->exit != EXIT_PASS)
+        if (entry->exit_code != EXIT_PASS)
             summary->jobs = full_run.jobs;
-        entry->metric[SURVEY_LAST_STEP_US] = survey_row_last_step_us(row);
+        entry->metrics[SURVEY_LAST_STEP_US] = survey_row_final_takeover_us(row);
     }
 
-    entry->fault_us = held_us(row);
-    entry->metric[SURVEY_OUTAGE_US] =
-        summary->app.is_measured ? summary->app.worst_us : summary->longest_outage.length_us;
+    entry->fault_duration_us = fault_duration_us(row);
+    entry->metrics[SURVEY_OUTAGE_US] =
+        summary->app.is_measured ? summary->app.worst_outage_us : summary->longest_outage.length_us;
 
     const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
     const struct fault_survey *fault = row->plan.fault->survey;
-    if (row->was_down_at_repair || (failover->gap != GAP_NONE && failover->gap != GAP_APP))
+    if (row->was_down_at_repair ||
+        (failover->problem != PROBLEM_NONE && failover->problem != PROBLEM_APP))
         mark_lower_bounds(summary, failover, row->was_down_at_repair);
-    if (entry->has_store && row->repair_us != TIME_NEVER &&
-        (failover->gap == GAP_STORE ||
+    if (entry->has_store_summary && row->repair_us != TIME_NEVER &&
+        (failover->problem == PROBLEM_STORE_DOWN ||
          (fault->is_total_outage && fault->sequence == SEQUENCE_FAILOVER)))
-        mark_lower_bounds(&entry->store, failover, entry->store.downtime_us > 0);
+        mark_lower_bounds(&entry->store_summary, failover, entry->store_summary.downtime_us > 0);
 }
 
 /* The worst missed phase becomes the reason, unless a property was violated.  The others become
  * notes. */
-static void describe_missed_phases(const struct campaign_run *run, struct advice *advice) {
+static void describe_failed_phases(const struct campaign_run *run, struct advice *advice) {
     const struct survey_row *row = run->private_data;
-    for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
-        const enum phase_gap gap = row->phase[phase].gap;
-        if (gap == GAP_NONE || gap == GAP_SAFETY || gap == GAP_APP)
+    for (enum survey_phase phase = 0; phase < SURVEY_PHASE_COUNT; phase++) {
+        const enum phase_problem problem = row->phase[phase].problem;
+        if (problem == PROBLEM_NONE || problem == PROBLEM_VIOLATION || problem == PROBLEM_APP)
             continue;
 
         const bool is_reason =
-            run->result.property == PROPERTY_COUNT && phase == survey_row_missed_phase(row);
+            run->result.property == PROPERTY_COUNT && phase == survey_row_failed_phase(row);
         evidence_describe(row, phase, is_reason ? &advice->reason : &advice->notes);
-        text_add_char(&advice->notes, '\n');
+        text_append_char(&advice->notes, '\n');
         if (is_reason)
             evidence_advise(row, phase, &advice->recommendations);
     }
@@ -274,26 +277,27 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
                          struct advice *advice) {
     const struct survey_row *row = run->private_data;
     set_metrics(row, entry);
-    describe_missed_phases(run, advice);
-    evidence_describe_calls(row, &advice->notes);
+    describe_failed_phases(run, advice);
+    evidence_describe_procedures(row, &advice->notes);
 
-    entry->is_skipped = entry->exit == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
+    entry->is_skipped =
+        entry->exit_code == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
     if (entry->is_skipped)
         evidence_describe(row, PHASE_FAULT, &advice->reason);
     if (row->was_forced_down && row->plan.fault->survey->sequence != SEQUENCE_NO_FAULT)
-        text_addf(&advice->notes, "the shutdown of %s took over %s, and was forced\n",
-                  short_names(row->targets).data, summary_time(SURVEY_GRACE_US).data);
+        text_appendf(&advice->notes, "the shutdown of %s took over %s, and was forced\n",
+                     short_names(row->targets).data, summary_time(SURVEY_SHUTDOWN_GRACE_US).data);
 
-    summary_describe_client_anomalies(&entry->store, "in the store, ", &advice->notes);
-    if (!survey_row_is_of_service(row))
+    summary_describe_client_anomalies(&entry->store_summary, "in the store, ", &advice->notes);
+    if (!survey_row_tests_service(row))
         describe_system(run, entry, advice);
     else if (row->service.closed_us > 0 && !entry->is_skipped)
         describe_service(run, entry, advice);
 
-    if (entry->exit != EXIT_PASS && run->result.has_started && row->fault_us == TIME_NEVER)
-        entry->metric[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
-    if (entry->cause == CAUSE_GAVE_UP && survey_row_missed_phase(row) == SURVEY_PHASES)
-        text_add(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
+    if (entry->exit_code != EXIT_PASS && run->result.has_started && row->fault_us == TIME_NEVER)
+        entry->metrics[SURVEY_FAILED_BY] = SURVEY_FAILED_BEFORE_FAULT;
+    if (entry->cause == CAUSE_GAVE_UP && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
+        text_append(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
 }
 
 /* Replaces the text of the entry.  The run's own notes become details. */
@@ -304,14 +308,14 @@ static void set_descriptions(struct results *results, const struct campaign_run 
                              text_local(DESCRIPTION_BYTES) };
     describe_run(run, entry, &advice);
     if (advice.reason.length > 0)
-        entry->reason = results_copy(results, advice.reason.data);
+        entry->reason = results_copy_string(results, advice.reason.data);
 
     struct text details = text_local(DESCRIPTION_BYTES);
     describe_details(row, &details);
     if (!entry->summary.app.has_jobs)
         describe_jobs(run, &details);
 
-    const char *run_notes = survey_row_is_of_service(row) ? "" : entry->notes;
+    const char *run_notes = survey_row_tests_service(row) ? "" : entry->notes;
     entry->notes = entry->advice = "";
     results_add_lines(results, &entry->notes, advice.notes.data);
     results_add_lines(results, &entry->advice, advice.recommendations.data);
@@ -339,9 +343,9 @@ static void note_caveats(struct results *results, const struct campaign_run *run
         !work->groups.has_job)
         work_describe_method(work, &note);
     else if (run->result.cause == CAUSE_PASSED)
-        text_add(&note, verdict_caveat(&run->result.verdict));
+        text_append(&note, verdict_caveat(&run->result.verdict));
 
-    text_add_char(&note, '\n');
+    text_append_char(&note, '\n');
     if (system_setup(&run->spec.header)->has_app)
         app_report_describe_caveats(&system_state(&run->result.details)->app, &note);
     else
@@ -354,12 +358,13 @@ static void note_assumptions(struct results *results, const struct campaign_run 
     const struct survey_row *row = run->private_data;
     struct text note = text_local(DESCRIPTION_BYTES);
 
-    if (system_setup(&run->spec.header)->is_failover_assumed && survey_row_is_of_service(row))
-        text_addf(&note, "A lease of %s was assumed. Specify yours with --lease.\n",
-                  short_duration(SERVICE_LEASE_US).data);
+    if (system_setup(&run->spec.header)->is_failover_assumed && survey_row_tests_service(row))
+        text_appendf(&note, "A lease of %s was assumed. Specify yours with --lease.\n",
+                     short_duration(SERVICE_LEASE_US).data);
     else if (system_setup(&run->spec.header)->is_failover_assumed)
-        text_addf(&note, "A failover time of %s was assumed. Specify yours with --set failover.\n",
-                  short_duration(SYSTEM_FAILOVER_US).data);
+        text_appendf(&note,
+                     "A failover time of %s was assumed. Specify yours with --set failover.\n",
+                     short_duration(SYSTEM_FAILOVER_US).data);
 
     results_add_lines(results, &results->notes, note.data);
 }
@@ -370,7 +375,7 @@ static void note_clause(struct results *results, struct text *clause) {
         return;
 
     clause->data[0] = (char)toupper((unsigned char)clause->data[0]);
-    text_add_char(clause, '.');
+    text_append_char(clause, '.');
     results_add_lines(results, &results->notes, clause->data);
 }
 
@@ -392,14 +397,14 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
         return NULL;
 
     for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
-        entry->metric[i] = SUMMARY_UNMEASURED;
+        entry->metrics[i] = SUMMARY_UNMEASURED;
     if (entry->is_measured) {
         set_descriptions(results, run, entry);
         add_label(results, run->private_data, entry);
         note_methods(results, run);
         note_caveats(results, run);
         note_assumptions(results, run);
-        results_json_add_members(results, entry, write_facts, run->private_data);
+        results_json_add_members(results, entry, write_json_members, run->private_data);
     }
 
     return entry;
@@ -407,33 +412,34 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
 
 /* ---- the layout of the table ---- */
 
-static void widen_names(struct results *results, const char *name) {
-    if (text_columns(name) > results->total[SURVEY_NAME_COLS])
-        results->total[SURVEY_NAME_COLS] = text_columns(name);
+static void widen_name_column(struct results *results, const char *name) {
+    if (text_columns(name) > results->totals[SURVEY_NAME_WIDTH])
+        results->totals[SURVEY_NAME_WIDTH] = text_columns(name);
 }
 
 void survey_entry_widen_table(struct results *results, const struct trace_header *header,
                               const struct fault_template *fault) {
     const struct system_setup *setup = system_setup(header);
-    int64_t *columns = &results->total[SURVEY_COLUMNS];
+    int64_t *columns = &results->totals[SURVEY_COLUMNS];
 
     *columns |= 1 << SUMMARY_FAILOVER | 1 << SUMMARY_DOWNTIME | 1 << SUMMARY_SPLIT_BRAIN;
-    if (fault->survey->scope == FOR_SYSTEM && setup->has_clients && !setup->stores_nothing)
+    if (fault->survey->scope == SCOPE_SYSTEM && setup->has_clients && !setup->stores_nothing)
         *columns |= 1 << SUMMARY_LOST_WRITES;
     if (setup->has_app)
-        *columns |= 1 << APP_COLUMN;
+        *columns |= 1 << APP_DOWNTIME_COLUMN;
     if (setup->has_app && setup->begins[0] != '\0')
         *columns |= 1 << LOST_JOBS_COLUMN;
     if (setup->groups.has_job)
-        *columns |= 1 << (setup->has_app ? DUPLICATE_JOBS_COLUMN : REPEATED_COLUMN);
+        *columns |= 1 << (setup->has_app ? DUPLICATE_JOBS_COLUMN : REPEATED_JOBS_COLUMN);
     if (setup->groups.has_job && setup->every_us > 0)
-        *columns |= 1 << SKIPPED_COLUMN;
+        *columns |= 1 << SKIPPED_JOBS_COLUMN;
 
     const struct short_text procedure =
-        action_for_fault(setup->procedures, survey_fault_procedure_key(fault, false));
-    widen_names(results, results->total[SURVEY_REPEATS] > 1 ? "  worst of 10" : SURVEY_HEADING);
-    widen_names(results,
-                text_temp("%s%s%s", fault->name,
-                          fault->survey->sequence == SEQUENCE_EACH_LINK ? "-2 A(leader)-B" : "",
-                          procedure.data[0] != '\0' ? text_temp(" [%s]", procedure.data) : ""));
+        action_for_fault(setup->post_fault_actions, survey_fault_procedure_key(fault, false));
+    widen_name_column(results,
+                      results->totals[SURVEY_REPEATS] > 1 ? "  worst of 10" : SURVEY_HEADING);
+    widen_name_column(
+        results, text_temp("%s%s%s", fault->name,
+                           fault->survey->sequence == SEQUENCE_EACH_LINK ? "-2 A(leader)-B" : "",
+                           procedure.data[0] != '\0' ? text_temp(" [%s]", procedure.data) : ""));
 }

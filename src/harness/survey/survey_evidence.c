@@ -8,8 +8,8 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 
-const char *const survey_phase_names[SURVEY_PHASES] = { "baseline", "fault", "failover", "recovery",
-                                                        "last step" };
+const char *const survey_phase_names[SURVEY_PHASE_COUNT] = { "baseline", "fault", "failover",
+                                                             "recovery", "last step" };
 static const char *const result_names[] = {
     [PHASE_NOT_REACHED] = "not-reached",   [PHASE_SKIPPED] = "skipped", [PHASE_PASSED] = "passed",
     [PHASE_INCONCLUSIVE] = "inconclusive", [PHASE_FAILED] = "failed",
@@ -20,7 +20,7 @@ static bool checks_health(enum survey_phase phase) {
 }
 
 static int64_t served_us(const struct phase_evidence *phase) {
-    const struct streak *streak = &phase->served;
+    const struct streak *streak = &phase->served_streak;
     return streak->first_us != TIME_NEVER ? streak->last_us - streak->first_us : 0;
 }
 
@@ -30,8 +30,8 @@ static const char *name_or_null(uint8_t node) {
 
 /* ---- passed and skipped phases ---- */
 
-static void describe_members(const struct survey_row *row, const struct phase_evidence *phase,
-                             struct text *out) {
+static void describe_node_health(const struct survey_row *row, const struct phase_evidence *phase,
+                                 struct text *out) {
     static const char *const method_names[HEALTH_METHOD_COUNT] = {
         [HEALTH_BY_ROLE] = "by role only",
         [HEALTH_BY_LOCAL_READ] = "with the leader's data",
@@ -41,16 +41,16 @@ static void describe_members(const struct survey_row *row, const struct phase_ev
     for (enum health_method method = 0; method < HEALTH_METHOD_COUNT; method++) {
         struct node_set nodes = SET_EMPTY;
         for (uint8_t node = 0; node < NODES_MAX; node++) {
-            if (set_has(phase->checked, node) && phase->member[node].method == method)
+            if (set_has(phase->checked_nodes, node) && phase->node_health[node].method == method)
                 nodes = set_with(nodes, node);
         }
 
         if (set_is_empty(nodes))
             continue;
-        if (survey_row_is_of_service(row))
-            text_addf(out, "; %s running", short_names(nodes).data);
+        if (survey_row_tests_service(row))
+            text_appendf(out, "; %s running", short_names(nodes).data);
         else
-            text_addf(out, "; %s healthy, %s", short_names(nodes).data, method_names[method]);
+            text_appendf(out, "; %s healthy, %s", short_names(nodes).data, method_names[method]);
     }
 }
 
@@ -60,78 +60,81 @@ static void describe_passed(const struct survey_row *row, enum survey_phase whic
     if (which == PHASE_FAULT) {
         impacts_describe(&row->impacts, out);
         if (row->impacts.count[row->plan.fault->survey->expected_impact] == 0)
-            text_add(out, "SIGTERM was sent");
+            text_append(out, "SIGTERM was sent");
         return;
     }
 
-    text_addf(out, "%s for %s in a row", survey_row_is_of_service(row) ? "worked" : "served",
-              summary_time(served_us(phase)).data);
+    text_appendf(out, "%s for %s in a row", survey_row_tests_service(row) ? "worked" : "served",
+                 summary_time(served_us(phase)).data);
     if (checks_health(which))
-        describe_members(row, phase, out);
+        describe_node_health(row, phase, out);
     else if (phase->successor != NODE_NONE)
-        text_addf(out, "; %s led", node_name(phase->successor));
+        text_appendf(out, "; %s led", node_name(phase->successor));
     else
-        text_add(out, "; no other node took over");
+        text_append(out, "; no other node took over");
 }
 
 static void describe_skipped(const struct survey_row *row, enum survey_phase which,
                              struct text *out) {
     if (which == PHASE_FAULT) {
         impact_describe(row->plan.fault->survey->expected_impact, 0, out);
-        text_add(out, ", so the fault had no effect");
+        text_append(out, ", so the fault had no effect");
     } else {
-        text_add(out, row->plan.fault->survey->is_total_outage
-                          ? "no failover is possible during this fault"
-                          : "no failover was needed");
+        text_append(out, row->plan.fault->survey->is_total_outage
+                             ? "no failover is possible during this fault"
+                             : "no failover was needed");
     }
 }
 
 /* ---- missed phases ---- */
 
-static void describe_missed(const struct survey_row *row, enum survey_phase which,
-                            struct text *out) {
+static void describe_not_passed(const struct survey_row *row, enum survey_phase which,
+                                struct text *out) {
     const struct phase_evidence *phase = &row->phase[which];
     const struct short_text waited = summary_time(phase->until_us - phase->from_us);
-    const char *noun = survey_row_is_of_service(row) ? "copy" : "node";
+    const char *noun = survey_row_tests_service(row) ? "copy" : "node";
 
-    if (phase->gap == GAP_SAFETY)
-        text_add(out, "a property was violated");
-    else if (phase->gap == GAP_APP)
-        text_add(out, phase->problem);
-    else if (phase->gap == GAP_SHUTDOWN)
-        text_addf(out, "%s did not shut down within %s", short_names(row->targets).data,
-                  waited.data);
-    else if (phase->gap == GAP_UPGRADE)
-        text_addf(out, "the upgrade is incomplete: %s", phase->problem);
-    else if (phase->gap == GAP_TOO_SHORT)
-        text_addf(out, "the fault was too short to be detected, since a takeover took %s",
-                  summary_time(survey_row_last_step_us(row)).data);
-    else if (phase->gap == GAP_TAKEOVER)
-        text_addf(out, "the leadership did not move within %s", waited.data);
+    if (phase->problem == PROBLEM_VIOLATION)
+        text_append(out, "a property was violated");
+    else if (phase->problem == PROBLEM_APP)
+        text_append(out, phase->problem_text);
+    else if (phase->problem == PROBLEM_NO_SHUTDOWN)
+        text_appendf(out, "%s did not shut down within %s", short_names(row->targets).data,
+                     waited.data);
+    else if (phase->problem == PROBLEM_UPGRADE)
+        text_appendf(out, "the upgrade is incomplete: %s", phase->problem_text);
+    else if (phase->problem == PROBLEM_FAULT_TOO_SHORT)
+        text_appendf(out, "the fault was too short to be detected, since a takeover took %s",
+                     summary_time(survey_row_final_takeover_us(row)).data);
+    else if (phase->problem == PROBLEM_NO_TAKEOVER)
+        text_appendf(out, "the leadership did not move within %s", waited.data);
     else if (which == PHASE_BASELINE)
-        text_addf(out, "there was no steady state within %s: %s", waited.data, phase->problem);
+        text_appendf(out, "there was no steady state within %s: %s", waited.data,
+                     phase->problem_text);
     else if (which == PHASE_RECOVERY)
-        text_addf(out, "the steady state did not return within %s%s: %s", waited.data,
-                  row->is_rolling ? text_temp(" of %s's restart", short_names(row->targets).data)
-                                  : "",
-                  phase->problem);
+        text_appendf(out, "the steady state did not return within %s%s: %s", waited.data,
+                     row->is_rolling ? text_temp(" of %s's restart", short_names(row->targets).data)
+                                     : "",
+                     phase->problem_text);
     else if (phase->successor != NODE_NONE)
-        text_addf(out, "%s led%s, but after %s %s", node_name(phase->successor),
-                  which == PHASE_LAST_STEP ? " in the last step" : "", waited.data, phase->problem);
-    else if (which == PHASE_LAST_STEP && phase->gap == GAP_SERVICE)
-        text_addf(out, "no %s took over within %s when the leader was crashed in the last step",
-                  noun, waited.data);
+        text_appendf(out, "%s led%s, but after %s %s", node_name(phase->successor),
+                     which == PHASE_LAST_STEP ? " in the last step" : "", waited.data,
+                     phase->problem_text);
+    else if (which == PHASE_LAST_STEP && phase->problem == PROBLEM_NOT_SERVED)
+        text_appendf(out, "no %s took over within %s when the leader was crashed in the last step",
+                     noun, waited.data);
     else
-        text_addf(out, "no %s took over within %s, and %s", noun, waited.data, phase->problem);
+        text_appendf(out, "no %s took over within %s, and %s", noun, waited.data,
+                     phase->problem_text);
 
     if (phase->was_overloaded)
-        text_add(out, ", but CPU contention can explain that");
+        text_append(out, ", but CPU contention can explain that");
 }
 
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out) {
     switch (row->phase[phase].result) {
     case PHASE_NOT_REACHED:
-        text_add(out, "the row ended first");
+        text_append(out, "the row ended first");
         break;
     case PHASE_SKIPPED:
         describe_skipped(row, phase, out);
@@ -141,7 +144,7 @@ void evidence_describe(const struct survey_row *row, enum survey_phase phase, st
         break;
     case PHASE_INCONCLUSIVE:
     case PHASE_FAILED:
-        describe_missed(row, phase, out);
+        describe_not_passed(row, phase, out);
         break;
     }
 }
@@ -149,39 +152,40 @@ void evidence_describe(const struct survey_row *row, enum survey_phase phase, st
 void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
                                 struct text *out) {
     const enum phase_result result = row->phase[phase].result;
-    text_addf(out, "%s %s: ", survey_phase_names[phase],
-              result == PHASE_NOT_REACHED ? "not reached" : result_names[result]);
+    text_appendf(out, "%s %s: ", survey_phase_names[phase],
+                 result == PHASE_NOT_REACHED ? "not reached" : result_names[result]);
     evidence_describe(row, phase, out);
 }
 
-static void describe_call(const struct operator_call *call, const char *when, struct text *out) {
+static void describe_procedure(const struct operator_procedure *call, const char *when,
+                               struct text *out) {
     const bool has_failed = !set_is_empty(call->failed);
     if (set_is_empty(call->nodes))
         return;
 
-    text_addf(out, "%s, the operator procedure `%s` %s on %s%s%s\n", when, call->action.data,
-              has_failed ? "failed" : "ran",
-              short_names(has_failed ? call->failed : call->nodes).data,
-              call->output[0] != '\0' ? ": " : "", call->output);
+    text_appendf(out, "%s, the operator procedure `%s` %s on %s%s%s\n", when, call->action.data,
+                 has_failed ? "failed" : "ran",
+                 short_names(has_failed ? call->failed : call->nodes).data,
+                 call->output[0] != '\0' ? ": " : "", call->output);
 }
 
-void evidence_describe_calls(const struct survey_row *row, struct text *out) {
-    describe_call(&row->preparation, "before the fault", out);
-    describe_call(&row->procedure, "as part of the repair", out);
+void evidence_describe_procedures(const struct survey_row *row, struct text *out) {
+    describe_procedure(&row->preparation, "before the fault", out);
+    describe_procedure(&row->procedure, "as part of the repair", out);
 }
 
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out) {
     const struct phase_evidence *missed = &row->phase[phase];
-    if (missed->result != PHASE_INCONCLUSIVE || missed->gap == GAP_SAFETY ||
-        missed->gap == GAP_UPGRADE || missed->gap == GAP_APP)
+    if (missed->result != PHASE_INCONCLUSIVE || missed->problem == PROBLEM_VIOLATION ||
+        missed->problem == PROBLEM_UPGRADE || missed->problem == PROBLEM_APP)
         return;
 
-    if (missed->was_overloaded || missed->gap == GAP_STORE)
-        text_add(out, SURVEY_TIMEOUT_ADVICE "\n");
-    else if (survey_row_is_of_service(row))
-        text_add(out, "specify the lease duration of your lock with --lease DUR\n");
+    if (missed->was_overloaded || missed->problem == PROBLEM_STORE_DOWN)
+        text_append(out, SURVEY_TIMEOUT_ADVICE "\n");
+    else if (survey_row_tests_service(row))
+        text_append(out, "specify the lease duration of your lock with --lease DUR\n");
     else
-        text_add(out, "specify the maximum failover time with --set failover=DUR\n");
+        text_append(out, "specify the maximum failover time with --set failover=DUR\n");
 }
 
 /* ---- JSON ---- */
@@ -196,20 +200,20 @@ static void write_nodes(struct writer *out, const char *key, struct node_set nod
 }
 
 static void write_members(struct writer *out, const struct phase_evidence *phase) {
-    write_nodes(out, "unhealthy", phase->unhealthy);
+    write_nodes(out, "unhealthy", phase->unhealthy_nodes);
     writer_begin(out, "members", '{');
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        const struct member_health *member = &phase->member[node];
-        if (!set_has(phase->checked, node))
+        const struct member_health *member = &phase->node_health[node];
+        if (!set_has(phase->checked_nodes, node))
             continue;
 
         writer_begin(out, node_name(node), '{');
         writer_put(out, "check", health_method_names[member->method]);
         if (member->method == HEALTH_BY_LOCAL_READ && member->result != COMPARISON_PENDING) {
-            writer_put(out, "compared", member->compared);
-            writer_put(out, "missing", member->missing);
-            writer_put(out, "extra", member->extra);
+            writer_put(out, "compared", member->leader_writes);
+            writer_put(out, "missing", member->missing_writes);
+            writer_put(out, "extra", member->extra_writes);
         }
         writer_end(out);
     }
@@ -217,7 +221,8 @@ static void write_members(struct writer *out, const struct phase_evidence *phase
     writer_end(out);
 }
 
-static void write_call(struct writer *out, const char *key, const struct operator_call *call) {
+static void write_procedure(struct writer *out, const char *key,
+                            const struct operator_procedure *call) {
     if (set_is_empty(call->nodes))
         return;
 
@@ -272,8 +277,8 @@ void evidence_write_json(const struct survey_row *row, struct writer *out) {
     /* The last step is reported as part of the recovery, and runs only if the rest has passed. */
     const enum survey_phase last = survey_row_has_last_step(row) ? PHASE_LAST_STEP : PHASE_RECOVERY;
     begin_phase_json(out, row, PHASE_RECOVERY, row->phase[last].result);
-    write_call(out, "preparation", &row->preparation);
-    write_call(out, "procedure", &row->procedure);
+    write_procedure(out, "preparation", &row->preparation);
+    write_procedure(out, "procedure", &row->procedure);
     if (last == PHASE_LAST_STEP) {
         begin_phase_json(out, row, last, row->phase[last].result);
         writer_end(out);

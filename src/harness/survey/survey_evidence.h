@@ -7,7 +7,7 @@
 
 #define SURVEY_TIMEOUT_ADVICE "to wait longer, use --set wait-timeout=DUR"
 
-extern const char *const survey_phase_names[SURVEY_PHASES];
+extern const char *const survey_phase_names[SURVEY_PHASE_COUNT];
 
 /* Appends a clause on the evidence that a phase has found or is missing. */
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out);
@@ -15,7 +15,7 @@ void evidence_describe(const struct survey_row *row, enum survey_phase phase, st
 void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
                                 struct text *out);
 /* Appends a line for each operator action that has run. */
-void evidence_describe_calls(const struct survey_row *row, struct text *out);
+void evidence_describe_procedures(const struct survey_row *row, struct text *out);
 /* Appends a line with the option that can decide an inconclusive phase. */
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out);
 

@@ -12,10 +12,10 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-const struct fault_template *survey_fault_at(int nth) {
+const struct fault_template *survey_fault_at(int index) {
     for (const struct fault_template *definition = sandbox_faults; definition->name != NULL;
          definition++) {
-        if (definition->survey != NULL && nth-- == 0)
+        if (definition->survey != NULL && index-- == 0)
             return definition;
     }
 
@@ -38,17 +38,17 @@ static bool is_first_of_its_name(const struct fault_template *self) {
     return first == self;
 }
 
-const char *survey_fault_name(int nth) {
+const char *survey_fault_name_at(int index) {
     const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
-        if (is_first_of_its_name(fault) && nth-- == 0)
+        if (is_first_of_its_name(fault) && index-- == 0)
             return fault->name;
     }
 
     return NULL;
 }
 
-static const struct fault_template *original_of(const struct fault_template *self) {
+static const struct fault_template *base_template_of(const struct fault_template *self) {
     return self->based_on != NULL ? fault_template_by_name(&subject_system, self->based_on) : self;
 }
 
@@ -56,12 +56,12 @@ void survey_fault_format_injection(const struct fault_template *self, struct fau
                                    struct text *out) {
     if (params.target == NULL)
         params.target = self->survey->target != NULL ? self->survey->target : "leader";
-    params.step = self->survey->step;
-    ENSURE(fault_params_expand(&params, original_of(self)->inject, "\n", out));
+    params.clock_step = self->survey->clock_jump;
+    ENSURE(fault_params_expand(&params, base_template_of(self)->inject, "\n", out));
 }
 
 const char *survey_fault_repair(const struct fault_template *self) {
-    return self->repair != NULL ? self->repair : original_of(self)->repair;
+    return self->repair != NULL ? self->repair : base_template_of(self)->repair;
 }
 
 const char *survey_fault_procedure_key(const struct fault_template *self, bool is_rolling) {
@@ -70,16 +70,16 @@ const char *survey_fault_procedure_key(const struct fault_template *self, bool i
     return self->survey->sequence == SEQUENCE_MIXED_VERSIONS ? self->based_on : self->name;
 }
 
-static bool applies(const struct fault_survey *fault, const struct trace_header *header) {
+static bool applies_to_run(const struct fault_survey *fault, const struct trace_header *header) {
     const bool is_service = header->subject == &subject_service;
     switch (fault->scope) {
-    case FOR_SYSTEM:
-        return !is_service && (!survey_upgrades(fault) ||
+    case SCOPE_SYSTEM:
+        return !is_service && (!survey_needs_upgrade(fault) ||
                                action_is_listed(system_setup(header)->actions, VERB_UPGRADE));
-    case FOR_SERVICE:
+    case SCOPE_SERVICE:
         return is_service;
-    case FOR_REPLICAS:
-        return is_service && system_setup(header)->store_nodes > 1;
+    case SCOPE_REPLICATED_STORE:
+        return is_service && system_setup(header)->store_node_count > 1;
     }
 
     UNREACHABLE();
@@ -89,7 +89,7 @@ const struct fault_template *survey_fault_find(const char *name,
                                                const struct trace_header *header) {
     const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
-        if (text_equal(fault->name, name) && applies(fault->survey, header))
+        if (text_equal(fault->name, name) && applies_to_run(fault->survey, header))
             return fault;
     }
 
@@ -102,9 +102,9 @@ const char *survey_fault_unsupported_reason(const char *name, const struct trace
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
         if (!text_equal(fault->name, name))
             continue;
-        if (!is_service && survey_upgrades(fault->survey))
+        if (!is_service && survey_needs_upgrade(fault->survey))
             return "needs the system's option upgrade-to=DIR (ringleader help upgrade)";
-        if (is_service && fault->survey->scope == FOR_REPLICAS)
+        if (is_service && fault->survey->scope == SCOPE_REPLICATED_STORE)
             return "needs a store of several nodes: use --store-nodes 3";
     }
 
@@ -113,7 +113,7 @@ const char *survey_fault_unsupported_reason(const char *name, const struct trace
     return "is a fault of a real system, and not of a service with a lock";
 }
 
-void survey_statements_add(const char *statements, int64_t after_us, struct text *out) {
+void survey_statements_append(const char *statements, int64_t after_us, struct text *out) {
     for (const char *at = statements, *end = at + strlen(at); at < end;) {
         size_t length;
         const char *line = text_next_line(&at, end, &length);
@@ -121,8 +121,8 @@ void survey_statements_add(const char *statements, int64_t after_us, struct text
             continue;
 
         if (line[0] != '+')
-            text_addf(out, "+%lldms ", (long long)(after_us / US_PER_MS));
-        text_addf(out, "%.*s\n", (int)length, line);
+            text_appendf(out, "+%lldms ", (long long)(after_us / US_PER_MS));
+        text_appendf(out, "%.*s\n", (int)length, line);
         after_us = 0;
     }
 }

@@ -61,14 +61,14 @@ void survey_links_find(struct survey_links *out, const struct state *state, uint
 
     for (int other = 1; other < found.count; other++) {
         for (int one = 0; one < other; one++)
-            out->link[out->count++] =
+            out->links[out->count++] =
                 (struct survey_link){ { found.endpoints[one], found.endpoints[other] } };
     }
 }
 
-int survey_links_to_last_follower(const struct survey_links *self) {
+int survey_links_find_last_follower(const struct survey_links *self) {
     for (int i = 0; i < self->count; i++) {
-        if (text_equal(self->link[i].end[1].role, LAST_FOLLOWER))
+        if (text_equal(self->links[i].end[1].role, LAST_FOLLOWER))
             return i;
     }
     return -1;

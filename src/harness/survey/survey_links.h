@@ -27,7 +27,7 @@ struct survey_link {
 struct survey_links {
     int count;
     /* Links between the leader and its followers first. */
-    struct survey_link link[SURVEY_LINKS_MAX];
+    struct survey_link links[SURVEY_LINKS_MAX];
 };
 
 /* Finds the distinct links of a started cluster; there are none if `leader` is NODE_NONE.
@@ -36,4 +36,4 @@ void survey_links_find(struct survey_links *out, const struct state *state, uint
                        bool wants_all_links);
 /* Returns the index of the link between the leader and the last follower, which the extra row cuts,
  * or -1 if there are fewer than two followers. */
-int survey_links_to_last_follower(const struct survey_links *self);
+int survey_links_find_last_follower(const struct survey_links *self);

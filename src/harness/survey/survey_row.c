@@ -57,52 +57,53 @@ static int64_t window_us(const struct row_step *self) {
 /* Returns the time in which a fault is detected and its consequences show. */
 static int64_t detection_us(const struct row_step *self) {
     const int64_t failover_us = state_failover_us(self->state);
-    return steady_whole_periods_us(self->state, failover_us + failover_us / 4 + window_us(self));
+    return steady_round_to_periods_us(self->state, failover_us + failover_us / 4 + window_us(self));
 }
 
 static int64_t soak_us(const struct row_step *self) {
     const int64_t specified_us = self->row->plan.fault_time_us;
     return time_max(
-        steady_whole_periods_us(self->state, specified_us > 0 ? specified_us : SURVEY_SOAK_US),
+        steady_round_to_periods_us(self->state, specified_us > 0 ? specified_us : SURVEY_SOAK_US),
         detection_us(self));
 }
 
 /* Returns --set wait-timeout, or else the default plus extra_us. */
 static int64_t timeout_us(const struct row_step *self, int64_t extra_us) {
-    const int64_t us = state_deadline_us(self->state);
+    const int64_t us = state_recovery_timeout_us(self->state);
     return self->setup->configured_wait_timeout_us > 0
                ? us
-               : steady_whole_periods_us(self->state, us + extra_us);
+               : steady_round_to_periods_us(self->state, us + extra_us);
 }
 
 /* ---- actions ---- */
 
 static bool wait_for(const struct row_step *self, const char *description, int64_t deadline_us) {
     self->out->wait_description = description;
-    self->out->since_us = self->row->step_us;
+    self->out->since_us = self->row->step_start_us;
     self->out->deadline_us = deadline_us;
     return false;
 }
 
 /* Adds statements to the row's scenario, to be run at at_us. */
-static void record(const struct row_step *self, int64_t at_us, const char *statements) {
+static void record_statements(const struct row_step *self, int64_t at_us, const char *statements) {
     struct survey_row *row = self->row;
     const size_t length = strlen(row->script);
     struct text rest = text_init(row->script + length, sizeof row->script - length);
 
-    survey_statements_add(statements, time_max(at_us - row->script_us, 0), &rest);
+    survey_statements_append(statements, time_max(at_us - row->script_us, 0), &rest);
     row->script_us = self->now_us;
 }
 
 /* Runs statements, and records them as `recorded`. */
-static bool run_as(const struct row_step *self, const char *statements, const char *recorded) {
+static bool run_statements(const struct row_step *self, const char *statements,
+                           const char *recorded) {
     struct text lines = text_init(self->out->statements, sizeof self->out->statements);
     if (statements[0] == '\0')
         return true;
 
     self->out->kind = SURVEY_RUN;
-    survey_statements_add(statements, 0, &lines);
-    record(self, self->now_us, recorded);
+    survey_statements_append(statements, 0, &lines);
+    record_statements(self, self->now_us, recorded);
     self->row->script_us = TIME_NEVER;
     return true;
 }
@@ -111,7 +112,7 @@ static bool run_as(const struct row_step *self, const char *statements, const ch
 
 static bool has_failed(const struct row_step *self) {
     return self->monitor->verdict.violations > 0 ||
-           survey_row_missed_phase(self->row) != SURVEY_PHASES;
+           survey_row_failed_phase(self->row) != SURVEY_PHASE_COUNT;
 }
 
 static struct phase_evidence *begin_phase(const struct row_step *self, enum survey_phase which,
@@ -119,10 +120,10 @@ static struct phase_evidence *begin_phase(const struct row_step *self, enum surv
     struct phase_evidence *phase = &self->row->phase[which];
     *phase = (struct phase_evidence){ .from_us = self->now_us,
                                       .timeout_us = limit_us,
-                                      .served = streak_begin(self->now_us),
+                                      .served_streak = streak_begin(self->now_us),
                                       .leader = self->row->leader,
                                       .successor = NODE_NONE };
-    self->row->current = which;
+    self->row->current_phase = which;
     self->row->compared_us = TIME_NEVER;
     return phase;
 }
@@ -138,8 +139,8 @@ static bool end_phase(const struct row_step *self, struct phase_evidence *phase,
 
 /* Returns how long the nodes have waited for a CPU, if that can explain the delay. */
 static int64_t cpu_wait_us(const struct row_step *self, const struct phase_evidence *phase) {
-    const struct node_set broken = health_broken(self->state, self->now_us);
-    if (!set_is_empty(set_intersect(broken, phase->unhealthy)) ||
+    const struct node_set broken = health_broken_nodes(self->state, self->now_us);
+    if (!set_is_empty(set_intersect(broken, phase->unhealthy_nodes)) ||
         (self->system->writes.has_external_client &&
          health_client_is_starved(self->state, CLIENT_EXTERNAL)))
         return 0;
@@ -155,18 +156,20 @@ static int64_t deadline_us(const struct row_step *self, const struct phase_evide
 
 /* Ends a phase whose evidence is missing.  That is a failure only if the deadline was configured,
  * not assumed. */
-static bool miss_deadline(const struct row_step *self, struct phase_evidence *phase,
-                          enum phase_gap gap) {
-    const bool is_binding =
+static bool end_phase_at_deadline(const struct row_step *self, struct phase_evidence *phase,
+                                  enum phase_problem problem) {
+    const bool is_deadline_configured =
         self->setup->configured_wait_timeout_us > 0 || !self->setup->is_failover_assumed;
     /* A service's lease says nothing about how long its store takes to restart. */
-    const bool awaits_store = gap == GAP_STORE && phase != &self->row->phase[PHASE_FAILOVER];
+    const bool awaits_store =
+        problem == PROBLEM_STORE_DOWN && phase != &self->row->phase[PHASE_FAILOVER];
 
-    phase->gap = gap;
+    phase->problem = problem;
     phase->was_overloaded = cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us;
     return end_phase(self, phase,
-                     is_binding && !awaits_store && !phase->was_overloaded ? PHASE_FAILED
-                                                                           : PHASE_INCONCLUSIVE);
+                     is_deadline_configured && !awaits_store && !phase->was_overloaded
+                         ? PHASE_FAILED
+                         : PHASE_INCONCLUSIVE);
 }
 
 /* ---- waiting for evidence ---- */
@@ -179,29 +182,29 @@ struct phase_goal {
 };
 
 /* Returns when the phase began, or when the store came back after that. */
-static int64_t store_back_us(const struct row_step *self, const struct phase_evidence *phase) {
-    const int64_t away_us = self->row->service.store_down_us;
-    return time_min(time_max(phase->from_us, away_us), phase->from_us + phase->timeout_us);
+static int64_t store_recovered_us(const struct row_step *self, const struct phase_evidence *phase) {
+    const int64_t down_us = self->row->service.store_down_us;
+    return time_min(time_max(phase->from_us, down_us), phase->from_us + phase->timeout_us);
 }
 
 static void observe_service(const struct row_step *self, struct phase_evidence *phase) {
-    const struct node_set leaders =
-        set_intersect(state_leaders(self->state, self->now_us), steady_reachable(self->state));
+    const struct node_set leaders = set_intersect(state_leaders(self->state, self->now_us),
+                                                  steady_reachable_nodes(self->state));
     const struct node_set others =
         phase->leader != NODE_NONE ? set_without(leaders, phase->leader) : leaders;
 
-    streak_update(&phase->served, self->state, self->now_us);
+    streak_update(&phase->served_streak, self->state, self->now_us);
     if (phase->successor == NODE_NONE && !set_is_empty(others)) {
         phase->successor = set_first(others);
         phase->takeover_us = self->now_us;
     }
 }
 
-static void note_unhealthy(const struct row_step *self, struct phase_evidence *phase,
-                           struct node_set nodes) {
-    struct text problem = text_init(phase->problem, sizeof phase->problem);
+static void record_unhealthy(const struct row_step *self, struct phase_evidence *phase,
+                             struct node_set nodes) {
+    struct text problem = text_init(phase->problem_text, sizeof phase->problem_text);
     steady_describe_unhealthy(self->state, nodes, self->now_us, &problem);
-    phase->unhealthy = nodes;
+    phase->unhealthy_nodes = nodes;
 }
 
 /* Starts a comparison halfway to the timeout, since it also shows why a member is not ready. */
@@ -216,16 +219,16 @@ static void request_diagnosis(const struct row_step *self, const struct phase_ev
 /* An unhealthy node restarts the window, and is remembered for two windows, since it may flap. */
 static void observe_health(const struct row_step *self, struct phase_evidence *phase) {
     struct survey_row *row = self->row;
-    const struct node_set nodes = steady_unhealthy(self->state, phase->from_us, self->now_us);
+    const struct node_set nodes = steady_unhealthy_nodes(self->state, phase->from_us, self->now_us);
 
     if (!set_is_empty(nodes)) {
-        note_unhealthy(self, phase, nodes);
-        phase->served = streak_begin(self->now_us);
+        record_unhealthy(self, phase, nodes);
+        phase->served_streak = streak_begin(self->now_us);
         row->unhealthy_us = self->now_us;
         row->compared_us = TIME_NEVER;
         request_diagnosis(self, phase);
     } else if (self->now_us > row->unhealthy_us + 2 * window_us(self)) {
-        note_unhealthy(self, phase, SET_EMPTY);
+        record_unhealthy(self, phase, SET_EMPTY);
     }
 }
 
@@ -242,10 +245,10 @@ static bool members_match(const struct row_step *self, struct phase_evidence *ph
         return false;
     }
 
-    note_unhealthy(
-        self, phase,
-        health_unhealthy(self->state, self->system->nodes, row->compared_us, self->now_us));
-    return set_is_empty(phase->unhealthy);
+    record_unhealthy(self, phase,
+                     health_unhealthy_nodes(self->state, self->system->system_nodes,
+                                            row->compared_us, self->now_us));
+    return set_is_empty(phase->unhealthy_nodes);
 }
 
 static void record_goal(const struct row_step *self, const struct phase_evidence *phase,
@@ -254,29 +257,29 @@ static void record_goal(const struct row_step *self, const struct phase_evidence
     const struct short_text limit = short_duration(limit_us);
     struct text lines = text_local(SURVEY_STATEMENTS_BYTES);
 
-    if (goal->needs_takeover && self->fault->scope != FOR_REPLICAS)
-        text_addf(&lines, "expect leader in others within %s\n", limit.data);
+    if (goal->needs_takeover && self->fault->scope != SCOPE_REPLICATED_STORE)
+        text_appendf(&lines, "expect leader in others within %s\n", limit.data);
     if (self->system->app.is_present)
-        text_addf(&lines, "expect served within %s\nwait app settled\n", limit.data);
+        text_appendf(&lines, "expect served within %s\nwait app settled\n", limit.data);
     if (goal->needs_health || !self->system->app.is_present)
-        text_addf(&lines, "expect %s within %s\n", goal->needs_health ? "steady" : "served",
-                  limit.data);
+        text_appendf(&lines, "expect %s within %s\n", goal->needs_health ? "steady" : "served",
+                     limit.data);
     if (goal->needs_health && !self->system->has_roles_by_work)
-        text_addf(&lines, "expect ready within %s\n", limit.data);
+        text_appendf(&lines, "expect ready within %s\n", limit.data);
 
-    record(self, phase->has_served ? goal->until_us - window_us(self) : 0, lines.data);
+    record_statements(self, phase->has_served ? goal->until_us - window_us(self) : 0, lines.data);
 }
 
-static enum phase_gap find_gap(const struct row_step *self, struct phase_evidence *phase,
-                               bool is_served) {
+static enum phase_problem diagnose_problem(const struct row_step *self,
+                                           struct phase_evidence *phase, bool is_served) {
     const bool is_store_down = state_store_is_unavailable(self->state);
-    if (!is_store_down && !set_is_empty(phase->unhealthy))
-        return GAP_HEALTH;
+    if (!is_store_down && !set_is_empty(phase->unhealthy_nodes))
+        return PROBLEM_UNHEALTHY;
     if (is_served)
-        return GAP_TAKEOVER;
+        return PROBLEM_NO_TAKEOVER;
 
-    text_copy(phase->problem, sizeof phase->problem, steady_unserved_text(self->state));
-    return is_store_down ? GAP_STORE : GAP_SERVICE;
+    text_copy(phase->problem_text, sizeof phase->problem_text, steady_unserved_text(self->state));
+    return is_store_down ? PROBLEM_STORE_DOWN : PROBLEM_NOT_SERVED;
 }
 
 /* Returns the text that follows "waiting for". */
@@ -288,7 +291,7 @@ static const char *describe_wait(const struct row_step *self, const struct phase
         return "all nodes to be healthy";
     if (goal->needs_takeover)
         return "another leader";
-    if (phase->served.first_us == TIME_NEVER)
+    if (phase->served_streak.first_us == TIME_NEVER)
         return "service to resume";
     return phase->has_served ? "late effects" : "steady service";
 }
@@ -310,8 +313,8 @@ static bool await_app(const struct row_step *self, struct phase_evidence *phase)
 
     const struct custom_unchecked_reason *inconclusive =
         app_checker_unchecked_reason(app, self->now_us);
-    phase->gap = GAP_APP;
-    text_copy(phase->problem, sizeof phase->problem,
+    phase->problem = PROBLEM_APP;
+    text_copy(phase->problem_text, sizeof phase->problem_text,
               inconclusive != NULL ? inconclusive->inconclusive_text
                                    : "your application did not recover");
     return end_phase(self, phase,
@@ -320,9 +323,9 @@ static bool await_app(const struct row_step *self, struct phase_evidence *phase)
 }
 
 /* Waits until the goal is met or the deadline has passed, and then ends the phase. */
-static bool await(const struct row_step *self, struct phase_evidence *phase,
-                  struct phase_goal goal) {
-    const struct streak *streak = &phase->served;
+static bool await_goal(const struct row_step *self, struct phase_evidence *phase,
+                       struct phase_goal goal) {
+    const struct streak *streak = &phase->served_streak;
     if (phase->cluster_recovered_us > 0)
         return await_app(self, phase);
     if (goal.needs_health)
@@ -330,8 +333,8 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
 
     const int64_t window_end_us = time_plus(streak->first_us, window_us(self));
     const int64_t end_us = time_max(window_end_us, goal.until_us);
-    const bool is_served = streak_reaches(streak, self->state, end_us, self->now_us);
-    phase->has_served |= streak_reaches(streak, self->state, window_end_us, self->now_us);
+    const bool is_served = streak_has_lasted_until(streak, self->state, end_us, self->now_us);
+    phase->has_served |= streak_has_lasted_until(streak, self->state, window_end_us, self->now_us);
 
     const bool is_nearly_served = self->now_us >= end_us - COMPARISON_LEAD_US;
     const bool is_healthy = !goal.needs_health || (is_nearly_served && members_match(self, phase));
@@ -341,7 +344,7 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
 
     /* A late outage gets a full timeout, and a streak that began in time may finish. */
     int64_t from_us =
-        state_store_is_unavailable(self->state) ? phase->from_us : store_back_us(self, phase);
+        state_store_is_unavailable(self->state) ? phase->from_us : store_recovered_us(self, phase);
     if (phase->has_served && !goal.needs_takeover)
         from_us = time_max(from_us, goal.until_us);
     int64_t last_us = deadline_us(self, phase, from_us);
@@ -352,12 +355,13 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
 
     record_goal(self, phase, &goal);
     for (uint8_t node = 0; node < self->state->elect.nodes; node++)
-        phase->member[node] = *health_of(self->state, node);
-    phase->checked = self->system->has_store ? state_instances(self->state) : self->system->nodes;
+        phase->node_health[node] = *health_of(self->state, node);
+    phase->checked_nodes =
+        self->system->has_store ? state_instances(self->state) : self->system->system_nodes;
     if (!is_met)
-        return miss_deadline(self, phase, find_gap(self, phase, is_served));
+        return end_phase_at_deadline(self, phase, diagnose_problem(self, phase, is_served));
 
-    note_unhealthy(self, phase, SET_EMPTY);
+    record_unhealthy(self, phase, SET_EMPTY);
     phase->cluster_recovered_us = self->now_us;
     return await_app(self, phase);
 }
@@ -374,13 +378,13 @@ static bool check_baseline(const struct row_step *self) {
         (self->fault->sequence == SEQUENCE_NO_FAULT ? soak_us(self) : window_us(self));
     observe_service(self, phase);
     if (has_failed(self) && self->now_us >= until_us) {
-        phase->gap = GAP_SAFETY;
-        record(self, self->now_us, "end");
+        phase->problem = PROBLEM_VIOLATION;
+        record_statements(self, self->now_us, "end");
         return end_phase(self, phase,
                          self->monitor->is_failure_uncertain ? PHASE_INCONCLUSIVE : PHASE_FAILED);
     }
 
-    return await(self, phase, (struct phase_goal){ until_us, .needs_health = true });
+    return await_goal(self, phase, (struct phase_goal){ until_us, .needs_health = true });
 }
 
 /* ---- fault ---- */
@@ -396,10 +400,10 @@ static struct short_text target_selector(const struct row_step *self) {
 }
 
 static bool is_upgrading(const struct survey_row *row) {
-    return row->is_rolling && survey_upgrades(row->plan.fault->survey);
+    return row->is_rolling && survey_needs_upgrade(row->plan.fault->survey);
 }
 
-static bool inject(const struct row_step *self) {
+static bool inject_fault(const struct row_step *self) {
     struct survey_row *row = self->row;
     const struct short_text target = target_selector(self);
     const struct fault_params params = { .target = target.data,
@@ -407,15 +411,15 @@ static bool inject(const struct row_step *self) {
                                          .to = node_name(row->link.end[1].node) };
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
-    const char *listed_as = survey_fault_procedure_key(row->plan.fault, row->is_rolling);
-    row->preparation.action = action_for_fault(self->setup->preparations, listed_as);
-    row->procedure.action = action_for_fault(self->setup->procedures, listed_as);
+    const char *procedure_key = survey_fault_procedure_key(row->plan.fault, row->is_rolling);
+    row->preparation.action = action_for_fault(self->setup->pre_fault_actions, procedure_key);
+    row->procedure.action = action_for_fault(self->setup->post_fault_actions, procedure_key);
     if (row->preparation.action.data[0] != '\0')
-        text_addf(&statements, "call %s %s\n", row->preparation.action.data, target.data);
+        text_appendf(&statements, "call %s %s\n", row->preparation.action.data, target.data);
     if (header_is_scheduled(&self->monitor->header))
-        text_add(&statements, "wait job\n");
+        text_append(&statements, "wait job\n");
     if (is_upgrading(row))
-        text_addf(&statements, "call " VERB_UPGRADE " %s", target.data);
+        text_appendf(&statements, "call " VERB_UPGRADE " %s", target.data);
     else
         survey_fault_format_injection(row->plan.fault, params, &statements);
 
@@ -426,7 +430,7 @@ static bool inject(const struct row_step *self) {
     row->observation_us = hides_lease ? soak_us(self) : detection_us(self);
 
     begin_phase(self, PHASE_FAULT, timeout_us(self, 0));
-    return run_as(self, statements.data, statements.data);
+    return run_statements(self, statements.data, statements.data);
 }
 
 static bool is_shutting_down(const struct state *state) {
@@ -441,8 +445,8 @@ static bool is_shutting_down(const struct state *state) {
 /* Ends the row as inconclusive: the upgrade did not work, which is not a failure of the cluster. */
 static bool abort_upgrade(const struct row_step *self, const char *problem) {
     struct phase_evidence *phase = &self->row->phase[PHASE_FAULT];
-    phase->gap = GAP_UPGRADE;
-    text_copy(phase->problem, sizeof phase->problem, problem);
+    phase->problem = PROBLEM_UPGRADE;
+    text_copy(phase->problem_text, sizeof phase->problem_text, problem);
     return end_phase(self, phase, PHASE_INCONCLUSIVE);
 }
 
@@ -452,16 +456,16 @@ static bool check_effect(const struct row_step *self) {
 
     if (is_shutting_down(self->state)) {
         const bool must_stop = row->is_rolling;
-        const int64_t last_us =
-            must_stop ? deadline_us(self, phase, row->step_us) : row->step_us + SURVEY_GRACE_US;
+        const int64_t last_us = must_stop ? deadline_us(self, phase, row->step_start_us)
+                                          : row->step_start_us + SURVEY_SHUTDOWN_GRACE_US;
         if (self->now_us < last_us)
             return wait_for(self, "the shutdown", last_us);
         if (!must_stop)
             return end_phase(self, phase, PHASE_PASSED);
 
-        record(self, self->now_us,
-               text_temp("expect role %s down within 1s", node_name(row->rolling_node)));
-        return miss_deadline(self, phase, GAP_SHUTDOWN);
+        record_statements(self, self->now_us,
+                          text_temp("expect role %s down within 1s", node_name(row->rolling_node)));
+        return end_phase_at_deadline(self, phase, PROBLEM_NO_SHUTDOWN);
     }
 
     if (is_upgrading(row) && !set_has(self->system->last_call.succeeded, row->rolling_node))
@@ -476,7 +480,7 @@ static bool check_effect(const struct row_step *self) {
     }
 
     const int64_t last_us =
-        time_max(row->step_us, row->acted_us) +
+        time_max(row->step_start_us, row->acted_us) +
         time_max(state_failover_us(self->state) + EFFECT_MARGIN_US, row->plan.fault_time_us);
     return self->now_us < last_us ? wait_for(self, "the fault to take effect", last_us)
                                   : end_phase(self, phase, PHASE_SKIPPED);
@@ -486,9 +490,9 @@ static bool check_effect(const struct row_step *self) {
 
 /* Returns true if a new leader shows that the fault was detected.  It does not if nodes share or
  * rotate the role. */
-static bool has_detected(const struct row_step *self, const struct phase_evidence *phase) {
+static bool is_fault_detected(const struct row_step *self, const struct phase_evidence *phase) {
     return phase->successor != NODE_NONE && phase->leader != NODE_NONE &&
-           !self->state->has_many_leaders && !work_has_breaks(&self->system->work, 0);
+           !self->state->is_multi_primary && !work_lock_is_intermittent(&self->system->work, 0);
 }
 
 /* Returns true if the old leader has been active alongside its successor, without a violation so
@@ -500,21 +504,22 @@ static bool has_stale_leader(const struct row_step *self, const struct phase_evi
     if (!state_is_measured_by_work(self->state))
         return set_has(state_running_leaders(self->state, self->now_us), phase->leader);
 
-    return old->worked_us > phase->takeover_us && old->ended_us < old->worked_us && old->exits == 0;
+    return old->worked_us > phase->takeover_us && old->ended_us < old->worked_us &&
+           old->exit_count == 0;
 }
 
 /* Returns until when the fault has to be observed. */
 static int64_t observed_until_us(const struct row_step *self, const struct phase_evidence *phase) {
     const int64_t held_us =
         phase->from_us + time_max(self->row->plan.fault_time_us, self->setup->lease_us);
-    if (has_detected(self, phase))
+    if (is_fault_detected(self, phase))
         return time_max(held_us,
                         phase->takeover_us +
                             window_us(self) *
                                 (has_stale_leader(self, phase) ? STALE_LEADER_WINDOWS : 1));
 
     const int64_t from_us =
-        self->fault->is_total_outage ? phase->from_us : store_back_us(self, phase);
+        self->fault->is_total_outage ? phase->from_us : store_recovered_us(self, phase);
     return time_max(held_us, from_us + self->row->observation_us);
 }
 
@@ -536,9 +541,10 @@ static bool check_failover(const struct row_step *self) {
         return self->now_us < until_us ? wait_for(self, "the end of the fault", until_us)
                                        : end_phase(self, phase, PHASE_SKIPPED);
 
-    const bool has_moved = self->fault->scope == FOR_REPLICAS ? row->service.has_store_moved
-                                                              : phase->successor != NODE_NONE;
-    return await(
+    const bool has_moved = self->fault->scope == SCOPE_REPLICATED_STORE
+                               ? row->service.has_store_failed_over
+                               : phase->successor != NODE_NONE;
+    return await_goal(
         self, phase,
         (struct phase_goal){ until_us, .needs_takeover = self->fault->moves_leader && !has_moved });
 }
@@ -546,8 +552,9 @@ static bool check_failover(const struct row_step *self) {
 /* Returns true if the failover phase ended in an outage.  A service may keep working without its
  * store. */
 static bool is_down(const struct row_step *self) {
-    if (!self->fault->is_total_outage && self->row->phase[PHASE_FAILOVER].gap != GAP_SERVICE &&
-        self->row->phase[PHASE_FAILOVER].gap != GAP_STORE)
+    if (!self->fault->is_total_outage &&
+        self->row->phase[PHASE_FAILOVER].problem != PROBLEM_NOT_SERVED &&
+        self->row->phase[PHASE_FAILOVER].problem != PROBLEM_STORE_DOWN)
         return false;
 
     return !state_is_measured_by_work(self->state) ||
@@ -566,18 +573,18 @@ static bool hold_fault(const struct row_step *self) {
 
 /* ---- recovery ---- */
 
-static bool repair(const struct row_step *self) {
+static bool repair_fault(const struct row_step *self) {
     struct survey_row *row = self->row;
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
-    text_add(&statements, is_upgrading(row) ? "" : survey_fault_repair(row->plan.fault));
+    text_append(&statements, is_upgrading(row) ? "" : survey_fault_repair(row->plan.fault));
     if (self->setup->has_fencing && !set_is_empty(state_down(self->state)) &&
         strstr(statements.data, "revive all") == NULL)
-        text_add(&statements, "\nrevive all");
+        text_append(&statements, "\nrevive all");
 
     row->repair_us = self->now_us;
     row->was_forced_down |= is_shutting_down(self->state);
-    return run_as(self, statements.data, statements.data);
+    return run_statements(self, statements.data, statements.data);
 }
 
 static bool run_procedure(const struct row_step *self) {
@@ -587,16 +594,17 @@ static bool run_procedure(const struct row_step *self) {
         return true;
 
     struct text statement = text_local(SURVEY_STATEMENTS_BYTES);
-    text_addf(&statement, "call %s", action);
+    text_appendf(&statement, "call %s", action);
     for (uint8_t node = 0; node < self->state->elect.nodes; node++) {
         if (set_has(row->targets, node))
-            text_addf(&statement, " %s", node_name(node));
+            text_appendf(&statement, " %s", node_name(node));
     }
 
     const struct short_text target = target_selector(self);
-    return run_as(self, statement.data,
-                  text_temp("call %s %s", action,
-                            text_equal(target.data, "leader") ? "old-leader" : target.data));
+    return run_statements(
+        self, statement.data,
+        text_temp("call %s %s", action,
+                  text_equal(target.data, "leader") ? "old-leader" : target.data));
 }
 
 /* Returns true if the only standby was just restarted.  A restarted standby would hide that
@@ -612,7 +620,8 @@ static bool is_only_standby_new(const struct row_step *self) {
 static int64_t recovery_minimum_us(const struct row_step *self) {
     if (is_only_standby_new(self))
         return soak_us(self);
-    return self->system->has_store && (self->fault->is_total_outage || self->fault->step != NULL)
+    return self->system->has_store &&
+                   (self->fault->is_total_outage || self->fault->clock_jump != NULL)
                ? self->row->observation_us
                : 0;
 }
@@ -630,19 +639,20 @@ static bool check_recovery(const struct row_step *self) {
     }
 
     observe_service(self, phase);
-    const int64_t back_us = store_back_us(self, phase);
-    if (await(self, phase,
-              (struct phase_goal){ back_us + recovery_minimum_us(self), .needs_health = true }))
+    const int64_t back_us = store_recovered_us(self, phase);
+    if (await_goal(
+            self, phase,
+            (struct phase_goal){ back_us + recovery_minimum_us(self), .needs_health = true }))
         return true;
 
     /* Without writes to read back, waiting for the deadline cannot change a failed row. */
     const bool is_decided = self->monitor->verdict.exit == EXIT_VIOLATED &&
                             state_is_measured_by_work(self->state) &&
-                            phase->served.first_us == TIME_NEVER;
+                            phase->served_streak.first_us == TIME_NEVER;
     if (!is_decided || self->now_us < back_us + row->observation_us)
         return false;
 
-    record(self, self->now_us, "end");
+    record_statements(self, self->now_us, "end");
     return end_phase(self, phase, PHASE_NOT_REACHED);
 }
 
@@ -652,7 +662,7 @@ static bool check_recovery(const struct row_step *self) {
 static bool needs_last_step(const struct row_step *self) {
     const bool has_only_roles = header_is_custom_system(&self->monitor->header) &&
                                 !self->setup->has_clients && !self->setup->has_app;
-    return (self->system->has_roles_by_work || has_only_roles) && !self->state->has_many_leaders;
+    return (self->system->has_roles_by_work || has_only_roles) && !self->state->is_multi_primary;
 }
 
 /* The crash must neither mask a missing job nor interrupt one, so it waits until the jobs so far
@@ -662,9 +672,9 @@ static bool awaits_jobs(const struct row_step *self) {
     if (!work_is_scheduled(work))
         return false;
 
-    const int64_t idle_us = work_idle_us(work, 0), from_us = self->row->step_us;
+    const int64_t idle_us = work_idle_timeout_us(work, 0), from_us = self->row->step_start_us;
     const bool is_break =
-        self->now_us - work->instance[work->lock[0].worker].worked_us < idle_us / 3 &&
+        self->now_us - work->instance[work->lock[0].last_worker].worked_us < idle_us / 3 &&
         set_is_empty(work->lock[0].open);
     return self->now_us < jobs_pending_until_us(&self->system->jobs, from_us) ||
            (!is_break && self->now_us < from_us + idle_us);
@@ -679,21 +689,21 @@ static bool crash_leader(const struct row_step *self) {
 
     /* A crash frees every kind of lock, and no service can delay it. */
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
-    text_add(&statements, "crash leader");
+    text_append(&statements, "crash leader");
     if (self->fault->sequence == SEQUENCE_NO_FAULT && !is_only_standby_new(self))
-        text_addf(&statements, " %s", node_name(set_first(row->targets)));
+        text_appendf(&statements, " %s", node_name(set_first(row->targets)));
 
     /* The holder may have kept its token through a wipe, or drawn the same one from a reset
      * counter.  Only the token that an empty store gives to another instance distinguishes the
      * two. */
     const struct tokens *tokens = &self->system->tokens;
     if (tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].acquired_us)
-        text_add(&statements, "\ncrash store\nwipe store\nrevive store");
+        text_append(&statements, "\ncrash store\nwipe store\nrevive store");
 
     row->summary = summary_of(self->state, self->now_us);
     service_log_close(&row->service, self->state, self->now_us);
     begin_phase(self, PHASE_LAST_STEP, timeout_us(self, 0));
-    return run_as(self, statements.data, statements.data);
+    return run_statements(self, statements.data, statements.data);
 }
 
 /* Returns true if the last step shows that the fault ended before it could be detected. */
@@ -704,10 +714,11 @@ static bool was_fault_too_short(const struct row_step *self) {
                                     ? soak_us(self) + row->observation_us
                                     : time_max(row->observation_us, row->plan.fault_time_us);
 
-    return self->setup->is_failover_assumed && has_detected(self, last) &&
+    return self->setup->is_failover_assumed && is_fault_detected(self, last) &&
            row->phase[PHASE_FAULT].result == PHASE_PASSED &&
            row->phase[PHASE_FAILOVER].successor == NODE_NONE &&
-           last->takeover_us - store_back_us(self, last) > observed_us + cpu_wait_us(self, last);
+           last->takeover_us - store_recovered_us(self, last) >
+               observed_us + cpu_wait_us(self, last);
 }
 
 static bool check_last_step(const struct row_step *self) {
@@ -716,11 +727,11 @@ static bool check_last_step(const struct row_step *self) {
         return true;
 
     observe_service(self, phase);
-    if (!await(self, phase, (struct phase_goal){ 0 }))
+    if (!await_goal(self, phase, (struct phase_goal){ 0 }))
         return false;
 
     if (phase->result == PHASE_PASSED && was_fault_too_short(self)) {
-        phase->gap = GAP_TOO_SHORT;
+        phase->problem = PROBLEM_FAULT_TOO_SHORT;
         phase->result = PHASE_INCONCLUSIVE;
     }
 
@@ -732,7 +743,7 @@ static bool check_last_step(const struct row_step *self) {
 /* Returns the nodes that have yet to be restarted.  Proxies and spares have no version. */
 static struct node_set pending_nodes(const struct row_step *self) {
     struct node_set nodes = set_all(self->state->elect.nodes);
-    for (uint8_t node = 0; node < NODES_MAX && survey_upgrades(self->fault); node++) {
+    for (uint8_t node = 0; node < NODES_MAX && survey_needs_upgrade(self->fault); node++) {
         if (kinds_of_node(&self->state->voters.kinds, node) == KIND_PROXY ||
             text_equal(self->state->node[node].role_name, "spare"))
             nodes = set_without(nodes, node);
@@ -749,8 +760,8 @@ static bool choose_node(const struct row_step *self) {
         row->leader != NODE_NONE ? set_without(pending, row->leader) : pending;
 
     row->is_rolling = true;
-    row->rolling_node =
-        set_first(survey_upgrades(self->fault) && !set_is_empty(followers) ? followers : pending);
+    row->rolling_node = set_first(
+        survey_needs_upgrade(self->fault) && !set_is_empty(followers) ? followers : pending);
     row->restarted = set_with(row->restarted, row->rolling_node);
     return true;
 }
@@ -760,7 +771,7 @@ static bool check_version(const struct row_step *self) {
     const struct server_settings *settings = &self->system->settings;
     const uint8_t node = self->row->rolling_node;
     const char *version = settings->version[node], *expected = self->setup->upgrade_version;
-    const int64_t last_us = self->row->step_us + timeout_us(self, 0);
+    const int64_t last_us = self->row->step_start_us + timeout_us(self, 0);
     if (!is_upgrading(self->row) || !self->setup->reports_settings)
         return true;
 
@@ -789,7 +800,7 @@ static bool end_upgrades(const struct row_step *self) {
     row->is_rolling = false;
     row->fault_us = row->repair_us = TIME_NEVER;
     row->impacts = (struct impacts){ 0 };
-    row->elections = 0;
+    row->election_count = 0;
     row->phase[PHASE_RECOVERY] =
         (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };
     return true;
@@ -800,27 +811,26 @@ static bool end_upgrades(const struct row_step *self) {
 typedef bool step_function(const struct row_step *self);
 
 static step_function *const sustained_steps[] = {
-    check_baseline, inject,         check_effect, check_failover,  hold_fault, repair,
+    check_baseline, inject_fault,   check_effect, check_failover,  hold_fault, repair_fault,
     run_procedure,  check_recovery, crash_leader, check_last_step, NULL,
 };
 
 static step_function *const restart_steps[] = {
-    check_baseline, inject,       check_effect,    repair, check_failover,
+    check_baseline, inject_fault, check_effect,    repair_fault, check_failover,
     check_recovery, crash_leader, check_last_step, NULL,
 };
 
 static step_function *const rolling_steps[] = {
-    check_baseline,  choose_node,    inject,
-    check_effect,    repair,         run_procedure,
-    check_recovery,  check_version,  repeat_for_next_node,
-    check_failover,  check_recovery, crash_leader,
-    check_last_step, NULL,
+    check_baseline,       choose_node,    inject_fault,   check_effect,
+    repair_fault,         run_procedure,  check_recovery, check_version,
+    repeat_for_next_node, check_failover, check_recovery, crash_leader,
+    check_last_step,      NULL,
 };
 
 static step_function *const mixed_steps[] = {
-    check_baseline, choose_node,    inject,         check_effect,         repair,
+    check_baseline, choose_node,    inject_fault,   check_effect,         repair_fault,
     run_procedure,  check_recovery, check_version,  repeat_for_next_node, end_upgrades,
-    inject,         check_effect,   check_failover, hold_fault,           repair,
+    inject_fault,   check_effect,   check_failover, hold_fault,           repair_fault,
     run_procedure,  check_recovery, crash_leader,   check_last_step,      NULL,
 };
 
@@ -834,18 +844,18 @@ static step_function *current_step(const struct survey_row *self) {
         [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
     };
 
-    for (enum survey_phase i = 0; i < SURVEY_PHASES; i++) {
+    for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++) {
         const struct phase_evidence *phase = &self->phase[i];
         const bool is_cut_short = phase->until_us > 0 && phase->result == PHASE_NOT_REACHED;
-        if (i != PHASE_FAILOVER && (phase->gap != GAP_NONE || is_cut_short))
+        if (i != PHASE_FAILOVER && (phase->problem != PROBLEM_NONE || is_cut_short))
             return NULL;
     }
 
     return steps[self->plan.fault->survey->sequence][self->step];
 }
 
-struct survey_action survey_row_next(struct survey_row *self, const struct monitor *monitor,
-                                     int64_t now_us) {
+struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
+                                            int64_t now_us) {
     struct survey_action action = { .kind = SURVEY_WAIT };
     struct row_step step = { .row = self,
                              .fault = self->plan.fault->survey,
@@ -857,16 +867,16 @@ struct survey_action survey_row_next(struct survey_row *self, const struct monit
                              .out = &action };
 
     self->script_us = time_min(self->script_us, now_us);
-    service_log_tick(&self->service, &monitor->state, now_us);
+    service_log_update(&self->service, &monitor->state, now_us);
 
     for (step_function *run; (run = current_step(self)) != NULL;) {
-        step.is_first_call = self->step_us == TIME_NEVER;
-        self->step_us = time_min(self->step_us, now_us);
+        step.is_first_call = self->step_start_us == TIME_NEVER;
+        self->step_start_us = time_min(self->step_start_us, now_us);
         if (!run(&step))
             return action;
 
         self->step++;
-        self->step_us = TIME_NEVER;
+        self->step_start_us = TIME_NEVER;
         if (action.kind != SURVEY_WAIT)
             return action;
     }
@@ -883,26 +893,26 @@ void survey_row_init(struct survey_row *self, struct survey_plan plan) {
     *self = (struct survey_row){ .plan = plan,
                                  .fault_us = TIME_NEVER,
                                  .repair_us = TIME_NEVER,
-                                 .step_us = TIME_NEVER,
+                                 .step_start_us = TIME_NEVER,
                                  .script_us = TIME_NEVER,
                                  .leader = NODE_NONE };
-    for (enum survey_phase i = 0; i < SURVEY_PHASES; i++)
+    for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++)
         self->phase[i].leader = self->phase[i].successor = NODE_NONE;
     service_log_init(&self->service);
 }
 
 /* Records a command that injects the fault. */
-static void note_injection(struct survey_row *self, const struct state *state,
-                           const struct event *event) {
+static void record_injection(struct survey_row *self, const struct state *state,
+                             const struct event *event) {
     const struct fault_survey *fault = self->plan.fault->survey;
     struct phase_evidence *phase = &self->phase[PHASE_FAULT];
 
     if (self->fault_us == TIME_NEVER) {
         phase->leader = self->leader; /* it may have changed during `wait job` */
         self->fault_us = event->t_us;
-        self->down_before_us =
+        self->downtime_before_fault_us =
             writes_metrics(&system_state(state)->writes, 0, event->t_us).downtime_us;
-        service_log_fault(&self->service, state, &event->command);
+        service_log_record_fault(&self->service, state, &event->command);
     }
 
     if (fault->sequence == SEQUENCE_EACH_LINK)
@@ -913,7 +923,7 @@ static void note_injection(struct survey_row *self, const struct state *state,
         self->targets = set_of(phase->leader);
 }
 
-static void note_call(struct operator_call *call, const struct event *event) {
+static void record_procedure(struct operator_procedure *call, const struct event *event) {
     const enum action_stage stage = system_event(event)->action_stage;
     if (!action_has_ended(event) || !text_equal(event->custom_name, call->action.data))
         return;
@@ -925,8 +935,8 @@ static void note_call(struct operator_call *call, const struct event *event) {
     call->nodes = set_with(call->nodes, event->node);
 }
 
-void survey_row_event(struct survey_row *self, const struct monitor *monitor,
-                      const struct event *event) {
+void survey_row_handle_event(struct survey_row *self, const struct monitor *monitor,
+                             const struct event *event) {
     const struct state *state = &monitor->state;
     const struct phase_evidence *fault = &self->phase[PHASE_FAULT];
     const bool is_injecting = fault->from_us > 0 && fault->until_us == 0;
@@ -934,9 +944,9 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
     if (is_injecting && event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
         (system_command_kind(&event->command) != SYSTEM_COMMAND_CALL ||
          action_restarts_node(command_action(&event->command))))
-        note_injection(self, state, event);
+        record_injection(self, state, event);
     if (system_event_kind(event) == SYSTEM_EVENT_ACTION)
-        note_call(is_injecting ? &self->preparation : &self->procedure, event);
+        record_procedure(is_injecting ? &self->preparation : &self->procedure, event);
 
     self->leader = state_leader(state, event->t_us);
     if (self->fault_us == TIME_NEVER || survey_row_has_last_step(self))
@@ -945,23 +955,23 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
     /* Fencing a node is the system's reaction to the fault, not part of its impact. */
     const struct state_node *node = event->node < NODES_MAX ? &state->node[event->node] : NULL;
     if (event->kind != EVENT_STOP || node == NULL || node->stop_cause != STOP_BY_PEER)
-        impacts_event(&self->impacts, event, node != NULL && node->started_empty);
+        impacts_count_event(&self->impacts, event, node != NULL && node->started_with_empty_disk);
 
-    self->elections += event->kind == EVENT_LEASE;
-    service_log_event(&self->service, state, event, self->repair_us != TIME_NEVER);
+    self->election_count += event->kind == EVENT_LEASE;
+    service_log_record_event(&self->service, state, event, self->repair_us != TIME_NEVER);
 }
 
-enum survey_phase survey_row_missed_phase(const struct survey_row *self) {
+enum survey_phase survey_row_failed_phase(const struct survey_row *self) {
     enum survey_phase worst = PHASE_BASELINE;
-    for (enum survey_phase i = 0; i < SURVEY_PHASES; i++) {
+    for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++) {
         if (self->phase[i].result > self->phase[worst].result)
             worst = i;
     }
 
-    return self->phase[worst].result > PHASE_PASSED ? worst : SURVEY_PHASES;
+    return self->phase[worst].result > PHASE_PASSED ? worst : SURVEY_PHASE_COUNT;
 }
 
-int64_t survey_row_last_step_us(const struct survey_row *self) {
+int64_t survey_row_final_takeover_us(const struct survey_row *self) {
     const struct phase_evidence *last = &self->phase[PHASE_LAST_STEP];
     return last->successor != NODE_NONE ? last->takeover_us - last->from_us : SUMMARY_UNMEASURED;
 }

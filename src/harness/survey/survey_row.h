@@ -22,8 +22,8 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 
-#define SURVEY_SOAK_US (60 * US_PER_S)  /* baseline duration of the row without a fault */
-#define SURVEY_GRACE_US (30 * US_PER_S) /* maximum wait for a shutdown after SIGTERM */
+#define SURVEY_SOAK_US (60 * US_PER_S)           /* baseline duration of the row without a fault */
+#define SURVEY_SHUTDOWN_GRACE_US (30 * US_PER_S) /* maximum wait for a shutdown after SIGTERM */
 enum { SURVEY_SCRIPT_BYTES = 8192, SURVEY_PROBLEM_BYTES = 600 };
 
 enum survey_phase {
@@ -32,7 +32,7 @@ enum survey_phase {
     PHASE_FAILOVER,
     PHASE_RECOVERY,
     PHASE_LAST_STEP, /* crashes the leader, if the health of standbys cannot be queried */
-    SURVEY_PHASES
+    SURVEY_PHASE_COUNT
 };
 
 enum phase_result {
@@ -44,26 +44,26 @@ enum phase_result {
 };
 
 /* Which evidence was missing when a phase ended. */
-enum phase_gap {
-    GAP_NONE,
-    GAP_SERVICE,
-    GAP_STORE,     /* the store of a service did not serve */
-    GAP_HEALTH,    /* see `unhealthy` */
-    GAP_TAKEOVER,  /* the leadership had to move, and did not */
-    GAP_SHUTDOWN,  /* a node did not stop */
-    GAP_UPGRADE,   /* an upgrade did not take effect; see `problem` */
-    GAP_SAFETY,    /* a property was violated in the baseline */
-    GAP_APP,       /* the application did not recover, or cannot be checked; see `problem` */
-    GAP_TOO_SHORT, /* the last step took longer than the fault was observed */
+enum phase_problem {
+    PROBLEM_NONE,
+    PROBLEM_NOT_SERVED,
+    PROBLEM_STORE_DOWN,  /* the store of a service did not serve */
+    PROBLEM_UNHEALTHY,   /* see `unhealthy_nodes` */
+    PROBLEM_NO_TAKEOVER, /* the leadership had to move, and did not */
+    PROBLEM_NO_SHUTDOWN, /* a node did not stop */
+    PROBLEM_UPGRADE,     /* an upgrade did not take effect; see `problem` */
+    PROBLEM_VIOLATION,   /* a property was violated in the baseline */
+    PROBLEM_APP,         /* the application did not recover, or cannot be checked; see `problem` */
+    PROBLEM_FAULT_TOO_SHORT, /* the last step took longer than the fault was observed */
 };
 
 struct phase_evidence {
     enum phase_result result;
-    enum phase_gap gap;
+    enum phase_problem problem;
     int64_t from_us, until_us;
     int64_t timeout_us;           /* without the extension for a busy machine */
     bool was_overloaded;          /* CPU contention exceeded the maximum extension */
-    struct streak served;         /* the latest streak */
+    struct streak served_streak;  /* the latest streak */
     bool has_served;              /* some streak has lasted a whole window */
     int64_t cluster_recovered_us; /* since then only the application is awaited; or 0 */
 
@@ -71,13 +71,13 @@ struct phase_evidence {
     uint8_t leader, successor;
     int64_t takeover_us; /* when the successor was first seen */
 
-    struct node_set checked, unhealthy;
-    struct member_health member[NODES_MAX];
-    char problem[SURVEY_PROBLEM_BYTES]; /* untrusted */
+    struct node_set checked_nodes, unhealthy_nodes;
+    struct member_health node_health[NODES_MAX];
+    char problem_text[SURVEY_PROBLEM_BYTES]; /* untrusted */
 };
 
 /* An operator procedure from the system's file.  `nodes` is empty if it did not run. */
-struct operator_call {
+struct operator_procedure {
     struct short_text action;
     struct node_set nodes, failed;
     char output[EVENT_TEXT_BYTES]; /* untrusted */
@@ -92,27 +92,27 @@ struct survey_row {
     struct survey_plan plan;
     struct survey_link link; /* for SEQUENCE_EACH_LINK; the caller sets it before the fault */
 
-    struct phase_evidence phase[SURVEY_PHASES];
-    enum survey_phase current; /* the phase that began last */
+    struct phase_evidence phase[SURVEY_PHASE_COUNT];
+    enum survey_phase current_phase; /* the phase that began last */
     struct impacts impacts;
     struct node_set targets;     /* of the fault */
     int64_t fault_us, repair_us; /* when they began, or TIME_NEVER */
     int64_t observation_us;      /* how long a fault is observed if no node takes over */
     bool was_down_at_repair;     /* so the outage is only a lower bound */
     bool was_forced_down;        /* the repair killed a node that was still shutting down */
-    struct operator_call preparation, procedure;
+    struct operator_procedure preparation, procedure;
     struct node_set restarted; /* by a rolling restart or upgrade, so far */
 
-    struct summary summary; /* before the last step, or else at the end of the row */
-    uint64_t elections;     /* since the fault */
-    int64_t down_before_us; /* the downtime that was known when the fault began */
+    struct summary summary;           /* before the last step, or else at the end of the row */
+    uint64_t election_count;          /* since the fault */
+    int64_t downtime_before_fault_us; /* the downtime that was known when the fault began */
     struct service_log service;
     char script[SURVEY_SCRIPT_BYTES]; /* a scenario that reproduces the row */
 
     /* The rest is private. */
     int step;
-    int64_t step_us; /* start of the step, or TIME_NEVER until the last action is done */
-    bool is_rolling; /* the nodes are being restarted one by one */
+    int64_t step_start_us; /* start of the step, or TIME_NEVER until the last action is done */
+    bool is_rolling;       /* the nodes are being restarted one by one */
     uint8_t rolling_node;
     uint8_t leader; /* before the latest event */
     int64_t script_us, acted_us, compared_us, probed_us, unhealthy_us;
@@ -134,23 +134,24 @@ struct survey_action {
 
 void survey_row_init(struct survey_row *self, struct survey_plan plan);
 /* Handles the next event, after the monitor has processed it. */
-void survey_row_event(struct survey_row *self, const struct monitor *monitor,
-                      const struct event *event);
+void survey_row_handle_event(struct survey_row *self, const struct monitor *monitor,
+                             const struct event *event);
 /* Returns the next action.  Once the cluster has started, call this after each event and at least
  * every STEADY_POLL_US, but not while statements are still running. */
-struct survey_action survey_row_next(struct survey_row *self, const struct monitor *monitor,
-                                     int64_t now_us);
+struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
+                                            int64_t now_us);
 
-static inline bool survey_row_is_of_service(const struct survey_row *self) {
-    return self->plan.fault->survey->scope != FOR_SYSTEM;
+static inline bool survey_row_tests_service(const struct survey_row *self) {
+    return self->plan.fault->survey->scope != SCOPE_SYSTEM;
 }
 
 static inline bool survey_row_has_last_step(const struct survey_row *self) {
     return self->phase[PHASE_LAST_STEP].from_us > 0;
 }
 
-/* Returns the first phase that failed, or else the first inconclusive one, or else SURVEY_PHASES.
+/* Returns the first phase that failed, or else the first inconclusive one, or else
+ * SURVEY_PHASE_COUNT.
  */
-enum survey_phase survey_row_missed_phase(const struct survey_row *self);
+enum survey_phase survey_row_failed_phase(const struct survey_row *self);
 /* Returns how long the takeover of the last step took, or SUMMARY_UNMEASURED. */
-int64_t survey_row_last_step_us(const struct survey_row *self);
+int64_t survey_row_final_takeover_us(const struct survey_row *self);

@@ -18,7 +18,7 @@
 #include "systems/subject/trace/writes.h"
 
 struct survey_observer {
-    struct campaign_run *job;
+    struct campaign_run *campaign_run;
     struct survey_row *row;
     struct survey_shared *shared;
     bool has_ended;
@@ -27,7 +27,7 @@ struct survey_observer {
 };
 
 /* Makes the run inconclusive.  It ends once the note has become an event. */
-static void give_up(struct survey_observer *self, struct run *run, const char *reason) {
+static void end_as_inconclusive(struct survey_observer *self, struct run *run, const char *reason) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     text_copy(note.note, sizeof note.note, reason);
     run_submit(run, &note);
@@ -42,10 +42,10 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     struct survey_links links;
     survey_links_find(&links, state, state_leader(state, session->now_us),
                       header_is_custom_system(&session->header));
-    const int to_last = survey_links_to_last_follower(&links);
+    const int to_last = survey_links_find_last_follower(&links);
     if (!atomic_exchange(&self->shared->has_started, true)) {
-        self->shared->can_move_leader = to_last >= 0 && !state->has_many_leaders &&
-                                        !setup->moves_first_leader &&
+        self->shared->can_move_leader = to_last >= 0 && !state->is_multi_primary &&
+                                        !setup->switches_over_first &&
                                         action_is_listed(setup->actions, VERB_RESIGN);
         self->shared->link_count = links.count;
     }
@@ -54,14 +54,14 @@ static void choose_link(struct survey_observer *self, struct run *run) {
         return;
 
     /* The row after the last link is the one with another leader. */
-    const int part = (int)self->job->order.part;
+    const int part = (int)self->campaign_run->order.part;
     const int index = part > 0 && part == self->shared->link_count ? to_last : part;
     if (index < 0 || index >= links.count) {
-        give_up(self, run, "its cluster has different roles than the first one");
+        end_as_inconclusive(self, run, "its cluster has different roles than the first one");
         return;
     }
 
-    self->row->link = links.link[index];
+    self->row->link = links.links[index];
 }
 
 /* A phase becomes an expectation or a note in the trace, so that `explain` reaches the same verdict
@@ -76,28 +76,28 @@ static void report_phase(const struct survey_row *row, enum survey_phase which, 
     if (phase->result == PHASE_INCONCLUSIVE) {
         const struct command note = command_note(NOTE_UNDECIDED, evidence.data);
         run_submit(run, &note);
-    } else if (phase->gap != GAP_SAFETY && phase->gap != GAP_APP) {
+    } else if (phase->problem != PROBLEM_VIOLATION && phase->problem != PROBLEM_APP) {
         run_add_expectation(run, evidence.data, phase->result == PHASE_PASSED);
     }
 }
 
 static void end_row(struct survey_observer *self, struct run *run) {
-    const enum survey_phase missed = survey_row_missed_phase(self->row);
+    const enum survey_phase failed_phase = survey_row_failed_phase(self->row);
     self->has_ended = true;
-    if (missed == SURVEY_PHASES || run_session(run)->monitor.verdict.exit != EXIT_PASS) {
+    if (failed_phase == SURVEY_PHASE_COUNT || run_session(run)->monitor.verdict.exit != EXIT_PASS) {
         run_set_min_duration(run, 0);
         return;
     }
 
     struct text reason = text_local(NOTE_BYTES);
-    evidence_describe(self->row, missed, &reason);
-    give_up(self, run, reason.data);
+    evidence_describe(self->row, failed_phase, &reason);
+    end_as_inconclusive(self, run, reason.data);
 }
 
 static void advance(struct survey_observer *self, struct run *run) {
     const struct session *session = run_session(run);
     const struct survey_action action =
-        survey_row_next(self->row, &session->monitor, session->now_us);
+        survey_row_next_action(self->row, &session->monitor, session->now_us);
 
     switch (action.kind) {
     case SURVEY_WAIT:
@@ -118,7 +118,7 @@ static void advance(struct survey_observer *self, struct run *run) {
         /* Evidence arrives on the clients' tick (see clients_next_tick_us()).  Inject the fault
          * between two ticks, or it would race with every client's write. */
         if (action.phase == PHASE_BASELINE)
-            self->resume_us = (session->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
+            self->resume_us = (session->now_us / WRITE_INTERVAL_US + 1) * WRITE_INTERVAL_US;
         break;
     case SURVEY_END:
         end_row(self, run);
@@ -130,32 +130,33 @@ static int64_t on_poll(void *context, struct run *run) {
     struct survey_observer *self = context;
     const struct session *session = run_session(run);
     const struct monitor *monitor = &session->monitor;
-    const bool is_idle = session->runner.index == session->runner.count &&
+    const bool is_idle = session->runner.line_index == session->runner.line_count &&
                          session->pending_next == session->pending_count;
 
     if (!state_is_ready(&monitor->state))
         return TIME_NEVER;
 
-    /* A violation can replace the note from give_up(), so any verdict ends the wait for it. */
+    /* A violation can replace the note from end_as_inconclusive(), so any verdict ends the wait for
+     * it. */
     const bool has_verdict = monitor->verdict.exit != EXIT_PASS;
     if (monitor->has_error && has_verdict)
         run_end(run);
-    else if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0 ||
+    else if (monitor->gave_up_reason[0] != '\0' || monitor->verdict.commands_failed > 0 ||
              (self->has_ended && has_verdict))
         run_set_min_duration(run, 0);
     else if (is_idle && !self->has_ended && session->now_us >= self->resume_us)
         advance(self, run);
 
-    if (self->job->spec.on_phase != NULL)
-        self->job->spec.on_phase(self->has_ended ? "final check"
-                                                 : survey_phase_names[self->row->current]);
+    if (self->campaign_run->spec.on_phase != NULL)
+        self->campaign_run->spec.on_phase(
+            self->has_ended ? "final check" : survey_phase_names[self->row->current_phase]);
     return session->now_us < self->resume_us ? self->resume_us : session->now_us + STEADY_POLL_US;
 }
 
 static void on_event(void *context, struct run *run, const struct event *event) {
     struct survey_observer *self = context;
-    survey_row_event(self->row, &run_session(run)->monitor, event);
-    if (event->kind == EVENT_READY && !survey_row_is_of_service(self->row))
+    survey_row_handle_event(self->row, &run_session(run)->monitor, event);
+    if (event->kind == EVENT_READY && !survey_row_tests_service(self->row))
         choose_link(self, run);
 }
 
@@ -166,12 +167,12 @@ void survey_run_execute(struct campaign_run *run, struct survey_shared *shared) 
         return;
     }
 
-    self->job = run;
+    self->campaign_run = run;
     self->row = run->private_data;
     self->shared = shared;
     survey_row_init(self->row, self->row->plan);
 
-    const struct run_observer observer = { self, .after = on_event, .before_step = on_poll };
+    const struct run_observer observer = { self, .after_event = on_event, .before_step = on_poll };
     struct run_spec spec = run->spec;
     spec.min_duration_us = TIME_NEVER;
     spec.skips_member_check = true; /* the recovery phase includes it */

@@ -9,14 +9,15 @@
 #include "systems/subject/trace/state.h"
 
 void service_log_init(struct service_log *self) {
-    *self = (struct service_log){ .moves = { .holder = NODE_NONE, .shortest_us = TIME_NEVER },
-                                  .store_down_us = TIME_PAST };
+    *self =
+        (struct service_log){ .moves = { .holder = NODE_NONE, .shortest_interval_us = TIME_NEVER },
+                              .store_down_us = TIME_DISTANT_PAST };
 }
 
 /* The holder is the instance that most recently began a period of work. */
 static void track_moves(struct lock_moves *self, const struct work *work) {
     const struct work_interval *period = work->lock[0].interval;
-    if (work_has_breaks(work, 0)) /* its instances may alternate */
+    if (work_lock_is_intermittent(work, 0)) /* its instances may alternate */
         return;
 
     uint8_t holder = 0;
@@ -28,19 +29,19 @@ static void track_moves(struct lock_moves *self, const struct work *work) {
     if (self->holder != NODE_NONE && self->holder != holder) {
         const int64_t held_us = period[holder].first_us - self->last_us;
         if (self->count++ > 0) {
-            self->shortest_us = time_min(self->shortest_us, held_us);
-            self->longest_us = time_max(self->longest_us, held_us);
+            self->shortest_interval_us = time_min(self->shortest_interval_us, held_us);
+            self->longest_interval_us = time_max(self->longest_interval_us, held_us);
         }
         self->last_us = period[holder].first_us;
     }
     self->holder = holder;
 }
 
-void service_log_tick(struct service_log *self, const struct state *state, int64_t now_us) {
+void service_log_update(struct service_log *self, const struct state *state, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
     if (state_store_is_unavailable(state)) {
         self->store_down_us = now_us;
-        self->exits = 0;
+        self->exit_count = 0;
     }
 
     if (!system_state(state)->has_store || self->closed_us > 0)
@@ -49,30 +50,31 @@ void service_log_tick(struct service_log *self, const struct state *state, int64
         track_moves(&self->moves, work);
 
     /* The service is not charged for an outage while the store is down. */
-    const struct work_gap gap = work_metrics(work, now_us).last;
+    const struct work_period gap = work_metrics(work, now_us).last_outage;
     const int64_t from_us = time_max(gap.from_us, self->store_down_us);
     const int64_t length_us = gap.from_us + gap.length_us - from_us;
-    if (length_us > self->outage.length_us)
-        self->outage = (struct work_gap){ from_us, length_us };
+    if (length_us > self->longest_outage.length_us)
+        self->longest_outage = (struct work_period){ from_us, length_us };
 }
 
-void service_log_fault(struct service_log *self, const struct state *state,
-                       const struct command *command) {
+void service_log_record_fault(struct service_log *self, const struct state *state,
+                              const struct command *command) {
     self->has_fault = true;
     self->fault_command = command->kind;
     self->store_leader = set_first(system_state(state)->store.leaders);
 }
 
-void service_log_event(struct service_log *self, const struct state *state,
-                       const struct event *event, bool is_repaired) {
-    if (set_has(state_store(state), event->node)) {
-        self->is_store_wiped |= state->node[event->node].started_empty;
-        self->has_store_moved |= event->kind == EVENT_ROLE && event->node != self->store_leader &&
-                                 text_equal(event->role_name, ROLE_NAME_STORE_LEADER);
+void service_log_record_event(struct service_log *self, const struct state *state,
+                              const struct event *event, bool is_repaired) {
+    if (set_has(state_store_nodes(state), event->node)) {
+        self->is_store_wiped |= state->node[event->node].started_with_empty_disk;
+        self->has_store_failed_over |= event->kind == EVENT_ROLE &&
+                                       event->node != self->store_leader &&
+                                       text_equal(event->role_name, ROLE_NAME_STORE_LEADER);
     }
 
     if (is_repaired && system_event_kind(event) == SYSTEM_EVENT_EXIT) {
-        self->exits++;
+        self->exit_count++;
         text_copy(self->last_output, sizeof self->last_output, event->custom_text);
     }
 }
@@ -84,5 +86,5 @@ void service_log_close(struct service_log *self, const struct state *state, int6
     self->closed_us = now_us;
     self->work = system_state(state)->work;
     self->has_split_brain = state->violation_counts[PROPERTY_SINGLE_LEADER] > 0;
-    self->is_still_split = !set_is_empty(work_split_at(&self->work, now_us));
+    self->is_split_brain_ongoing = !set_is_empty(work_split_brain_nodes(&self->work, now_us));
 }

@@ -31,7 +31,7 @@ struct trial_observer {
     struct cluster_trial *trial;
     struct schedule_script script;
     struct scenario scenario;
-    int injected;
+    int injected_count;
     int64_t end_us; /* one failover time after the failure, or TIME_NEVER */
 };
 
@@ -39,43 +39,43 @@ void cluster_trial_prepare(const struct schedule *schedule, struct trace_header 
     /* Only the runs that move a clock pay for tracing. */
     for (int i = 0; i < schedule->count; i++)
         system_setup(header)->movable_clocks |=
-            schedule->fault[i].definition->family == FAMILY_CLOCK;
+            schedule->faults[i].definition->family == FAMILY_CLOCK;
 }
 
-static void follow_commands(void *context, struct run *run, const struct event *event) {
+static void track_injections(void *context, struct run *run, const struct event *event) {
     struct trial_observer *self = context;
     struct cluster_trial *trial = self->trial;
     const struct runner *runner = &run_session(run)->runner;
     if (event->kind != EVENT_COMMAND || runner->stage != STAGE_EFFECT)
         return;
 
-    while (self->injected < trial->schedule.count &&
-           self->script.injections[self->injected] <= runner->index)
-        self->injected++;
-    trial->has_reached_last_step = runner->index >= self->script.final_crash;
+    while (self->injected_count < trial->schedule.count &&
+           self->script.injection_indexes[self->injected_count] <= runner->line_index)
+        self->injected_count++;
+    trial->has_reached_final_crash = runner->line_index >= self->script.final_crash_index;
 
     /* The runner emits a note when a wait times out. */
     trial->has_lost_node |=
         command_is_note(&event->command, NOTE_PLAIN) &&
-        runner->lines[runner->index].statement.condition.kind == CONDITION_READY;
+        runner->lines[runner->line_index].statement.condition.kind == CONDITION_READY;
 }
 
 /* Returns true if the checks of an episode are done and the next step has not begun. */
 static bool is_between_episodes(const struct trial_observer *self, const struct runner *runner) {
     const struct schedule *schedule = &self->trial->schedule;
-    if (runner->stage != STAGE_NEXT || runner->index == runner->count)
+    if (runner->stage != STAGE_NEXT || runner->line_index == runner->line_count)
         return false;
-    if (self->injected == schedule->count)
-        return runner->index == self->script.final_crash;
+    if (self->injected_count == schedule->count)
+        return runner->line_index == self->script.final_crash_index;
 
-    return schedule->fault[self->injected].trigger == TRIGGER_STABLE &&
-           runner->index == self->script.injections[self->injected];
+    return schedule->faults[self->injected_count].trigger == TRIGGER_STABLE &&
+           runner->line_index == self->script.injection_indexes[self->injected_count];
 }
 
 /* The repair may lose more writes, and a split brain may yet turn out to have lost some. */
 static bool may_lose_writes(const struct session *session) {
-    const struct main_failure *failure = &session->monitor.main_failure;
-    return header_limits_losses(&session->header) && failure->is_violation &&
+    const struct ranked_failure *failure = &session->monitor.main_failure;
+    return header_checks_lost_writes(&session->header) && failure->is_violation &&
            (failure->property == PROPERTY_DURABILITY ||
             failure->property == PROPERTY_STORE_DURABILITY ||
             failure->property == PROPERTY_SINGLE_LEADER);
@@ -104,7 +104,8 @@ static int64_t on_poll(void *context, struct run *run) {
 static bool has_procedure(const struct trace_header *header, enum fault_family family) {
     const struct fault_template *definition;
     for (int i = 0; (definition = fault_template_at(header->subject, i)) != NULL; i++) {
-        if (action_for_fault(system_setup(header)->procedures, definition->name).data[0] == '\0')
+        if (action_for_fault(system_setup(header)->post_fault_actions, definition->name).data[0] ==
+            '\0')
             continue;
         if (fault_template_by_name(header->subject, definition->based_on != NULL
                                                         ? definition->based_on
@@ -120,9 +121,10 @@ static bool has_procedure(const struct trace_header *header, enum fault_family f
  * without a file cannot declare any. */
 static bool may_need_operator(const struct schedule *schedule, const struct trace_header *header) {
     for (int i = 0; i < schedule->count; i++) {
-        const struct fault_template *definition = schedule->fault[i].definition;
-        if (header_is_custom_system(header) ? fault_template_has(definition, TRAIT_DAMAGES)
-                                            : has_procedure(header, definition->family))
+        const struct fault_template *definition = schedule->faults[i].definition;
+        if (header_is_custom_system(header)
+                ? fault_template_has_trait(definition, TRAIT_DESTRUCTIVE)
+                : has_procedure(header, definition->family))
             return true;
     }
 
@@ -140,15 +142,16 @@ void cluster_trial_execute(struct cluster_trial *trial, const struct run_spec *s
     self->trial = trial;
     self->end_us = TIME_NEVER;
     schedule_script_write(&trial->schedule, &spec->header, &self->script);
-    schedule_scenario(&trial->schedule, &spec->header, &self->scenario);
+    schedule_to_scenario(&trial->schedule, &spec->header, &self->scenario);
 
     struct run_spec scripted = *spec;
     scripted.scenario = &self->scenario;
     scripted.skips_member_check = may_need_operator(&trial->schedule, &spec->header);
-    run_execute(&scripted,
-                &(struct run_observer){ self, .after = follow_commands, .before_step = on_poll },
-                out);
+    run_execute(
+        &scripted,
+        &(struct run_observer){ self, .after_event = track_injections, .before_step = on_poll },
+        out);
 
-    trial->schedule.count = self->injected;
+    trial->schedule.count = self->injected_count;
     free(self);
 }

@@ -9,7 +9,7 @@
 
 struct cluster_trial {
     struct schedule schedule; /* afterwards, only the faults that were injected */
-    bool has_reached_last_step;
+    bool has_reached_final_crash;
     bool has_lost_node; /* a node did not rejoin, which ended the run */
 };
 

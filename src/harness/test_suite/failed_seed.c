@@ -33,7 +33,7 @@ enum { SHRINK_STARTS_MAX = 300, SHRINK_REUSED_STARTS_MAX = 2000 };
 struct rerun {
     struct scenario *scenario; /* owned */
     struct campaign_run *run;  /* holds a reference; NULL if out of memory */
-    int faults;
+    int fault_count;
     const char *prefix;       /* the text before the fault count */
     unsigned waivable_faults; /* the waivable faults that remain after shrinking */
 };
@@ -41,7 +41,7 @@ struct rerun {
 /* A `recover` in a scenario is a user requirement, so an assumed one is saved only if the failure
  * needs it. */
 static struct trace_header rerun_header(const struct trial *trial) {
-    struct trace_header header = plan_header(&trial->recorded, program_version);
+    struct trace_header header = plan_trace_header(&trial->recorded, program_version);
     if (header.programs.is_recover_assumed && trial->violation.property != PROPERTY_RECOVERY)
         header.programs.recover_us = 0;
 
@@ -52,7 +52,7 @@ static struct trace_header rerun_header(const struct trial *trial) {
 /* Programs get new processes, as they do in `run`. */
 static struct rerun rerun_execute(const struct failed_seed *self, const struct trial *trial) {
     const struct fault_plan *recorded = &trial->recorded;
-    struct rerun rerun = { trial_scenario(trial), .faults = plan_count_faults(recorded),
+    struct rerun rerun = { trial_to_scenario(trial), .fault_count = plan_count_faults(recorded),
                            .prefix = "with" };
     if (rerun.scenario == NULL)
         return rerun;
@@ -73,13 +73,13 @@ static bool has_same_failure(const struct failed_seed *self, const struct rerun 
     const struct campaign_run *run = rerun->run;
     return run != NULL && run->result.cause == CAUSE_VIOLATION &&
            !test_run_was_interrupted(&run->result) &&
-           run->result.failure[0].event.property == self->trial->violation.property;
+           run->result.failures[0].event.property == self->trial->violation.property;
 }
 
 /* A failure whose time depends on process reuse is not the seed's own failure. */
 static bool fails_at_same_time(const struct failed_seed *self, const struct rerun *rerun) {
     return has_same_failure(self, rerun) &&
-           rerun->run->result.failure[0].event.t_us == self->trial->violation.t_us;
+           rerun->run->result.failures[0].event.t_us == self->trial->violation.t_us;
 }
 
 /* Shrinks a copy of the failure, with the processes of `pool` unless that is NULL, and reruns the
@@ -94,7 +94,7 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
         return (struct rerun){ .run = NULL };
 
     const struct run_spec spec = {
-        .deadline_us = time_plus(clock_now_us(), self->request->time_us),
+        .deadline_us = time_plus(clock_now_us(), self->request->time_limit_us),
         .is_cancelled = pool != NULL ? pool_stopped_flag(pool) : NULL,
     };
     int starts =
@@ -114,25 +114,25 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     const bool is_cut_short = run_must_stop(&spec);
     struct rerun shrunk = rerun_execute(self, &scratch->trial);
     shrunk.prefix = is_cut_short ? "partly shrunk to" : "shrunk to";
-    for (int i = 0; i < shrunk.faults && self->plan->programs != NULL; i++)
+    for (int i = 0; i < shrunk.fault_count && self->plan->programs != NULL; i++)
         shrunk.waivable_faults |=
-            waiver_faults_of_command(&scratch->trial.recorded.fault[i].command);
+            waiver_faults_of_command(&scratch->trial.recorded.commands[i].command);
 
     free(scratch);
     return shrunk;
 }
 
 /* A protocol violation may occur only in a new process. */
-static bool may_reuse(const struct failed_seed *self) {
+static bool may_reuse_processes(const struct failed_seed *self) {
     return self->plan->programs != NULL &&
            self->trial->violation.property != PROPERTY_NODE_PROTOCOL &&
-           pool_blocker(self->pool) == BLOCKER_NONE;
+           pool_reuse_blocker(self->pool) == BLOCKER_NONE;
 }
 
-static struct rerun shrink_soundly(const struct failed_seed *self) {
-    if (may_reuse(self)) {
+static struct rerun shrink_and_confirm(const struct failed_seed *self) {
+    if (may_reuse_processes(self)) {
         struct rerun shrunk = shrink(self, self->pool);
-        if (may_reuse(self) && has_same_failure(self, &shrunk))
+        if (may_reuse_processes(self) && has_same_failure(self, &shrunk))
             return shrunk;
 
         rerun_free(&shrunk);
@@ -153,7 +153,7 @@ static struct entry *add_entry(const struct failed_seed *self, const struct camp
     if (entry == NULL)
         return NULL;
 
-    entry->name = results_copy(results, self->run->name);
+    entry->name = results_copy_string(results, self->run->name);
     entry->order =
         (struct run_order){ .position = TEST_SCENARIO_COUNT + self->run->order.position };
     results_add_lines(results, &notes, entry->notes);
@@ -161,22 +161,23 @@ static struct entry *add_entry(const struct failed_seed *self, const struct camp
 
     const bool is_permanent = self->request->permanent_faults == PERMANENT_YES &&
                               self->plan->options->has_permanent_faults;
-    test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, is_permanent ? "only" : NULL);
+    test_set_repeat_command(results, entry, SEARCH_RANDOM, entry->seed,
+                            is_permanent ? "only" : NULL);
     return entry;
 }
 
 static void report_rerun(const struct failed_seed *self, const struct rerun *rerun) {
     struct text note = text_local(RUN_LINE_BYTES);
-    if (rerun->faults == 0)
-        text_add(&note, "found without any fault");
+    if (rerun->fault_count == 0)
+        text_append(&note, "found without any fault");
     else
-        text_addf(&note, "found by random faults, %s %d fault%s", rerun->prefix, rerun->faults,
-                  plural((uint64_t)rerun->faults));
-    text_addf(&note, " on %d nodes", rerun->run->spec.header.elect.nodes);
+        text_appendf(&note, "found by random faults, %s %d fault%s", rerun->prefix,
+                     rerun->fault_count, plural((uint64_t)rerun->fault_count));
+    text_appendf(&note, " on %d nodes", rerun->run->spec.header.elect.nodes);
 
     struct entry *entry = add_entry(self, rerun->run, note.data);
     struct text advice = text_local(RUN_LINE_BYTES);
-    waiver_add_advice(rerun->waivable_faults, &advice);
+    waiver_append_advice(rerun->waivable_faults, &advice);
     if (entry != NULL)
         results_add_lines(&self->reporter->results, &entry->advice, advice.data);
 
@@ -189,7 +190,7 @@ static void report_shrunk(const struct failed_seed *self, const struct rerun *or
     if (!self->request->limits.hides_progress)
         waiting_set_headline("a run has failed; shrinking it", TIME_NEVER, "");
 
-    struct rerun shrunk = shrink_soundly(self);
+    struct rerun shrunk = shrink_and_confirm(self);
     waiting_clear_headline();
 
     report_rerun(self, has_same_failure(self, &shrunk) ? &shrunk : original);

@@ -28,7 +28,7 @@ enum {
     SETTLING_HOPS = 5, /* time for the first heartbeats to arrive */
 };
 
-enum profile_phase { PROFILE_ELECTION, PROFILE_SETTLING, PROFILE_FAILOVER, PROFILE_OVER };
+enum profile_phase { PROFILE_ELECTION, PROFILE_SETTLING, PROFILE_FAILOVER, PROFILE_DONE };
 
 struct profiler {
     struct program_profile *profile;
@@ -48,8 +48,8 @@ static void enter_phase(struct profiler *self, const struct session *session,
     self->events = self->steps = 0;
 }
 
-static void follow_election(struct profiler *self, const struct session *session,
-                            const struct event *event) {
+static void track_election(struct profiler *self, const struct session *session,
+                           const struct event *event) {
     const struct state *state = &session->monitor.state;
     struct program_profile *profile = self->profile;
 
@@ -68,13 +68,13 @@ static void follow_election(struct profiler *self, const struct session *session
 
 static void after_event(void *context, struct run *run, const struct event *event) {
     struct profiler *self = context;
-    if (self->phase == PROFILE_OVER)
+    if (self->phase == PROFILE_DONE)
         return;
 
     if (event->kind == EVENT_ERROR || ++self->events > EVENTS_MAX)
-        enter_phase(self, run_session(run), PROFILE_OVER);
+        enter_phase(self, run_session(run), PROFILE_DONE);
     else if (self->phase != PROFILE_SETTLING)
-        follow_election(self, run_session(run), event);
+        track_election(self, run_session(run), event);
 }
 
 static int64_t phase_end_us(const struct profiler *self, const struct trace_header *header) {
@@ -93,11 +93,11 @@ static void kill_leader(struct run *run) {
 }
 
 /* A run in which a program has failed is saved, so it must end as its scenario will. */
-static void finish(struct profiler *self, struct run *run) {
+static void finish_profile(struct profiler *self, struct run *run) {
     const struct session *session = run_session(run);
     self->profile->uses_storage = self->triggers.has_stored;
     self->profile->has_memory = lockstep_has_memory(session->engine.sim);
-    self->profile->survives = lockstep_survives(session->engine.sim);
+    self->profile->tolerance = lockstep_fault_tolerance(session->engine.sim);
 
     if (session->monitor.has_error)
         run_set_min_duration(run, self->start_us + 1);
@@ -116,8 +116,8 @@ static int64_t on_poll(void *context, struct run *run) {
     }
 
     const int64_t end_us = phase_end_us(self, &session->header);
-    if (self->phase == PROFILE_OVER || session->now_us >= end_us) {
-        finish(self, run);
+    if (self->phase == PROFILE_DONE || session->now_us >= end_us) {
+        finish_profile(self, run);
         return TIME_NEVER;
     }
 
@@ -132,9 +132,9 @@ struct trace_header profile_header(const struct plan_options *options) {
     small.nodes_max = small.nodes_min;
 
     struct fault_plan plan;
-    plan_draw(&plan, &small, PROFILE_SEED);
+    plan_generate(&plan, &small, PROFILE_SEED);
 
-    struct trace_header header = plan_header(&plan, program_version);
+    struct trace_header header = plan_trace_header(&plan, program_version);
     text_copy(header.scenario, sizeof header.scenario, "first-run");
     return header;
 }
@@ -145,6 +145,7 @@ void profile_measure(const struct run_spec *spec, struct program_profile *out,
     *out = (struct program_profile){ .failover_us =
                                          FAILOVER_HOPS_MIN * spec->header.elect.timers.hop_us };
 
-    run_execute(spec, &(struct run_observer){ &self, .after = after_event, .before_step = on_poll },
+    run_execute(spec,
+                &(struct run_observer){ &self, .after_event = after_event, .before_step = on_poll },
                 result);
 }

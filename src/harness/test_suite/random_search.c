@@ -48,23 +48,23 @@ struct seed_run {
 
 /* ---- totals ---- */
 
-static void raise_total(struct results *results, enum test_total total, int64_t us) {
-    results->total[total] = time_max(results->total[total], us);
+static void update_max_total(struct results *results, enum test_total total, int64_t us) {
+    results->totals[total] = time_max(results->totals[total], us);
 }
 
 static void count_run(struct results *results, const struct trial *trial,
                       const struct verdict *verdict) {
-    results->total[TOTAL_RANDOM_RUNS]++;
-    results->total[TOTAL_PERMANENT_FAULT_RUNS] += trial->recorded.has_permanent_faults;
-    results->total[TOTAL_TAKEOVER_RUNS] += set_count(trial->leaders) > 1;
-    results->total[TOTAL_FAULTS] += plan_count_faults(&trial->recorded);
-    results->total[TOTAL_SITUATIONS] |= (int64_t)trial->situations;
+    results->totals[TOTAL_RANDOM_RUNS]++;
+    results->totals[TOTAL_PERMANENT_FAULT_RUNS] += trial->recorded.has_permanent_faults;
+    results->totals[TOTAL_TAKEOVER_RUNS] += set_count(trial->leaders) > 1;
+    results->totals[TOTAL_FAULTS] += plan_count_faults(&trial->recorded);
+    results->totals[TOTAL_SITUATIONS] |= (int64_t)trial->situations;
 
-    raise_total(results, TOTAL_WORST_FAILOVER, verdict->summary.failover_us);
-    raise_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest_outage.length_us);
-    raise_total(results, TOTAL_WORST_SPLIT_BRAIN, verdict->summary.split_brain_us);
-    raise_total(results, TOTAL_WORST_STALE_LEADER, summary_stale_leader_us(&verdict->summary));
-    raise_total(results, TOTAL_WORST_RECOVERY, trial->recovered_us);
+    update_max_total(results, TOTAL_WORST_FAILOVER, verdict->summary.failover_us);
+    update_max_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest_outage.length_us);
+    update_max_total(results, TOTAL_WORST_SPLIT_BRAIN, verdict->summary.split_brain_us);
+    update_max_total(results, TOTAL_WORST_STALE_LEADER, summary_stale_leader_us(&verdict->summary));
+    update_max_total(results, TOTAL_WORST_RECOVERY, trial->recovery_us);
 
     results_add_checked(results, &verdict->unchecked);
 }
@@ -78,43 +78,44 @@ static void reset_totals(struct results *results) {
     };
 
     for (size_t i = 0; i < COUNT_OF(totals); i++)
-        results->total[totals[i]] = 0;
+        results->totals[totals[i]] = 0;
 }
 
 /* ---- the campaign of a series ---- */
 
-static bool may_reuse(const struct random_search *self) {
-    return self->reuses_processes && pool_blocker(self->pool) == BLOCKER_NONE;
+static bool may_reuse_processes(const struct random_search *self) {
+    return self->reuses_processes && pool_reuse_blocker(self->pool) == BLOCKER_NONE;
 }
 
-static bool must_start_over(const struct random_search *self) {
+static bool must_restart(const struct random_search *self) {
     return self->reuses_processes && pool_is_tainted(self->pool);
 }
 
 static bool is_needed(const struct campaign *campaign, const struct campaign_run *run) {
     const struct random_search *self = ((const struct seed_series *)campaign->context)->search;
     (void)run;
-    return self->failure == NULL && !must_start_over(self) &&
-           !test_is_over(&self->reporter->results);
+    return self->failure == NULL && !must_restart(self) && !test_is_over(&self->reporter->results);
 }
 
-static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     struct seed_series *series = campaign->context;
-    series->is_over = run->order.position >= campaign->count;
-    if (series->is_over || campaign->positions_started >= series->target ||
+    series->is_done = run->order.position >= campaign->count;
+    if (series->is_done || campaign->positions_started >= series->seeds_target ||
         !is_needed(campaign, run))
         return NEXT_NONE;
 
     struct seed_run *data = run->private_data;
     struct fault_plan *plan = &data->plan;
-    plan_draw(plan, &series->options, series->search->request->seeds.first + run->order.position);
-    data->uses_pool = may_reuse(series->search) && !programs_claim_determinism_check(plan->seed);
-    run->spec.header = plan_header(plan, program_version);
+    plan_generate(plan, &series->options,
+                  series->search->request->seeds.first + run->order.position);
+    data->uses_pool =
+        may_reuse_processes(series->search) && !programs_claim_determinism_check(plan->seed);
+    run->spec.header = plan_trace_header(plan, program_version);
     text_format(run->name, sizeof run->name, "seed %" PRIu64, plan->seed);
     return NEXT_RUN;
 }
 
-static void execute(const struct campaign *campaign, struct campaign_run *run) {
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     struct seed_run *data = run->private_data;
     (void)campaign;
     trial_execute(&data->trial, &data->plan, &run->spec, NULL, &run->result);
@@ -137,11 +138,11 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
 static void run_series(struct seed_series *series) {
     struct random_search *self = series->search;
     struct results *results = &self->reporter->results;
-    if (series->is_over || !is_needed(&series->campaign, NULL))
+    if (series->is_done || !is_needed(&series->campaign, NULL))
         return;
 
     struct campaign_limits limits = self->request->limits;
-    if (self->transient.target + self->permanent.target == 1)
+    if (self->transient.seeds_target + self->permanent.seeds_target == 1)
         limits.deadline_us = self->request->first_run_deadline_us;
 
     programs_launcher.pool = self->reuses_processes ? self->pool : NULL;
@@ -155,22 +156,22 @@ static void run_series(struct seed_series *series) {
 static void rewind_series(struct random_search *self, struct seed_series *out) {
     const struct test_request *request = self->request;
     out->search = self;
-    out->target = 0;
-    out->is_over = request->permanent_faults ==
+    out->seeds_target = 0;
+    out->is_done = request->permanent_faults ==
                    (out->options.has_permanent_faults ? PERMANENT_NO : PERMANENT_ONLY);
 
     const unsigned permanent_faults = SURVIVES(PARTITION) | SURVIVES(RESTART);
     if (out->options.has_permanent_faults &&
-        (out->options.profile.survives.waived & permanent_faults) == permanent_faults)
-        out->is_over = true;
+        (out->options.profile.tolerance.waived & permanent_faults) == permanent_faults)
+        out->is_done = true;
 
     out->campaign = (struct campaign){
         .context = out,
         .count = test_seed_count(request),
         .private_data_bytes = sizeof(struct seed_run),
-        .mode = request->limits.jobs == 1 ? CAMPAIGN_SEQUENTIAL : CAMPAIGN_THREADS,
-        .next = next,
-        .execute = execute,
+        .mode = request->limits.max_parallel_runs == 1 ? CAMPAIGN_SEQUENTIAL : CAMPAIGN_THREADS,
+        .next = next_run,
+        .execute = execute_run,
         .on_result = handle_result,
         .is_needed = is_needed,
     };
@@ -186,22 +187,22 @@ static void rewind_rounds(struct random_search *self) {
 
 static void run_round(struct random_search *self, int round) {
     if (round == 0) {
-        struct seed_series *first = self->transient.is_over ? &self->permanent : &self->transient;
+        struct seed_series *first = self->transient.is_done ? &self->permanent : &self->transient;
 
         /* The first seed runs alone, so that no other competes with it for a busy machine. */
-        first->target = 1;
+        first->seeds_target = 1;
         run_series(first);
 
-        first->target = FIRST_SEEDS;
+        first->seeds_target = FIRST_SEEDS;
         run_series(first);
         return;
     }
 
     const uint64_t seeds = self->is_memory_missing ? ROUND_SEEDS_WITHOUT_MEMORY : ROUND_SEEDS;
-    self->transient.target += seeds << time_min(round - 1, DOUBLINGS_MAX);
+    self->transient.seeds_target += seeds << time_min(round - 1, DOUBLINGS_MAX);
     run_series(&self->transient);
 
-    self->permanent.target = 1 + self->transient.target / SEEDS_PER_PERMANENT;
+    self->permanent.seeds_target = 1 + self->transient.seeds_target / SEEDS_PER_PERMANENT;
     run_series(&self->permanent);
 }
 
@@ -223,7 +224,7 @@ static bool report_failure(struct random_search *self, const struct campaign_run
         return false;
 
     count_run(&self->reporter->results, &data->trial, &run->result.verdict);
-    self->transient.campaign.remaining = self->permanent.campaign.remaining = 0;
+    self->transient.campaign.runs_remaining = self->permanent.campaign.runs_remaining = 0;
     return true;
 }
 
@@ -231,7 +232,7 @@ static bool report_failure(struct random_search *self, const struct campaign_run
 static void confirm_failure(struct random_search *self, const struct campaign_run *run) {
     if (((const struct seed_run *)run->private_data)->uses_pool) {
         pool_probe_idle(self->pool);
-        if (must_start_over(self))
+        if (must_restart(self))
             return;
     }
 
@@ -245,7 +246,8 @@ static uint64_t first_seed(const struct test_request *request) {
 
 /* Repeats all rounds with new processes.  If they find no failure, tries `suspect`, a run that
  * failed with reused processes, unless it is NULL. */
-static void start_over(struct random_search *self, const struct campaign_run *suspect) {
+static void restart_with_new_processes(struct random_search *self,
+                                       const struct campaign_run *suspect) {
     self->reuses_processes = false;
     programs_end_determinism_check(first_seed(self->request));
     reset_totals(&self->reporter->results);
@@ -262,11 +264,11 @@ bool random_search_run_round(struct random_search *self) {
     struct campaign_run *failure = run_pending_rounds(self);
     if (failure != NULL)
         confirm_failure(self, failure);
-    if (must_start_over(self) && !test_is_over(&self->reporter->results))
-        start_over(self, failure);
+    if (must_restart(self) && !test_is_over(&self->reporter->results))
+        restart_with_new_processes(self, failure);
 
     campaign_run_release(failure);
-    return !self->transient.is_over || !self->permanent.is_over;
+    return !self->transient.is_done || !self->permanent.is_done;
 }
 
 /* ---- profiling ---- */
@@ -295,7 +297,7 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
                               ? run_entry_add(results, run, RANDOM_GROUP)
                               : NULL;
     if (entry != NULL && has_failed) {
-        test_add_repeat(results, entry, SEARCH_RANDOM, self->request->seeds.first, NULL);
+        test_set_repeat_command(results, entry, SEARCH_RANDOM, self->request->seeds.first, NULL);
         reporter_add(self->reporter, entry, run);
     }
 
@@ -303,16 +305,16 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
 }
 
 /* Notes the opt-in faults that the program has neither claimed nor waived. */
-static void note_unclaimed(struct results *results, struct fault_tolerance survives) {
+static void note_unclaimed_faults(struct results *results, struct fault_tolerance survives) {
     const unsigned faults = fault_tolerance_exemptions(survives) & ~(unsigned)survives.waived;
     struct text note = text_local(RUN_LINE_BYTES);
     if (faults == 0)
         return;
 
-    waiver_add_faults(faults, &note);
-    text_add(&note, ": if the program should survive that, add ");
-    waiver_add_json_field(faults, "", &note);
-    text_add(&note, " to `init_ok`");
+    waiver_append_faults(faults, &note);
+    text_append(&note, ": if the program should survive that, add ");
+    waiver_append_json_field(faults, "", &note);
+    text_append(&note, " to `init_ok`");
     results_add_lines(results, &results->notes, note.data);
 }
 
@@ -327,7 +329,7 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
     options->timers.hop_us = request->spec.header.elect.timers.hop_us;
 
     measure_profile(self, options);
-    self->reporter->results.total[TOTAL_WAIVED] = options->profile.survives.waived;
+    self->reporter->results.totals[TOTAL_WAIVED] = options->profile.tolerance.waived;
 }
 
 static void note_coverage_gaps(const struct test_request *request,
@@ -340,7 +342,7 @@ static void note_coverage_gaps(const struct test_request *request,
         results_add_lines(results, &results->notes,
                           text_temp("a leader sooner than %s after the last fault: use --recover",
                                     compact_duration(TEST_RECOVER_US).data));
-    note_unclaimed(results, options->profile.survives);
+    note_unclaimed_faults(results, options->profile.tolerance);
 }
 
 /* ---- the search ---- */
@@ -354,14 +356,14 @@ static struct plan_options options_of(const struct test_request *request) {
         .timers = request->settings->timers,
         .max_downtime_us = request->settings->max_downtime_us,
         .recover_us = request->settings->programs.recover_us,
-        .faults_us = request->faults_us,
+        .fault_phase_us = request->fault_phase_us,
         .messages = request->messages,
         .message_count = request->message_count,
     };
 }
 
 static void prepare_totals(const struct random_search *self, const struct plan_options *options) {
-    int64_t *total = self->reporter->results.total;
+    int64_t *total = self->reporter->results.totals;
     total[TOTAL_RANDOM_RUNS_REQUIRED] = self->request->has_seeds ? 0 : TEST_RUNS_MIN;
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
@@ -370,7 +372,7 @@ static void prepare_totals(const struct random_search *self, const struct plan_o
     }
 }
 
-void random_search_only_profile(struct random_search *self) {
+void random_search_profile_only(struct random_search *self) {
     struct plan_options options = options_of(self->request);
     if (self->request->spec.header.subject->runs_command)
         prepare_programs(self, &options);
@@ -400,7 +402,7 @@ void random_search_begin(struct random_search *self) {
     programs_end_determinism_check(first_seed(request));
 }
 
-static void note_obstacle(struct results *results, enum reuse_blocker obstacle) {
+static void note_reuse_blocker(struct results *results, enum reuse_blocker blocker) {
     static const char *const note[] = {
         [BLOCKER_NONE] = "",
         [BLOCKER_LEAKED_STATE] =
@@ -409,7 +411,7 @@ static void note_obstacle(struct results *results, enum reuse_blocker obstacle) 
             "more runs: processes could not be reused; use `store`, not files in $NODE_DIR",
     };
 
-    results_add_lines(results, &results->notes, note[obstacle]);
+    results_add_lines(results, &results->notes, note[blocker]);
 }
 
 void random_search_end(struct random_search *self) {
@@ -421,6 +423,6 @@ void random_search_end(struct random_search *self) {
     results_add_campaign(&self->reporter->results, &self->permanent.campaign);
 
     if (self->pool != NULL)
-        note_obstacle(&self->reporter->results, pool_blocker(self->pool));
+        note_reuse_blocker(&self->reporter->results, pool_reuse_blocker(self->pool));
     pool_close(self->pool);
 }

@@ -14,8 +14,8 @@ struct seed_series {
     struct random_search *search;
     struct plan_options options;
     struct campaign campaign;
-    uint64_t target; /* seeds of this shard to run by the end of the round */
-    bool is_over;    /* no seed is left, or the series is disabled */
+    uint64_t seeds_target; /* seeds of this shard to run by the end of the round */
+    bool is_done;          /* no seed is left, or the series is disabled */
 };
 
 /* Set `request` and `reporter`, and zero the rest.  Do not copy or move it afterwards. */
@@ -23,7 +23,7 @@ struct random_search {
     const struct test_request *request;
     struct reporter *reporter;
 
-    struct programs programs;
+    struct program_config programs;
     struct seed_series transient, permanent;
     int rounds_target, rounds_done;
     bool is_memory_missing; /* the program does not report `memory` */
@@ -37,7 +37,7 @@ struct random_search {
 void random_search_begin(struct random_search *self);
 
 /* Only profiles the program, so that the results list its waived faults.  Replaces the search. */
-void random_search_only_profile(struct random_search *self);
+void random_search_profile_only(struct random_search *self);
 
 /* Runs another round of seeds, longer than the last.  Returns false if no seed is left. */
 bool random_search_run_round(struct random_search *self);

@@ -30,7 +30,7 @@ static const char *const names[TEST_SCENARIO_COUNT] = {
 /* ---- adapting a scenario ---- */
 
 /* Replaces an optional requirement by a wait, and gives any other expectation at least limit_us. */
-static void relax(struct scenario_line *line, int64_t limit_us) {
+static void relax_expectation(struct scenario_line *line, int64_t limit_us) {
     struct condition *condition = &line->statement.condition;
     if (line->statement.kind != STATEMENT_EXPECT)
         return;
@@ -70,23 +70,23 @@ static bool remove_waived_faults(struct scenario *scenario, unsigned waived) {
 static const char *adapt_scenario(const struct test_request *request, struct scenario *scenario,
                                   struct trace_header *out) {
     struct settings settings = *request->settings;
-    settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
+    settings.specified_mask |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
     settings.engine = ENGINE_SIM;
     settings.seed = request->seeds.first;
 
     settings.nodes = (uint8_t)time_max((int64_t)request->nodes.first, TEST_DEFAULT_NODES);
-    if (settings_have(&scenario->header, SETTING_NODES))
-        settings.nodes = scenario->header.nodes;
+    if (settings_have(&scenario->settings, SETTING_NODES))
+        settings.nodes = scenario->settings.nodes;
 
     struct diagnostics diagnostics;
     if (!set_is_empty(settings.programs.voters))
         return "every node would have to vote";
     if (settings.nodes < request->nodes.first || settings.nodes > request->nodes.last)
         return "a different number of nodes is needed";
-    if (!setup_header(&settings, scenario, NULL, out, &diagnostics))
+    if (!setup_build_header(&settings, scenario, NULL, out, &diagnostics))
         return "different timers are needed";
 
-    scenario_use_real_times(scenario, &out->elect.timers);
+    scenario_resolve_durations(scenario, &out->elect.timers);
     if (out->subject->has_known_rules)
         return out->elect.policy == QUORUM_NONE && scenario->intended_for[0] != '\0'
                    ? "a quorum is needed"
@@ -94,13 +94,13 @@ static const char *adapt_scenario(const struct test_request *request, struct sce
 
     scenario->extra_count = 0;
     for (int i = 0; i < scenario->count; i++)
-        relax(&scenario->line[i], test_recover_us(request));
+        relax_expectation(&scenario->line[i], test_recover_us(request));
     return NULL;
 }
 
 /* ---- the campaign ---- */
 
-static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     struct scenario_search *self = campaign->context;
     struct results *results = &self->reporter->results;
     if (run->order.position >= campaign->count || test_is_over(results))
@@ -116,16 +116,16 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     }
 
     text_copy(run->name, sizeof run->name, name);
-    run->spec = (struct run_spec){ self->request->spec.header, self->scenario, .source = name,
+    run->spec = (struct run_spec){ self->request->spec.header, self->scenario, .source_name = name,
                                    .observes_last_fault = true, .collects_details = true };
     self->skip_reason = adapt_scenario(self->request, self->scenario, &run->spec.header);
-    if (!remove_waived_faults(self->scenario, (unsigned)results->total[TOTAL_WAIVED]))
+    if (!remove_waived_faults(self->scenario, (unsigned)results->totals[TOTAL_WAIVED]))
         self->skip_reason = "a waived fault is needed";
     run->is_recorded = run->spec.header.subject->runs_command;
     return NEXT_RUN;
 }
 
-static void execute(const struct campaign *campaign, struct campaign_run *run) {
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     const struct scenario_search *self = campaign->context;
 
     if (self->skip_reason == NULL)
@@ -134,7 +134,8 @@ static void execute(const struct campaign *campaign, struct campaign_run *run) {
         run->result.has_started = true; /* otherwise the campaign would abort */
 }
 
-static void skip(struct results *results, const struct campaign_run *run, const char *reason) {
+static void add_skipped_entry(struct results *results, const struct campaign_run *run,
+                              const char *reason) {
     struct entry *entry = results_add(results, run->name, SCENARIOS_GROUP);
     if (entry == NULL)
         return;
@@ -151,8 +152,9 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
         return;
 
     if (self->skip_reason != NULL || run->result.cause == CAUSE_UNEXECUTABLE) {
-        skip(results, run,
-             self->skip_reason != NULL ? self->skip_reason : "a fault had no target node");
+        add_skipped_entry(results, run,
+                          self->skip_reason != NULL ? self->skip_reason
+                                                    : "a fault had no target node");
         return;
     }
 
@@ -160,9 +162,9 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     if (entry == NULL)
         return;
 
-    const bool has_failed = entry->exit == EXIT_VIOLATED;
+    const bool has_failed = entry->exit_code == EXIT_VIOLATED;
     if (has_failed)
-        test_add_repeat(results, entry, SEARCH_SCENARIOS, entry->seed, NULL);
+        test_set_repeat_command(results, entry, SEARCH_SCENARIOS, entry->seed, NULL);
 
     reporter_add(self->reporter, entry,
                  has_failed || self->reporter->request.save_path != NULL ? run : NULL);
@@ -173,8 +175,8 @@ void scenario_search_run(struct scenario_search *self, uint64_t count) {
     struct campaign *campaign = &self->campaign;
     campaign->context = self;
     campaign->count = count;
-    campaign->next = next;
-    campaign->execute = execute;
+    campaign->next = next_run;
+    campaign->execute = execute_run;
     campaign->on_result = handle_result;
 
     campaign_execute(campaign, &self->request->limits);
@@ -187,10 +189,10 @@ void scenario_search_end(const struct scenario_search *self) {
     struct campaign campaign = self->campaign;
 
     /* With unlimited seeds, the number of random runs decides whether the time was sufficient. */
-    if (campaign.remaining > 0 && !self->request->has_seeds &&
+    if (campaign.runs_remaining > 0 && !self->request->has_seeds &&
         test_has_search(self->request, SEARCH_RANDOM)) {
         results_add_lines(results, &results->notes, "some scenarios: the test ended before them");
-        campaign.remaining = 0;
+        campaign.runs_remaining = 0;
     }
 
     results_add_campaign(results, &campaign);

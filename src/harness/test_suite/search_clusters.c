@@ -39,7 +39,7 @@ enum {
 
 /* The private data of a run. */
 struct cluster_run {
-    enum { FOR_SEED, FOR_SHRINKING, FOR_REPEAT } purpose;
+    enum { PURPOSE_SEED, PURPOSE_SHRINK, PURPOSE_REPEAT } purpose;
     struct item_set subset;
     struct cluster_trial trial;
 };
@@ -67,10 +67,10 @@ static const struct cluster_trial *trial_of(const struct campaign_run *run) {
 
 /* ---- choosing runs ---- */
 
-static bool is_possible(struct cluster_search *self, const struct schedule *schedule) {
+static bool is_schedule_supported(struct cluster_search *self, const struct schedule *schedule) {
     struct trace_header header = self->request->spec.header;
     cluster_trial_prepare(schedule, &header);
-    schedule_scenario(schedule, &header, &self->scenario);
+    schedule_to_scenario(schedule, &header, &self->scenario);
 
     const struct scenario_line *line;
     struct statement_error error;
@@ -81,20 +81,20 @@ static bool is_possible(struct cluster_search *self, const struct schedule *sche
 
 /* Keeps only the faults that the subject and the machine support. */
 static void init_generator(struct cluster_search *self) {
-    self->generator = schedule_generator_for(&self->request->spec.header);
-    for (int index = 0; index < self->generator.count; index++) {
+    self->generator = schedule_generator_for_run(&self->request->spec.header);
+    for (int index = 0; index < self->generator.template_count; index++) {
         uint16_t *targets = &self->generator.targets[index];
         const struct scheduled_fault fault = { .definition = self->generator.templates[index],
                                                .target = (enum fault_target)__builtin_ctz(*targets),
                                                .link = { 0, 1 } };
 
-        if (!is_possible(self, &(struct schedule){ 1, { fault } }))
+        if (!is_schedule_supported(self, &(struct schedule){ 1, { fault } }))
             *targets = 0;
     }
 }
 
-static void plan(const struct cluster_search *self, uint64_t seed, const struct schedule *schedule,
-                 struct campaign_run *run) {
+static void plan_run(const struct cluster_search *self, uint64_t seed,
+                     const struct schedule *schedule, struct campaign_run *run) {
     struct cluster_run *data = run->private_data;
     data->trial.schedule = *schedule;
     text_format(run->name, sizeof run->name, "seed %" PRIu64, seed);
@@ -112,8 +112,8 @@ static bool choose_subset(struct cluster_search *self, struct cluster_run *data)
     if (!self->request->should_shrink || !self->first_failure->result.has_started)
         return false;
 
-    data->purpose = shrinker_is_done(&self->shrinker) ? FOR_REPEAT : FOR_SHRINKING;
-    if (data->purpose == FOR_SHRINKING)
+    data->purpose = shrinker_is_done(&self->shrinker) ? PURPOSE_REPEAT : PURPOSE_SHRINK;
+    if (data->purpose == PURPOSE_SHRINK)
         return shrinker_next(&self->shrinker, &data->subset);
     if (self->repeats_started == REPEATS)
         return false;
@@ -131,11 +131,11 @@ static enum campaign_next next_subset(struct cluster_search *self, struct campai
     const struct schedule subset =
         schedule_select(&trial_of(self->first_failure)->schedule, (unsigned)data->subset.bits[0]);
     run->order = self->first_failure->order;
-    plan(self, self->first_failure->spec.header.seed, &subset, run);
+    plan_run(self, self->first_failure->spec.header.seed, &subset, run);
     return NEXT_EXTRA;
 }
 
-static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     struct cluster_search *self = campaign->context;
     if (self->first_failure != NULL)
         return next_subset(self, run);
@@ -144,19 +144,19 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
 
     const uint64_t seed = self->request->seeds.first + run->order.position;
     const struct schedule schedule = schedule_generate(&self->generator, seed);
-    plan(self, seed, &schedule, run);
+    plan_run(self, seed, &schedule, run);
     return NEXT_RUN;
 }
 
 static bool is_needed(const struct campaign *campaign, const struct campaign_run *run) {
     const struct cluster_search *self = campaign->context;
     const struct cluster_run *data = run->private_data;
-    if (data->purpose == FOR_SEED)
+    if (data->purpose == PURPOSE_SEED)
         return self->first_failure == NULL || run->has_worker;
-    return data->purpose == FOR_REPEAT || shrinker_can_improve(&self->shrinker, data->subset);
+    return data->purpose == PURPOSE_REPEAT || shrinker_can_improve(&self->shrinker, data->subset);
 }
 
-static void execute(const struct campaign *campaign, struct campaign_run *run) {
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     struct cluster_run *data = run->private_data;
     (void)campaign;
     cluster_trial_execute(&data->trial, &run->spec, &run->result);
@@ -168,18 +168,18 @@ static void execute(const struct campaign *campaign, struct campaign_run *run) {
 static const char *reason_of(struct results *results, const struct campaign_run *run) {
     const bool is_late =
         run->result.cause == CAUSE_EXPECTATION ||
-        (run->result.property == PROPERTY_RECOVERY && trial_of(run)->has_reached_last_step);
+        (run->result.property == PROPERTY_RECOVERY && trial_of(run)->has_reached_final_crash);
     if (!is_late || run->result.leader_wait_timed_out)
-        return results_copy(results, verdict_reason(&run->result.verdict, NULL).data);
+        return results_copy_string(results, verdict_reason(&run->result.verdict, NULL).data);
 
-    return trial_of(run)->has_reached_last_step
+    return trial_of(run)->has_reached_final_crash
                ? "no other node took over after a crash of the leader"
                : "the cluster did not recover in time";
 }
 
 static void submit_entry(struct cluster_search *self, struct entry *entry,
                          struct campaign_run *run) {
-    schedule_scenario(&trial_of(run)->schedule, &run->spec.header, &self->scenario);
+    schedule_to_scenario(&trial_of(run)->schedule, &run->spec.header, &self->scenario);
     entry->scenario = &self->scenario;
     reporter_add(self->reporter, entry, run);
     entry->scenario = NULL;
@@ -191,22 +191,23 @@ static void describe_finding(const struct cluster_search *self, struct text *out
     const bool is_shrunk = shrinker_is_done(&self->shrinker) && !self->has_inconclusive_subset;
 
     if (schedule->count == 0)
-        text_add(out, "it needs none of the random faults");
+        text_append(out, "it needs none of the random faults");
     else
-        text_addf(out, "found with %d random fault%s", found_count, plural((uint64_t)found_count));
+        text_appendf(out, "found with %d random fault%s", found_count,
+                     plural((uint64_t)found_count));
     if (schedule->count > 0 && schedule->count < found_count)
-        text_addf(out, ", shrunk to %d", schedule->count);
+        text_appendf(out, ", shrunk to %d", schedule->count);
     if (schedule->count > 1 && !is_shrunk)
-        text_add(out, ", which may not all be needed");
+        text_append(out, ", which may not all be needed");
 
-    text_add(out, schedule->count > 0 ? ": " : "");
+    text_append(out, schedule->count > 0 ? ": " : "");
     schedule_describe(schedule, &self->best_failure->spec.header, out);
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
 
     if (self->repeats_checked > 0)
-        text_addf(out, "it recurred in %d of %d run%s (real time is not deterministic)\n",
-                  self->recurrences, self->repeats_checked,
-                  plural((uint64_t)self->repeats_checked));
+        text_appendf(out, "it recurred in %d of %d run%s (real time is not deterministic)\n",
+                     self->recurrences, self->repeats_checked,
+                     plural((uint64_t)self->repeats_checked));
 }
 
 static void report_failure(struct cluster_search *self) {
@@ -217,12 +218,12 @@ static void report_failure(struct cluster_search *self) {
 
     struct text notes = text_local(NOTES_BYTES);
     describe_finding(self, &notes);
-    text_add(&notes, entry->notes);
-    text_add(&notes, self->other_failures);
+    text_append(&notes, entry->notes);
+    text_append(&notes, self->other_failures);
 
-    entry->notes = results_copy(results, notes.data);
+    entry->notes = results_copy_string(results, notes.data);
     entry->reason = reason_of(results, self->best_failure);
-    test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, NULL);
+    test_set_repeat_command(results, entry, SEARCH_RANDOM, entry->seed, NULL);
     submit_entry(self, entry, self->best_failure);
 }
 
@@ -232,7 +233,7 @@ static void report_other(struct cluster_search *self, struct campaign_run *run) 
     const struct reporter_request *output = &self->reporter->request;
     const bool is_error = run->result.cause == CAUSE_ERROR;
     const bool has_files =
-        output->save_path != NULL || (output->trace != NULL && results->count == 0);
+        output->save_path != NULL || (output->trace_path != NULL && results->count == 0);
     if (is_error ? results_worst_exit(results) != EXIT_PASS : !has_files)
         return;
 
@@ -240,7 +241,7 @@ static void report_other(struct cluster_search *self, struct campaign_run *run) 
     if (entry == NULL)
         return;
 
-    entry->is_skipped = !is_error && entry->exit != EXIT_PASS;
+    entry->is_skipped = !is_error && entry->exit_code != EXIT_PASS;
     submit_entry(self, entry, run);
 }
 
@@ -248,7 +249,7 @@ static void report_other(struct cluster_search *self, struct campaign_run *run) 
 
 static void handle_failure(struct cluster_search *self, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
-    results->total[TOTAL_CLUSTERS_FAILED]++;
+    results->totals[TOTAL_CLUSTERS_FAILED]++;
     if (self->first_failure != NULL) {
         results_add_lines(results, &self->other_failures,
                           text_temp("%s failed, too: %s", run->name, reason_of(results, run)));
@@ -257,10 +258,10 @@ static void handle_failure(struct cluster_search *self, struct campaign_run *run
 
     const struct cluster_trial *trial = trial_of(run);
     const struct shrink_task task = {
-        .count = trial->schedule.count,
-        .guess = { { schedule_last_episode(&trial->schedule) } },
-        .tries = TRIES_PER_SUBSET,
-        .tries_empty = trial->has_reached_last_step, /* the last step is itself a fault */
+        .item_count = trial->schedule.count,
+        .guess = { { schedule_last_episode_mask(&trial->schedule) } },
+        .passes_required = TRIES_PER_SUBSET,
+        .tries_empty = trial->has_reached_final_crash, /* the last step is itself a fault */
     };
 
     self->first_failure = campaign_run_retain(run);
@@ -272,14 +273,14 @@ static void handle_failure(struct cluster_search *self, struct campaign_run *run
 static void count_inconclusive(struct results *results, const struct campaign_run *run) {
     const struct run_result *result = &run->result;
     if (result->cause == CAUSE_UNEXECUTABLE) {
-        results->total[TOTAL_CLUSTERS_UNEXECUTABLE]++;
+        results->totals[TOTAL_CLUSTERS_UNEXECUTABLE]++;
         return;
     }
 
     const bool is_overloaded = result->cause == CAUSE_BUSY_MACHINE && result->has_started;
     const enum test_total total =
         is_overloaded ? TOTAL_CLUSTERS_OVERLOADED : TOTAL_CLUSTERS_INCONCLUSIVE;
-    if (results->total[total]++ == 0 && result->err == ERR_NONE)
+    if (results->totals[total]++ == 0 && result->err == ERR_NONE)
         results_add_lines(results, &results->notes,
                           text_temp("%s had no verdict: %s", run->name,
                                     verdict_reason(&result->verdict, NULL).data));
@@ -288,15 +289,15 @@ static void count_inconclusive(struct results *results, const struct campaign_ru
 /* Counts the anomalies of a run, so that they are reported even if it passes. */
 static void count_anomalies(int64_t *total, const struct run_result *result) {
     const struct system_state *system = system_state(&result->details);
-    total[TOTAL_CLUSTERS_REPEATING] += system->writes.repeated > 0;
-    total[TOTAL_CLUSTERS_RESTARTING] += system->writes.client_restarts > 0;
+    total[TOTAL_CLUSTERS_WITH_REPEATED_WRITES] += system->writes.repeated > 0;
+    total[TOTAL_CLUSTERS_WITH_CLIENT_RESTARTS] += system->writes.client_restarts > 0;
     total[TOTAL_WORST_STALE_LEADER] = time_max(total[TOTAL_WORST_STALE_LEADER],
                                                summary_stale_leader_us(&result->verdict.summary));
 
-    total[TOTAL_STORES_LOSING] += result->verdict.store.lost_writes > 0;
-    total[TOTAL_STORES_SPLIT] += result->verdict.store.split_brain_us > 0;
+    total[TOTAL_STORES_WITH_LOST_WRITES] += result->verdict.store.lost_writes > 0;
+    total[TOTAL_STORES_WITH_SPLIT_BRAIN] += result->verdict.store.split_brain_us > 0;
 
-    total[TOTAL_APPS_EXITING] += system->app.exits > 0;
+    total[TOTAL_APPS_WITH_EXITS] += system->app.exit_count > 0;
     total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], system->app.worst.length_us);
 }
 
@@ -313,10 +314,10 @@ static void note_unchecked_jobs(struct results *results, const struct run_result
 static void handle_seed(struct cluster_search *self, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
     const struct verdict *verdict = &run->result.verdict;
-    results->total[TOTAL_CLUSTER_RUNS]++;
-    results->total[TOTAL_FAULTS] += trial_of(run)->schedule.count;
+    results->totals[TOTAL_CLUSTER_RUNS]++;
+    results->totals[TOTAL_FAULTS] += trial_of(run)->schedule.count;
     run_entry_add_setup(results, run);
-    count_anomalies(results->total, &run->result);
+    count_anomalies(results->totals, &run->result);
     if (run->result.has_started)
         results_add_checked(results, &verdict->unchecked);
 
@@ -326,8 +327,8 @@ static void handle_seed(struct cluster_search *self, struct campaign_run *run) {
     }
 
     if (verdict->exit == EXIT_PASS) {
-        results->total[TOTAL_CLUSTERS_PASSED]++;
-        results->total[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
+        results->totals[TOTAL_CLUSTERS_PASSED]++;
+        results->totals[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
         note_unchecked_jobs(results, &run->result);
     } else {
         count_inconclusive(results, run);
@@ -349,7 +350,7 @@ static bool has_same_failure(const struct run_result *result, const struct run_r
         return false;
 
     for (int i = 0; i < result->failure_count && i < RUN_FAILURES_MAX; i++) {
-        const struct run_failure *failure = &result->failure[i];
+        const struct run_failure *failure = &result->failures[i];
         if (failure->cause == CAUSE_VIOLATION && failure->event.property == found->property)
             return true;
     }
@@ -394,9 +395,9 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     if (run->result.cause == CAUSE_INTERRUPTED)
         return;
 
-    if (data->purpose == FOR_SEED)
+    if (data->purpose == PURPOSE_SEED)
         handle_seed(self, run);
-    else if (data->purpose == FOR_SHRINKING)
+    else if (data->purpose == PURPOSE_SHRINK)
         handle_subset(self, run);
     else if (campaign->ending == ENDING_COMPLETE)
         handle_repeat(self, run);
@@ -413,15 +414,15 @@ static void run_campaign(struct cluster_search *self) {
         .mode = CAMPAIGN_WORKERS,
         .accepts_any_order = true,
         .plans_lazily = true,
-        .next = next,
+        .next = next_run,
         .is_needed = is_needed,
-        .execute = execute,
+        .execute = execute_run,
         .on_result = handle_result,
     };
 
     campaign_execute(&campaign, &request->limits);
     if (self->first_failure != NULL) {
-        campaign.remaining = 0;
+        campaign.runs_remaining = 0;
         report_failure(self);
     }
 
@@ -430,8 +431,8 @@ static void run_campaign(struct cluster_search *self) {
     campaign_run_release(self->best_failure);
 }
 
-void search_clusters(const struct test_request *request, struct reporter *reporter) {
-    reporter->results.total[TOTAL_CLUSTERS_NEEDED] = request->has_seeds ? 1 : PASSES_MIN;
+void search_clusters_run(const struct test_request *request, struct reporter *reporter) {
+    reporter->results.totals[TOTAL_CLUSTERS_NEEDED] = request->has_seeds ? 1 : PASSES_MIN;
     struct cluster_search *self = calloc(1, sizeof *self);
     if (self == NULL) {
         reporter->results.is_out_of_memory = true;
@@ -448,54 +449,54 @@ void search_clusters(const struct test_request *request, struct reporter *report
 
 /* ---- reporting totals ---- */
 
-static void add_count(int64_t count, const char *description, struct text *out) {
+static void append_count(int64_t count, const char *description, struct text *out) {
     if (count > 0)
-        text_addf(out, "; %" PRId64 " %s", count, description);
+        text_appendf(out, "; %" PRId64 " %s", count, description);
 }
 
 void search_clusters_describe(const struct results *results, struct text *out) {
-    const int64_t *total = results->total;
+    const int64_t *total = results->totals;
     const uint64_t runs = (uint64_t)total[TOTAL_CLUSTER_RUNS],
                    faults = (uint64_t)total[TOTAL_FAULTS];
     if (runs == 0)
         return;
 
-    text_addf(out, "%" PRIu64 " run%s in real time with %" PRIu64 " fault%s", runs, plural(runs),
-              faults, plural(faults));
-    add_count(total[TOTAL_CLUSTERS_FAILED], "failed", out);
-    add_count(total[TOTAL_CLUSTERS_NOT_REJOINED], "passed although a node did not rejoin", out);
-    add_count(total[TOTAL_CLUSTERS_REPEATING], "applied a write more than once", out);
-    add_count(total[TOTAL_CLUSTERS_RESTARTING], "had to restart a client", out);
-    add_count(total[TOTAL_STORES_LOSING], "lost writes in the store", out);
-    add_count(total[TOTAL_STORES_SPLIT], "had a split brain in the store", out);
-    add_count(total[TOTAL_APPS_EXITING], "had to restart your application", out);
-    add_count(total[TOTAL_CLUSTERS_UNEXECUTABLE], "had a fault without a target node", out);
-    add_count(total[TOTAL_CLUSTERS_OVERLOADED], "missed a limit on a busy machine", out);
-    add_count(total[TOTAL_CLUSTERS_INCONCLUSIVE], "had no verdict", out);
+    text_appendf(out, "%" PRIu64 " run%s in real time with %" PRIu64 " fault%s", runs, plural(runs),
+                 faults, plural(faults));
+    append_count(total[TOTAL_CLUSTERS_FAILED], "failed", out);
+    append_count(total[TOTAL_CLUSTERS_NOT_REJOINED], "passed although a node did not rejoin", out);
+    append_count(total[TOTAL_CLUSTERS_WITH_REPEATED_WRITES], "applied a write more than once", out);
+    append_count(total[TOTAL_CLUSTERS_WITH_CLIENT_RESTARTS], "had to restart a client", out);
+    append_count(total[TOTAL_STORES_WITH_LOST_WRITES], "lost writes in the store", out);
+    append_count(total[TOTAL_STORES_WITH_SPLIT_BRAIN], "had a split brain in the store", out);
+    append_count(total[TOTAL_APPS_WITH_EXITS], "had to restart your application", out);
+    append_count(total[TOTAL_CLUSTERS_UNEXECUTABLE], "had a fault without a target node", out);
+    append_count(total[TOTAL_CLUSTERS_OVERLOADED], "missed a limit on a busy machine", out);
+    append_count(total[TOTAL_CLUSTERS_INCONCLUSIVE], "had no verdict", out);
 
     if (total[TOTAL_APP_OUTAGE_US] > 0)
-        text_addf(out, "; the longest outage of your application took %s",
-                  summary_time(total[TOTAL_APP_OUTAGE_US]).data);
+        text_appendf(out, "; the longest outage of your application took %s",
+                     summary_time(total[TOTAL_APP_OUTAGE_US]).data);
 }
 
 int search_clusters_conclude(const struct results *results, struct text *reason) {
-    const int64_t *total = results->total;
+    const int64_t *total = results->totals;
     const int64_t passed = total[TOTAL_CLUSTERS_PASSED];
     if (total[TOTAL_CLUSTERS_NEEDED] == 0)
         return EXIT_PASS;
 
     if (total[TOTAL_CLUSTERS_OVERLOADED] > 0)
-        text_add(reason, "a run has missed a limit, but a busy machine can explain that");
+        text_append(reason, "a run has missed a limit, but a busy machine can explain that");
     else if (passed == 0)
-        text_add(reason, "no run reached a verdict");
+        text_append(reason, "no run reached a verdict");
     else if (passed < total[TOTAL_CLUSTERS_NEEDED] || passed <= total[TOTAL_CLUSTERS_INCONCLUSIVE])
-        text_addf(reason, "only %" PRId64 " run%s reached a verdict", passed,
-                  plural((uint64_t)passed));
+        text_appendf(reason, "only %" PRId64 " run%s reached a verdict", passed,
+                     plural((uint64_t)passed));
     else
         return EXIT_PASS;
 
     if (passed == total[TOTAL_CLUSTER_RUNS] && total[TOTAL_CLUSTERS_NEEDED] == PASSES_MIN &&
         results_are_complete(results))
-        text_add(reason, "; use a longer --time");
+        text_append(reason, "; use a longer --time");
     return EXIT_INCONCLUSIVE;
 }

@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 
 /* Runs random fault schedules until one fails, or the seeds or the time are used up. */
-void search_clusters(const struct test_request *request, struct reporter *reporter);
+void search_clusters_run(const struct test_request *request, struct reporter *reporter);
 
 /* Writes the coverage in one line, or nothing if there was no run. */
 void search_clusters_describe(const struct results *results, struct text *out);

@@ -50,7 +50,7 @@ static bool is_only_search(const struct test_request *request) {
     return request->searches == 1u << SEARCH_MODEL;
 }
 
-struct number_range search_model_nodes(const struct test_request *request) {
+struct number_range search_model_cluster_sizes(const struct test_request *request) {
     struct number_range nodes = request->nodes;
     if (is_only_search(request) && request->has_nodes)
         return nodes;
@@ -64,24 +64,26 @@ struct number_range search_model_nodes(const struct test_request *request) {
     return nodes;
 }
 
-static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     const struct model_search *self = campaign->context;
-    self->progress->is_over |= run->order.position >= campaign->count;
-    if (self->progress->is_over || (campaign->executed > 0 && !is_only_search(self->request)))
+    self->progress->is_done |= run->order.position >= campaign->count;
+    if (self->progress->is_done || (campaign->runs_executed > 0 && !is_only_search(self->request)))
         return NEXT_NONE;
 
     struct settings settings = *self->request->settings;
-    settings.nodes = (uint8_t)(search_model_nodes(self->request).first + run->order.position);
+    settings.nodes =
+        (uint8_t)(search_model_cluster_sizes(self->request).first + run->order.position);
     settings.seed = 0;
     settings.engine = ENGINE_SIM;
-    settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
+    settings.specified_mask |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
 
     /* The user's time limits do not apply to model time. */
     settings_unset(&settings, SETTING_RECOVER);
     settings_unset(&settings, SETTING_MAX_DOWNTIME);
 
     struct diagnostics diagnostics;
-    const bool is_valid = setup_header(&settings, NULL, NULL, &run->spec.header, &diagnostics);
+    const bool is_valid =
+        setup_build_header(&settings, NULL, NULL, &run->spec.header, &diagnostics);
     ENSURE(is_valid);
 
     run->spec.header.engine = ENGINE_CHECK;
@@ -91,29 +93,29 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
 
 /* ---- one check ---- */
 
-static const struct run_spec *running; /* the callbacks of a search have no context */
+static const struct run_spec *current_spec; /* the callbacks of a search have no context */
 
 static bool must_stop(void) {
-    return run_must_stop(running);
+    return run_must_stop(current_spec);
 }
 
 static void show_progress(const struct search_stats *stats) {
     waiting_set_headline(text_temp("%s states, all paths of %" PRIu32 " steps%s",
                                    short_count(stats->states).data, stats->depth,
-                                   stats->liveness_checked > 0 ? "; checking recovery" : ""),
+                                   stats->liveness_checked_states > 0 ? "; checking recovery" : ""),
                          TIME_NEVER, "");
 }
 
 static void prepare_check(const struct model_search *self, struct campaign_run *run) {
     struct model_check *check = memset(run->private_data, 0, sizeof *check);
     check->header = run->spec.header;
-    check->trace_path = run->spec.scratch_trace;
+    check->trace_path = run->spec.scratch_trace_path;
     check->request = *self->request->model;
     check->request.config.elect.nodes = run->spec.header.elect.nodes;
 
     struct search_limits *limits = &check->request.limits;
-    running = &run->spec;
-    limits->interrupted = must_stop;
+    current_spec = &run->spec;
+    limits->is_interrupted = must_stop;
     limits->progress = self->request->limits.hides_progress ? NULL : show_progress;
     if (is_only_search(self->request))
         return;
@@ -127,7 +129,7 @@ static enum err run_checks(const struct model_search *self, struct campaign_run 
                            struct err_info *info) {
     const struct model_request *requested = self->request->model;
     const bool chooses_faults =
-        requested->config.elect.broken.bits != 0 && !requested->has_fault_bounds;
+        requested->config.elect.broken_rules.bits != 0 && !requested->has_fault_bounds;
     struct model_check *check = run->private_data;
     struct explore_config *config = &check->request.config;
 
@@ -160,7 +162,7 @@ static bool forbids_pass(const struct model_search *self, const struct model_che
            self->request->limits.shard.index <= 1 && !test_has_search(self->request, SEARCH_RANDOM);
 }
 
-static void execute(const struct campaign *campaign, struct campaign_run *run) {
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     const struct model_search *self = campaign->context;
     const struct model_check *check = run->private_data;
     struct run_result *result = &run->result;
@@ -203,7 +205,7 @@ static const char *repeat_command(const struct model_search *self,
         .unmet_needs = test_unmet_needs(1u << SEARCH_MODEL, check->header.subject),
     };
 
-    return results_command(results, &changes);
+    return results_format_command(results, &changes);
 }
 
 /* A later round with the same cluster size replaces the entry of the earlier one. */
@@ -219,35 +221,35 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
         return;
 
     entry->order.position = TEST_SCENARIO_COUNT + SEARCH_MODEL + run->order.position;
-    entry->exit = run->result.verdict.exit;
+    entry->exit_code = run->result.verdict.exit;
     entry->cause = run->result.cause;
     entry->duration_us = run->result.end_us;
     entry->is_skipped = !can_explore(check) && !is_only_search(self->request);
     model_check_report_fill(check, results, entry);
 
-    if (entry->exit == EXIT_VIOLATED)
+    if (entry->exit_code == EXIT_VIOLATED)
         entry->repeat_command = repeat_command(self, check);
     if (entry->is_skipped)
         results_add_lines(results, &results->notes, text_temp(MODEL_GROUP ": %s", entry->reason));
 
-    results->total[TOTAL_MODEL_STATES] += (int64_t)check->stats.states - (int64_t)progress->states;
+    results->totals[TOTAL_MODEL_STATES] += (int64_t)check->stats.states - (int64_t)progress->states;
     progress->states = check->stats.states;
     reporter_add(self->reporter, entry, check->outcome == MODEL_CHECK_VIOLATED ? run : NULL);
-    if (entry->exit == EXIT_VIOLATED && check->outcome != MODEL_CHECK_VIOLATED)
+    if (entry->exit_code == EXIT_VIOLATED && check->outcome != MODEL_CHECK_VIOLATED)
         save_create_dir(&self->reporter->save, results);
 }
 
 /* The next round gets more states if this one hit its limit, and otherwise more nodes. */
 static void plan_next_round(const struct model_search *self, const struct model_check *check) {
     struct model_progress *progress = self->progress;
-    if (check->stats.limit == LIMIT_STATES && !is_only_search(self->request) &&
+    if (check->stats.limit_reached == LIMIT_STATES && !is_only_search(self->request) &&
         progress->states_max < ROUND_STATES_MAX &&
         progress->states_max < self->request->model->limits.states_max)
         progress->states_max *= ROUND_GROWTH;
     else
         *progress = (struct model_progress){ .sizes_done = progress->sizes_done + 1 };
 
-    progress->is_over = !can_explore(check) || model_check_failed_property(check) != PROPERTY_COUNT;
+    progress->is_done = !can_explore(check) || model_check_failed_property(check) != PROPERTY_COUNT;
 }
 
 static void handle_result(struct campaign *campaign, struct campaign_run *run) {
@@ -256,7 +258,7 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
     if (run->result.err != ERR_NONE) {
         reporter_add(self->reporter, run_entry_add(results, run, MODEL_GROUP), NULL);
-        self->progress->is_over = true;
+        self->progress->is_done = true;
         return;
     }
 
@@ -265,23 +267,23 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
         check->stats.states > self->progress->states)
         update_entry(self, run);
 
-    results->total[TOTAL_WAIVED] |= check->program.waived;
-    if (can_explore(check) && check->stats.states + check->program.runs > 0)
+    results->totals[TOTAL_WAIVED] |= check->program.waived_faults;
+    if (can_explore(check) && check->stats.states + check->program.random_run_count > 0)
         results_add_checked(results, &check->unchecked);
     if (check->outcome == MODEL_CHECK_PASSED && is_only_search(self->request))
         model_check_report_limitations(check, results);
     plan_next_round(self, check);
 }
 
-void search_model(const struct test_request *request, struct model_progress *progress,
-                  struct reporter *reporter) {
+void search_model_run_round(const struct test_request *request, struct model_progress *progress,
+                            struct reporter *reporter) {
     struct results *results = &reporter->results;
-    const struct number_range nodes = search_model_nodes(request);
+    const struct number_range nodes = search_model_cluster_sizes(request);
     if (nodes.first > nodes.last) {
         results_add_lines(
             results, &results->notes,
             text_temp(MODEL_GROUP ": it supports at most %d nodes", EXPLORE_NODES_MAX));
-        progress->is_over = true;
+        progress->is_done = true;
         return;
     }
 
@@ -290,8 +292,8 @@ void search_model(const struct test_request *request, struct model_progress *pro
         .context = &self,
         .count = nodes.last - nodes.first + 1,
         .private_data_bytes = sizeof(struct model_check),
-        .next = next,
-        .execute = execute,
+        .next = next_run,
+        .execute = execute_run,
         .on_result = handle_result,
         .positions_started = progress->sizes_done,
     };
@@ -299,13 +301,13 @@ void search_model(const struct test_request *request, struct model_progress *pro
                                             .deadline_us = request->limits.deadline_us,
                                             .hides_progress = true };
 
-    if (is_only_search(request) && request->settings->programs.stable)
-        results->total[TOTAL_REQUIRED] |= PROPERTY_BIT(STABILITY);
+    if (is_only_search(request) && request->settings->programs.checks_stability)
+        results->totals[TOTAL_REQUIRED] |= PROPERTY_BIT(STABILITY);
     if (progress->states_max == 0)
         progress->states_max = ROUND_STATES_MIN;
     campaign_execute(&campaign, &limits);
 
-    progress->is_over |= campaign.ending != ENDING_COMPLETE;
+    progress->is_done |= campaign.ending != ENDING_COMPLETE;
     if (is_only_search(request) || campaign.ending == ENDING_ERROR)
         results_add_campaign(results, &campaign);
 }
@@ -313,11 +315,12 @@ void search_model(const struct test_request *request, struct model_progress *pro
 void search_model_describe(const struct results *results, struct text *out) {
     const char *separator = "";
     for (size_t i = 0; i < results->count; i++) {
-        const struct entry *entry = results->entry[i];
-        if (!text_equal(entry->group, MODEL_GROUP) || entry->exit != EXIT_PASS || entry->is_skipped)
+        const struct entry *entry = results->entries[i];
+        if (!text_equal(entry->group, MODEL_GROUP) || entry->exit_code != EXIT_PASS ||
+            entry->is_skipped)
             continue;
 
-        text_addf(out, "%s%s", separator, entry->reason);
+        text_appendf(out, "%s%s", separator, entry->reason);
         separator = "; ";
     }
 }

@@ -44,15 +44,15 @@ static void try_scenarios(struct tester *self, uint64_t count) {
         scenario_search_run(&self->scenarios, count);
 }
 
-/* Returns true if another round may be useful, as does try_model(). */
+/* Returns true if another round may be useful, as does try_model_round(). */
 
-static bool try_seeds(struct tester *self) {
+static bool try_random_round(struct tester *self) {
     return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_run_round(&self->random);
 }
 
-static bool try_model(struct tester *self) {
+static bool try_model_round(struct tester *self) {
     struct results *results = &self->reporter.results;
-    if (!may_try(self, SEARCH_MODEL) || self->model.is_over)
+    if (!may_try(self, SEARCH_MODEL) || self->model.is_done)
         return false;
 
     if (self->random.is_memory_missing) {
@@ -63,7 +63,7 @@ static bool try_model(struct tester *self) {
     if (!has_time(self))
         return false;
 
-    search_model(self->request, &self->model, &self->reporter);
+    search_model_run_round(self->request, &self->model, &self->reporter);
     return true;
 }
 
@@ -71,19 +71,19 @@ static void interleave_searches(struct tester *self) {
     if (test_has_search(self->request, SEARCH_RANDOM))
         random_search_begin(&self->random);
     else if (test_has_search(self->request, SEARCH_SCENARIOS))
-        random_search_only_profile(&self->random);
+        random_search_profile_only(&self->random);
 
     try_scenarios(self, 1);
-    (void)try_seeds(self);
-    bool has_states = try_model(self);
-    (void)try_seeds(self);
+    (void)try_random_round(self);
+    bool has_states = try_model_round(self);
+    (void)try_random_round(self);
     try_scenarios(self, TEST_SCENARIO_COUNT);
 
-    while (try_seeds(self))
-        (void)try_model(self);
+    while (try_random_round(self))
+        (void)try_model_round(self);
 
     while (has_states && !test_has_search(self->request, SEARCH_RANDOM))
-        has_states = try_model(self);
+        has_states = try_model_round(self);
 
     scenario_search_end(&self->scenarios);
     if (test_has_search(self->request, SEARCH_RANDOM))
@@ -91,10 +91,10 @@ static void interleave_searches(struct tester *self) {
 }
 
 static void describe_subject(const struct trace_header *header, struct text *out) {
-    text_add(out, phrases_of(header).name);
+    text_append(out, phrases_of(header).name);
     if (header->subject->has_known_rules)
-        text_addf(out, ", quorum %s", quorum_table[header->elect.policy].name);
-    phrases_add_broken_rules(header, out);
+        text_appendf(out, ", quorum %s", quorum_table[header->elect.policy].name);
+    phrases_append_broken_rules(header, out);
 }
 
 /* Names the field that a program must report for each unchecked property. */
@@ -107,9 +107,9 @@ static void name_missing_fields(struct results *results) {
     };
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        const char **reason = &results->unchecked[i];
+        const char **reason = &results->unchecked_reasons[i];
         if (field[i] != NULL && **reason != '\0')
-            *reason = results_copy(
+            *reason = results_copy_string(
                 results, text_temp("%s; if the election has one, report `%s`", *reason, field[i]));
     }
 }
@@ -120,13 +120,13 @@ static void note_subject(const struct run_spec *spec, struct results *results) {
     struct text subject = text_local(COMMAND_LINE_BYTES);
     describe_subject(header, &subject);
 
-    results->subject = results_copy(results, subject.data);
-    results->total[TOTAL_REQUIRED] = (int64_t)spec->required;
+    results->subject = results_copy_string(results, subject.data);
+    results->totals[TOTAL_REQUIRED] = (int64_t)spec->required_properties;
 
     for (enum property property = PROPERTY_ELECTION_SAFETY; property <= PROPERTY_SINGLE_LEADER;
          property++) {
         if (property_applies(property, header->subject, header->elect.policy))
-            results->total[TOTAL_TWO_LEADERS] |= INT64_C(1) << property;
+            results->totals[TOTAL_TWO_LEADERS] |= INT64_C(1) << property;
     }
 }
 
@@ -144,12 +144,12 @@ int test_execute(const struct test_request *request, const struct reporter_reque
     signals_install();
     note_subject(&request->spec, &self.reporter.results);
     if (request->spec.header.subject->runs_in_real_time)
-        search_clusters(request, &self.reporter);
+        search_clusters_run(request, &self.reporter);
     else
         interleave_searches(&self);
 
     if (request->spec.header.subject->runs_command &&
-        self.reporter.results.total[TOTAL_RANDOM_RUNS] > 0)
+        self.reporter.results.totals[TOTAL_RANDOM_RUNS] > 0)
         name_missing_fields(&self.reporter.results);
 
     test_results_add_random(&self.reporter.results);

@@ -27,61 +27,61 @@ static const struct entry *find_worst(const struct results *results) {
     const int exit = results_worst_exit(results);
 
     for (size_t i = 0; i < results->count && exit != EXIT_PASS; i++) {
-        if (!results->entry[i]->is_skipped && results->entry[i]->exit == exit)
-            return results->entry[i];
+        if (!results->entries[i]->is_skipped && results->entries[i]->exit_code == exit)
+            return results->entries[i];
     }
 
     return NULL;
 }
 
-static void add_item(struct text *list, const char *item) {
-    text_addf(list, "%s%s", list->length > 0 ? ", " : "", item);
+static void append_item(struct text *list, const char *item) {
+    text_appendf(list, "%s%s", list->length > 0 ? ", " : "", item);
 }
 
-static void add_count(struct text *out, int64_t count, const char *noun) {
-    text_addf(out, "%s %s%s", short_count((uint64_t)count).data, noun, plural((uint64_t)count));
+static void append_count(struct text *out, int64_t count, const char *noun) {
+    text_appendf(out, "%s %s%s", short_count((uint64_t)count).data, noun, plural((uint64_t)count));
 }
 
 /* ---- coverage ---- */
 
 static void describe_scenarios(const struct results *results, struct text *out) {
     for (size_t i = 0; i < results->count; i++) {
-        const struct entry *entry = results->entry[i];
+        const struct entry *entry = results->entries[i];
         if (text_equal(entry->group, SCENARIOS_GROUP) && !entry->is_skipped &&
-            entry->exit == EXIT_PASS)
-            add_item(out, entry->name);
+            entry->exit_code == EXIT_PASS)
+            append_item(out, entry->name);
     }
 }
 
 static void describe_simulated(const int64_t *total, struct text *out) {
-    add_count(out, total[TOTAL_RANDOM_RUNS], "run");
-    text_add(out, " with ");
-    add_count(out, total[TOTAL_FAULTS], "fault");
+    append_count(out, total[TOTAL_RANDOM_RUNS], "run");
+    text_append(out, " with ");
+    append_count(out, total[TOTAL_FAULTS], "fault");
 
     if (total[TOTAL_PERMANENT_FAULT_RUNS] > 0)
-        text_addf(out, "; in %s of the runs some were never repaired",
-                  short_count((uint64_t)total[TOTAL_PERMANENT_FAULT_RUNS]).data);
+        text_appendf(out, "; in %s of the runs some were never repaired",
+                     short_count((uint64_t)total[TOTAL_PERMANENT_FAULT_RUNS]).data);
     if (total[TOTAL_WORST_SPLIT_BRAIN] > 0)
-        text_addf(out, "; one had a split brain of %s, which no checked property forbids",
-                  summary_time(total[TOTAL_WORST_SPLIT_BRAIN]).data);
+        text_appendf(out, "; one had a split brain of %s, which no checked property forbids",
+                     summary_time(total[TOTAL_WORST_SPLIT_BRAIN]).data);
 }
 
 static void describe_random(const struct results *results, struct text *out) {
-    const int64_t *total = results->total;
+    const int64_t *total = results->totals;
     if (total[TOTAL_RANDOM_RUNS] > 0)
         describe_simulated(total, out);
     else
         search_clusters_describe(results, out);
 
     if (total[TOTAL_WORST_STALE_LEADER] > 0)
-        text_addf(out, "; in one, two nodes claimed to lead for %s",
-                  summary_time(total[TOTAL_WORST_STALE_LEADER]).data);
+        text_appendf(out, "; in one, two nodes claimed to lead for %s",
+                     summary_time(total[TOTAL_WORST_STALE_LEADER]).data);
 }
 
 static const struct search_reporter {
     const char *name;
     void (*describe)(const struct results *results, struct text *out);
-} searches[TEST_SEARCHES] = {
+} searches[TEST_SEARCH_COUNT] = {
     [SEARCH_SCENARIOS] = { SCENARIOS_GROUP, describe_scenarios },
     [SEARCH_RANDOM] = { RANDOM_GROUP, describe_random },
     [SEARCH_MODEL] = { MODEL_GROUP, search_model_describe },
@@ -89,20 +89,20 @@ static const struct search_reporter {
 
 /* Writes the worst metrics of the simulated runs, and the situations that none of them reached. */
 static void describe_details(const struct results *results, struct text *out) {
-    const int64_t *total = results->total;
+    const int64_t *total = results->totals;
     if (total[TOTAL_RANDOM_RUNS] == 0)
         return;
 
-    text_add(out, "at worst: ");
+    text_append(out, "at worst: ");
     if (total[TOTAL_WORST_FAILOVER] > 0)
-        text_addf(out, "failover %s, ", summary_time(total[TOTAL_WORST_FAILOVER]).data);
-    text_addf(out, "outage %s, a leader %s after the last fault\n",
-              summary_time(total[TOTAL_WORST_OUTAGE]).data,
-              summary_time(total[TOTAL_WORST_RECOVERY]).data);
+        text_appendf(out, "failover %s, ", summary_time(total[TOTAL_WORST_FAILOVER]).data);
+    text_appendf(out, "outage %s, a leader %s after the last fault\n",
+                 summary_time(total[TOTAL_WORST_OUTAGE]).data,
+                 summary_time(total[TOTAL_WORST_RECOVERY]).data);
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         if ((total[TOTAL_SITUATIONS] >> kind & 1) == 0)
-            text_addf(out, "never seen: %s\n", sometimes_table[kind].description);
+            text_appendf(out, "never seen: %s\n", sometimes_table[kind].description);
     }
 }
 
@@ -116,12 +116,12 @@ void test_results_add_random(struct results *results) {
     if (entry == NULL)
         return;
 
-    text_add_char(&details, '\n');
+    text_append_char(&details, '\n');
     describe_details(results, &details);
 
     entry->order = (struct run_order){ TEST_SCENARIO_COUNT, .part = results->shard.index - 1 };
     entry->reason = "no failure was found";
-    entry->details = results_copy(results, details.data);
+    entry->details = results_copy_string(results, details.data);
 }
 
 /* ---- conclusion: each check returns true after writing why the test cannot pass ---- */
@@ -129,68 +129,68 @@ void test_results_add_random(struct results *results) {
 static int64_t unchecked_bits(const struct results *results) {
     int64_t bits = 0;
     for (enum property property = 0; property < PROPERTY_COUNT; property++)
-        bits |= (int64_t)(results->unchecked[property][0] != '\0') << property;
+        bits |= (int64_t)(results->unchecked_reasons[property][0] != '\0') << property;
     return bits;
 }
 
 static bool has_too_few_runs(const struct results *results, struct text *reason) {
-    const int64_t runs = results->total[TOTAL_RANDOM_RUNS],
-                  required = results->total[TOTAL_RANDOM_RUNS_REQUIRED];
+    const int64_t runs = results->totals[TOTAL_RANDOM_RUNS],
+                  required = results->totals[TOTAL_RANDOM_RUNS_REQUIRED];
     if (runs >= required)
         return false;
 
-    text_add(reason, "the time was up after ");
-    add_count(reason, runs, "random run");
-    text_addf(reason, ", and a pass requires %d; use a longer --time", (int)required);
+    text_append(reason, "the time was up after ");
+    append_count(reason, runs, "random run");
+    text_appendf(reason, ", and a pass requires %d; use a longer --time", (int)required);
     return true;
 }
 
-static bool cannot_see_two_leaders(const struct results *results, struct text *reason) {
-    const int64_t properties = results->total[TOTAL_TWO_LEADERS];
+static bool cannot_detect_two_leaders(const struct results *results, struct text *reason) {
+    const int64_t properties = results->totals[TOTAL_TWO_LEADERS];
     if (results->has_checked && (properties == 0 || (properties & ~unchecked_bits(results)) != 0))
         return false;
 
-    text_addf(reason, "no search could check for two leaders%s",
-              results->has_checked ? "" : ", because none has run");
+    text_appendf(reason, "no search could check for two leaders%s",
+                 results->has_checked ? "" : ", because none has run");
     return true;
 }
 
 static bool has_unchecked_required(const struct results *results, struct text *reason) {
-    const int64_t required = results->total[TOTAL_REQUIRED];
+    const int64_t required = results->totals[TOTAL_REQUIRED];
     const bool requires_all = (required >> PROPERTY_COUNT & 1) != 0;
     const int64_t missing = unchecked_bits(results) & (requires_all ? INT64_MAX : required);
     if (missing == 0)
         return false;
 
-    text_addf(reason, "%s is required, but could not be checked",
-              property_title((enum property)__builtin_ctzll((uint64_t)missing)));
+    text_appendf(reason, "%s is required, but could not be checked",
+                 property_title((enum property)__builtin_ctzll((uint64_t)missing)));
     return true;
 }
 
-static bool waives_too_much(const struct results *results, struct text *reason) {
+static bool waives_all_leader_faults(const struct results *results, struct text *reason) {
     const unsigned deposing = SURVIVES(PARTITION) | SURVIVES(PAUSE) | SURVIVES(RESTART);
-    if ((results->total[TOTAL_WAIVED] & deposing) != deposing)
+    if ((results->totals[TOTAL_WAIVED] & deposing) != deposing)
         return false;
 
-    text_add(reason, "the program waives ");
-    waiver_add_faults(deposing, reason);
-    text_add(reason, ", so no leader had to be replaced");
+    text_append(reason, "the program waives ");
+    waiver_append_faults(deposing, reason);
+    text_append(reason, ", so no leader had to be replaced");
     return true;
 }
 
 static bool has_no_takeover(const struct results *results, struct text *reason) {
-    if (results->total[TOTAL_RANDOM_RUNS] < TEST_RUNS_MIN ||
-        results->total[TOTAL_TAKEOVER_RUNS] > 0)
+    if (results->totals[TOTAL_RANDOM_RUNS] < TEST_RUNS_MIN ||
+        results->totals[TOTAL_TAKEOVER_RUNS] > 0)
         return false;
 
-    text_add(reason, "no other node took over from the first leader in any random run");
+    text_append(reason, "no other node took over from the first leader in any random run");
     return true;
 }
 
 static bool is_inconclusive(const struct results *results, struct text *reason) {
-    return waives_too_much(results, reason) || has_too_few_runs(results, reason) ||
+    return waives_all_leader_faults(results, reason) || has_too_few_runs(results, reason) ||
            search_clusters_conclude(results, reason) != EXIT_PASS ||
-           cannot_see_two_leaders(results, reason) || has_unchecked_required(results, reason) ||
+           cannot_detect_two_leaders(results, reason) || has_unchecked_required(results, reason) ||
            has_no_takeover(results, reason);
 }
 
@@ -198,13 +198,13 @@ static int conclude(const struct results *results, struct text *reason) {
     const struct entry *worst = find_worst(results);
 
     if (worst != NULL)
-        text_addf(reason, "%s: %s", worst->name, worst->reason);
+        text_appendf(reason, "%s: %s", worst->name, worst->reason);
     else if (!results_are_complete(results))
-        text_add(reason, "no failure so far");
+        text_append(reason, "no failure so far");
     else if (is_inconclusive(results, reason))
         return EXIT_INCONCLUSIVE;
     else
-        text_add(reason, "no failure was found");
+        text_append(reason, "no failure was found");
 
     return EXIT_PASS;
 }
@@ -223,21 +223,21 @@ static void describe_gaps(const char *const name[], const char *const reasons[],
                 continue;
 
             is_new = i >= first;
-            add_item(&names, name[i]);
+            append_item(&names, name[i]);
         }
 
         if (is_new)
-            text_addf(lines, "%s: %s\n", names.data, reasons[first]);
+            text_appendf(lines, "%s: %s\n", names.data, reasons[first]);
     }
 }
 
 static void describe_unchecked(const struct results *results, struct text *lines) {
     const char *titles[PROPERTY_COUNT];
     int count = 0;
-    for (; count < (int)properties_in_use(); count++)
+    for (; count < (int)property_count_in_use(); count++)
         titles[count] = property_title((enum property)count);
 
-    describe_gaps(titles, results->unchecked, count, lines);
+    describe_gaps(titles, results->unchecked_reasons, count, lines);
 }
 
 static void describe_skipped(const struct results *results, struct text *lines) {
@@ -245,7 +245,7 @@ static void describe_skipped(const struct results *results, struct text *lines) 
     int count = 0;
 
     for (size_t i = 0; i < results->count && count < TEST_SCENARIO_COUNT; i++) {
-        const struct entry *entry = results->entry[i];
+        const struct entry *entry = results->entries[i];
         if (entry->is_skipped && text_equal(entry->group, SCENARIOS_GROUP)) {
             names[count] = entry->name;
             reasons[count++] = entry->reason;
@@ -256,11 +256,11 @@ static void describe_skipped(const struct results *results, struct text *lines) 
 }
 
 static void describe_waived(const struct results *results, struct text *lines) {
-    if (results->total[TOTAL_WAIVED] == 0)
+    if (results->totals[TOTAL_WAIVED] == 0)
         return;
 
-    waiver_add_faults((unsigned)results->total[TOTAL_WAIVED], lines);
-    text_add(lines, ": waived in the program's `init_ok`\n");
+    waiver_append_faults((unsigned)results->totals[TOTAL_WAIVED], lines);
+    text_append(lines, ": waived in the program's `init_ok`\n");
 }
 
 /* ---- the document ---- */
@@ -277,11 +277,11 @@ static void add_list(struct document *out, const char *heading, const char *line
 static void add_coverage(const struct results *results, enum audience audience,
                          struct document *out) {
     struct text covered = text_local(2 * DESCRIPTION_BYTES);
-    for (enum test_search search = 0; search < TEST_SEARCHES; search++) {
+    for (enum test_search search = 0; search < TEST_SEARCH_COUNT; search++) {
         struct text text = text_local(DESCRIPTION_BYTES);
         searches[search].describe(results, &text);
         if (text.length > 0)
-            text_addf(&covered, "%s: %s\n", searches[search].name, text.data);
+            text_appendf(&covered, "%s: %s\n", searches[search].name, text.data);
     }
     add_list(out, "Covered", covered.data);
 
@@ -293,7 +293,7 @@ static void add_coverage(const struct results *results, enum audience audience,
         describe_unchecked(results, &gaps);
     describe_skipped(results, &gaps);
     if (has_run)
-        text_add(&gaps, results->notes);
+        text_append(&gaps, results->notes);
     add_list(out, "Not covered", gaps.data);
 
     struct text details = text_local(DESCRIPTION_BYTES);
@@ -322,8 +322,8 @@ static void add_failures(const struct results *results, const struct entry *firs
         entry_blocks_add(out, first, audience);
 
     for (size_t i = 0; i < results->count; i++) {
-        const struct entry *entry = results->entry[i];
-        if (entry == first || entry->is_skipped || entry->exit != EXIT_VIOLATED)
+        const struct entry *entry = results->entries[i];
+        if (entry == first || entry->is_skipped || entry->exit_code != EXIT_VIOLATED)
             continue;
 
         document_add_with_tone(out, BLOCK_RESULT, TONE_BAD, "%s\t%s: %s", entry_verdict_word(entry),
@@ -336,41 +336,42 @@ static void add_failures(const struct results *results, const struct entry *firs
     if (busy.length > 0 && audience != FOR_REPORT)
         document_add(out, BLOCK_LINES, "%s", busy.data);
 
-    if (results->total[TOTAL_CLUSTER_RUNS] > 0)
+    if (results->totals[TOTAL_CLUSTER_RUNS] > 0)
         document_add(out, BLOCK_LINES, "under test: %s", results->subject);
     if (results->missing_shards[0] != '\0')
         document_add(out, BLOCK_PARAGRAPH, "shards that are missing or incomplete: %s",
                      results->missing_shards);
 }
 
-static void describe(const struct results *results, enum audience audience, struct document *out) {
+static void describe_results(const struct results *results, enum audience audience,
+                             struct document *out) {
     const struct entry *worst = find_worst(results);
     if (worst != NULL) {
         add_failures(results, worst, audience, out);
     } else if (audience == FOR_REPORT) {
         sections_add_title(out, text_temp("Test of %s", results->subject), "");
-        sections_add_verdict(out, results->exit, results->reason);
+        sections_add_verdict(out, results->exit_code, results->reason);
         reproduce_add_command(out, results->command, NULL);
     }
 
     /* A failure ends the output only if its verdict is that of the whole command. */
-    if (audience != FOR_REPORT &&
-        (worst == NULL || (worst->exit != results->exit && results->exit < EXIT_SIGNAL_BASE))) {
-        document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_label(results->exit),
+    if (audience != FOR_REPORT && (worst == NULL || (worst->exit_code != results->exit_code &&
+                                                     results->exit_code < EXIT_SIGNAL_BASE))) {
+        document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_label(results->exit_code),
                      results->subject, results->reason);
     }
 
     if (worst == NULL || audience != FOR_REPORT)
         entry_blocks_add_setup(out, results);
-    if (audience != FOR_QUIET && (worst == NULL || worst->exit == EXIT_INCONCLUSIVE))
+    if (audience != FOR_QUIET && (worst == NULL || worst->exit_code == EXIT_INCONCLUSIVE))
         add_coverage(results, audience, out);
 }
 
 #define X(symbol, key, rule) { key, TOTAL_IS_##rule },
 const struct results_kind test_results = {
     .name = "test",
-    .total = { TEST_TOTALS(X) },
+    .totals = { TEST_TOTALS(X) },
     .conclude = conclude,
-    .describe = describe,
+    .describe = describe_results,
 };
 #undef X

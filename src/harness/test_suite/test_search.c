@@ -46,8 +46,8 @@ unsigned test_unmet_needs(unsigned searches, const struct subject *subject) {
            UNMET_UNLESS(RANDOM_OR_PROGRAM, has_random || subject->runs_command);
 }
 
-void test_add_repeat(struct results *results, struct entry *entry, enum test_search search,
-                     uint64_t seed, const char *permanent_faults) {
+void test_set_repeat_command(struct results *results, struct entry *entry, enum test_search search,
+                             uint64_t seed, const char *permanent_faults) {
     const struct short_text digits = short_format("%" PRIu64, seed);
     const struct command_line_edits changes = {
         .without = { "seeds", "time" },
@@ -58,5 +58,5 @@ void test_add_repeat(struct results *results, struct entry *entry, enum test_sea
         .unmet_needs = unmet_by_searches(1u << search),
     };
 
-    entry->repeat_command = results_command(results, &changes);
+    entry->repeat_command = results_format_command(results, &changes);
 }

@@ -36,7 +36,7 @@ struct injector {
     struct nemesis nemesis;
     bool is_nemesis_active;
     struct fault_plan plan; /* the commands known in advance: all, or only the final repairs */
-    uint16_t next;          /* index into plan.fault */
+    uint16_t next_command;  /* index into plan.fault */
     struct node_set crash_pending; /* will crash during their next response */
     struct node_set pause_pending; /* will pause before a write */
     struct node_set bad_disks;
@@ -49,11 +49,11 @@ static void before_event(void *context, const struct run *run, const struct even
     struct trial *trial = self->trial;
     struct fault_plan *recorded = &trial->recorded;
 
-    if (event->kind == EVENT_COMMAND && recorded->count < FAULTS_MAX) {
+    if (event->kind == EVENT_COMMAND && recorded->command_count < PLAN_COMMANDS_MAX) {
         const bool is_final_repair = event->t_us >= recorded->faults_end_us;
-        recorded->fault[recorded->count++] = (struct fault){ .at_us = event->t_us,
-                                                             .is_final_repair = is_final_repair,
-                                                             .command = event->command };
+        recorded->commands[recorded->command_count++] = (struct planned_command){
+            .at_us = event->t_us, .is_final_repair = is_final_repair, .command = event->command
+        };
     }
 
     if (event->kind == EVENT_VIOLATION && !event->expected && !trial->has_failed) {
@@ -61,10 +61,10 @@ static void before_event(void *context, const struct run *run, const struct even
         trial->violation = *event;
     }
 
-    trial->node_starts += event->kind == EVENT_START;
+    trial->node_start_count += event->kind == EVENT_START;
     if (event->kind == EVENT_LEASE)
         trial->leaders = set_with(trial->leaders, event->node);
-    sometimes_event(&self->sometimes, &run_session(run)->monitor.state, event);
+    sometimes_handle_event(&self->sometimes, &run_session(run)->monitor.state, event);
     if (self->sink != NULL)
         self->sink->put(self->sink, event);
 }
@@ -108,7 +108,7 @@ static void invoke_nemesis(struct injector *self) {
     struct command_batch batch;
     nemesis_invoke(&self->nemesis, self->session->now_us, &batch);
     for (int i = 0; i < batch.count; i++)
-        submit(self, &batch.command[i]);
+        submit(self, &batch.commands[i]);
     if (self->nemesis.faults_end_us == TIME_NEVER)
         return;
 
@@ -123,16 +123,16 @@ static void invoke_nemesis(struct injector *self) {
 }
 
 /* Returns true if a repair would change anything, including cancelling a pending crash or pause. */
-static bool is_needed(const struct injector *self, const struct command *repair) {
+static bool is_repair_needed(const struct injector *self, const struct command *repair) {
     if (repair->kind == COMMAND_DISK)
         return !set_is_empty(self->bad_disks);
     return (repair->kind == COMMAND_REVIVE && !set_is_empty(self->crash_pending)) ||
            (repair->kind == COMMAND_RESUME && !set_is_empty(self->pause_pending)) ||
-           !state_reflects(&self->session->monitor.state, repair);
+           !state_reflects_command(&self->session->monitor.state, repair);
 }
 
 /* Submits the commands that are due.  Returns the time of the next one, or TIME_NEVER. */
-static int64_t inject(struct injector *self) {
+static int64_t submit_due_commands(struct injector *self) {
     const struct fault_plan *plan = &self->plan;
     if (self->is_nemesis_active) {
         const int64_t next_us = nemesis_next_us(&self->nemesis);
@@ -143,13 +143,15 @@ static int64_t inject(struct injector *self) {
     if (self->is_nemesis_active)
         return nemesis_next_us(&self->nemesis);
 
-    while (self->next < plan->count && plan->fault[self->next].at_us <= self->session->now_us) {
-        const struct fault *fault = &plan->fault[self->next++];
-        if (!fault->is_final_repair || is_needed(self, &fault->command))
+    while (self->next_command < plan->command_count &&
+           plan->commands[self->next_command].at_us <= self->session->now_us) {
+        const struct planned_command *fault = &plan->commands[self->next_command++];
+        if (!fault->is_final_repair || is_repair_needed(self, &fault->command))
             submit(self, &fault->command);
     }
 
-    return self->next < plan->count ? plan->fault[self->next].at_us : TIME_NEVER;
+    return self->next_command < plan->command_count ? plan->commands[self->next_command].at_us
+                                                    : TIME_NEVER;
 }
 
 /* After the last fault, continues until some node leads, and records how long that took.  If a
@@ -163,12 +165,12 @@ static void await_leader(struct injector *self) {
     if (set_is_empty(state_leaders(state, session->now_us))) {
         if (state_can_elect(state))
             run_set_min_duration(self->run, plan->faults_end_us + plan_recovery_us(plan) + 1);
-    } else if (self->trial->recovered_us < 0) {
-        self->trial->recovered_us = session->now_us - plan->faults_end_us;
+    } else if (self->trial->recovery_us < 0) {
+        self->trial->recovery_us = session->now_us - plan->faults_end_us;
     }
 }
 
-static void begin(struct injector *self, struct run *run) {
+static void init_injector(struct injector *self, struct run *run) {
     self->run = run;
     self->session = run_session(run);
 
@@ -181,10 +183,10 @@ static int64_t on_poll(void *context, struct run *run) {
     struct injector *self = context;
     const struct fault_plan *plan = &self->plan;
     if (self->run == NULL)
-        begin(self, run);
+        init_injector(self, run);
 
     const int64_t now_us = self->session->now_us;
-    const int64_t next_us = self->trial->has_failed ? TIME_NEVER : inject(self);
+    const int64_t next_us = self->trial->has_failed ? TIME_NEVER : submit_due_commands(self);
 
     /* While shrinking, do not wait for checks that are still pending at the end of the plan. */
     if (self->trial->has_failed || (plan->is_recorded && now_us > plan->end_us))
@@ -201,19 +203,19 @@ static int64_t on_poll(void *context, struct run *run) {
 /* Skips the unused entries, which are most of a plan's size. */
 static void copy_plan(struct fault_plan *destination, const struct fault_plan *from) {
     memcpy(destination, from,
-           offsetof(struct fault_plan, fault) + from->count * sizeof from->fault[0]);
+           offsetof(struct fault_plan, commands) + from->command_count * sizeof from->commands[0]);
 }
-_Static_assert(sizeof(struct fault_plan) ==
-                   offsetof(struct fault_plan, fault) + FAULTS_MAX * sizeof(struct fault),
+_Static_assert(sizeof(struct fault_plan) == offsetof(struct fault_plan, commands) +
+                                                PLAN_COMMANDS_MAX * sizeof(struct planned_command),
                "the faults are the last member of a plan");
 
 void trial_execute(struct trial *self, const struct fault_plan *plan, const struct run_spec *spec,
                    struct event_sink *sink, struct run_result *result) {
     /* A compound literal would be built on the thread's small stack. */
     memset(self, 0, sizeof *self);
-    self->recovered_us = -1;
+    self->recovery_us = -1;
     copy_plan(&self->recorded, plan);
-    self->recorded.count = 0;
+    self->recorded.command_count = 0;
     self->recorded.is_recorded = true;
 
     struct injector *injector = calloc(1, sizeof *injector);
@@ -227,14 +229,14 @@ void trial_execute(struct trial *self, const struct fault_plan *plan, const stru
     copy_plan(&injector->plan, plan);
 
     struct run_spec trial_spec = *spec;
-    trial_spec.header = plan_header(plan, program_version);
+    trial_spec.header = plan_trace_header(plan, program_version);
     trial_spec.skips_messages = plan->programs == NULL;
     const struct run_observer observer = { injector, before_event, after_event,
                                            .before_step = on_poll, .allows_streaming = true };
     run_execute(&trial_spec, &observer, result);
 
     self->situations = injector->sometimes.seen;
-    self->reached_faults = injector->nemesis.reached_faults;
+    self->reached_fault_count = injector->nemesis.reached_fault_count;
     free(injector);
 
     /* The recorded plan must run up to the violation, regardless of when the faults would end. */
@@ -245,8 +247,8 @@ void trial_execute(struct trial *self, const struct fault_plan *plan, const stru
     }
 }
 
-struct scenario *trial_scenario(const struct trial *self) {
-    const size_t bytes = (self->recorded.count + (size_t)1) * STATEMENT_BYTES;
+struct scenario *trial_to_scenario(const struct trial *self) {
+    const size_t bytes = (self->recorded.command_count + (size_t)1) * STATEMENT_BYTES;
     char *memory = malloc(bytes);
     if (memory == NULL) {
         (void)exit_code_report(ERR_NO_MEMORY, NULL);
@@ -254,12 +256,12 @@ struct scenario *trial_scenario(const struct trial *self) {
     }
 
     struct text lines = text_init(memory, bytes);
-    for (int i = 0; i < self->recorded.count; i++) {
-        text_addf(&lines, "%" PRId64 "us ", self->recorded.fault[i].at_us);
-        command_print(&self->recorded.fault[i].command, &lines);
-        text_add_char(&lines, '\n');
+    for (int i = 0; i < self->recorded.command_count; i++) {
+        text_appendf(&lines, "%" PRId64 "us ", self->recorded.commands[i].at_us);
+        command_print(&self->recorded.commands[i].command, &lines);
+        text_append_char(&lines, '\n');
     }
-    text_addf(&lines, "%" PRId64 "us end\n", self->violation.t_us + 1);
+    text_appendf(&lines, "%" PRId64 "us end\n", self->violation.t_us + 1);
 
     struct diagnostics diagnostics;
     struct scenario *scenario = setup_load_inline(lines.data, &diagnostics);

@@ -15,9 +15,9 @@ struct trial {
     struct fault_plan recorded; /* the commands as they were executed */
     uint64_t situations;        /* a bit for each enum sometimes_kind */
     struct node_set leaders;    /* all nodes that have led */
-    int reached_faults;         /* see struct nemesis */
-    int node_starts;
-    int64_t recovered_us; /* from faults_end_us until a leader was elected; -1: not in time */
+    int reached_fault_count;    /* see struct nemesis */
+    int node_start_count;
+    int64_t recovery_us; /* from faults_end_us until a leader was elected; -1: not in time */
 
     bool has_failed;
     struct event violation; /* the first */
@@ -30,4 +30,4 @@ void trial_execute(struct trial *self, const struct fault_plan *plan, const stru
 
 /* Returns the commands of a failed trial as a scenario that ends just after the violation.  The
  * caller frees it.  Prints an error and returns NULL on failure. */
-struct scenario *trial_scenario(const struct trial *self);
+struct scenario *trial_to_scenario(const struct trial *self);

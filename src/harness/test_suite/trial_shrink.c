@@ -14,7 +14,7 @@
 /* Attempts per subset of scheduled faults, since removing faults changes the timing of races. */
 enum { VARIATIONS = 3 };
 
-_Static_assert((int)FAULTS_MAX <= (int)ITEMS_MAX, "each command is an item");
+_Static_assert((int)PLAN_COMMANDS_MAX <= (int)ITEMS_MAX, "each command is an item");
 
 struct shrink_state {
     const struct run_spec *spec;
@@ -45,20 +45,20 @@ static bool keep_nodes(struct fault_plan *plan, struct item_set subset, int coun
 static bool keep_scheduled_faults(struct fault_plan *plan, struct item_set subset, int count) {
     plan->subset.dropped = subset;
     for (int i = 0; i < count; i++)
-        item_set_flip(&plan->subset.dropped, i);
+        item_set_toggle(&plan->subset.dropped, i);
     return true;
 }
 
 /* The last command is the first item.  The final repairs stay, since without them no leader would
  * be required. */
 static bool keep_commands(struct fault_plan *plan, struct item_set subset, int count) {
-    uint16_t kept = 0;
-    for (int i = 0; i < plan->count; i++) {
+    uint16_t new_count = 0;
+    for (int i = 0; i < plan->command_count; i++) {
         if (i >= count || item_set_has(subset, count - 1 - i))
-            plan->fault[kept++] = plan->fault[i];
+            plan->commands[new_count++] = plan->commands[i];
     }
 
-    plan->count = kept;
+    plan->command_count = new_count;
     return true;
 }
 
@@ -69,7 +69,7 @@ static bool can_continue(const struct shrink_state *self) {
 }
 
 static bool fails_after_repairs(const struct trial *trial) {
-    return event_violated_us(&trial->violation) > trial->recorded.faults_end_us;
+    return event_violation_start_us(&trial->violation) > trial->recorded.faults_end_us;
 }
 
 static bool has_same_failure(const struct shrink_state *self) {
@@ -83,7 +83,8 @@ static bool has_same_failure(const struct shrink_state *self) {
         fails_after_repairs(failure) && !fails_after_repairs(trial))
         return false;
 
-    return self->best->is_recorded || trial->recorded.count <= failure->recorded.count;
+    return self->best->is_recorded ||
+           trial->recorded.command_count <= failure->recorded.command_count;
 }
 
 /* Returns true if the attempt has become the best plan. */
@@ -93,7 +94,7 @@ static bool try_attempt(struct shrink_state *self) {
 
     for (int left = attempt->is_recorded ? 1 : VARIATIONS; left > 0 && can_continue(self); left--) {
         trial_execute(&self->trial, attempt, self->spec, NULL, &self->result);
-        self->starts_left -= self->trial.node_starts;
+        self->starts_left -= self->trial.node_start_count;
         if (has_same_failure(self)) {
             *self->best = *attempt;
             *self->failure = self->trial;
@@ -110,8 +111,8 @@ static void shrink(struct shrink_state *self, keep_items *keep, int count) {
     struct shrinker shrinker;
     struct item_set subset;
     self->original = *self->best;
-    shrinker_init(&shrinker,
-                  (struct shrink_task){ .count = count, .tries = 1, .tries_empty = true });
+    shrinker_init(&shrinker, (struct shrink_task){
+                                 .item_count = count, .passes_required = 1, .tries_empty = true });
 
     while (can_continue(self) && shrinker_next(&shrinker, &subset)) {
         self->attempt = self->original;
@@ -143,7 +144,7 @@ int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_
     } else {
         /* A different cluster size generates different schedules, so shrink the size first. */
         shrink(self, keep_nodes, nodes);
-        shrink(self, keep_scheduled_faults, trial->reached_faults);
+        shrink(self, keep_scheduled_faults, trial->reached_fault_count);
     }
 
     (void)exit_code_report(self->result.err, &self->result.info);

@@ -54,7 +54,7 @@ static void limit_memory(struct machine *self, const char *group, struct memory_
         self->oom_kills = read_number(group, files.kills, "oom_kill ");
 }
 
-static void read_group(struct machine *self, const char *group) {
+static void read_cgroup(struct machine *self, const char *group) {
     limit_cores(self, read_number(group, "cpu.max", ""), read_number(group, "cpu.max", " "));
     limit_cores(self, read_number(group, "cpu.cfs_quota_us", ""),
                 read_number(group, "cpu.cfs_period_us", ""));
@@ -68,7 +68,8 @@ static void read_group(struct machine *self, const char *group) {
 
 /* Reads the cgroup that follows `key` in `list` (/proc/self/cgroup), and its ancestors up to
  * `root`. */
-static void read_groups(struct machine *self, const char *list, const char *key, const char *root) {
+static void read_cgroup_hierarchy(struct machine *self, const char *list, const char *key,
+                                  const char *root) {
     const char *group = strstr(list, key);
     if (group == NULL)
         return;
@@ -76,7 +77,7 @@ static void read_groups(struct machine *self, const char *list, const char *key,
     group += strlen(key);
     for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
         if (group[length] == '/' || (group[length] == '\n' && length > 1))
-            read_group(self, text_temp("%s%.*s", root, length, group));
+            read_cgroup(self, text_temp("%s%.*s", root, length, group));
     }
 }
 
@@ -97,10 +98,10 @@ struct machine machine_read(const char *dir) {
 
     char list[FILE_BYTES];
     (void)sys_read_file("/proc/self/cgroup", list, sizeof list);
-    read_groups(&self, list, "0::", "/sys/fs/cgroup");
-    read_groups(&self, list, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
-    read_groups(&self, list, ":cpu:", "/sys/fs/cgroup/cpu");
-    read_groups(&self, list, ":memory:", "/sys/fs/cgroup/memory");
+    read_cgroup_hierarchy(&self, list, "0::", "/sys/fs/cgroup");
+    read_cgroup_hierarchy(&self, list, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
+    read_cgroup_hierarchy(&self, list, ":cpu:", "/sys/fs/cgroup/cpu");
+    read_cgroup_hierarchy(&self, list, ":memory:", "/sys/fs/cgroup/memory");
     return self;
 }
 

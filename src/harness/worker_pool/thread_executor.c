@@ -25,7 +25,7 @@ struct thread_pool {
     bool is_closing;
 
     int outstanding; /* jobs that were added and not collected */
-    int count, count_max;
+    int thread_count, threads_max;
     pthread_t thread[];
 };
 
@@ -72,7 +72,8 @@ static void *thread_main(void *pool) {
 
 static enum err open_threads(const struct campaign_limits *limits, void **out,
                              struct err_info *info) {
-    const int count = limits->jobs > 0 ? limits->jobs : (int)machine_read(".").cores;
+    const int count =
+        limits->max_parallel_runs > 0 ? limits->max_parallel_runs : (int)machine_read(".").cores;
     struct thread_pool *self = calloc(1, sizeof *self + (size_t)count * sizeof(pthread_t));
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
@@ -80,7 +81,7 @@ static enum err open_threads(const struct campaign_limits *limits, void **out,
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
     ENSURE(pthread_cond_init(&self->has_waiting, NULL) == 0);
     ENSURE(pthread_cond_init(&self->has_ended, NULL) == 0);
-    self->count_max = count;
+    self->threads_max = count;
     *out = self;
     return ERR_NONE;
 }
@@ -93,19 +94,19 @@ static void close_threads(void *pool) {
     pthread_mutex_unlock(&self->lock);
     pthread_cond_broadcast(&self->has_waiting);
 
-    for (int i = 0; i < self->count; i++)
+    for (int i = 0; i < self->thread_count; i++)
         ENSURE(pthread_join(self->thread[i], NULL) == 0);
     free(self);
 }
 
-static enum err add(void *pool, struct job *job, struct err_info *info) {
+static enum err add_job(void *pool, struct job *job, struct err_info *info) {
     struct thread_pool *self = pool;
 
-    if (self->count < self->count_max) {
-        if (!sys_thread(&self->thread[self->count], thread_main, self))
+    if (self->thread_count < self->threads_max) {
+        if (!sys_start_thread(&self->thread[self->thread_count], thread_main, self))
             return err_describe(info, ERR_NO_THREAD, "cannot start a job: %s; try fewer (--jobs)",
                                 strerror(errno));
-        self->count++;
+        self->thread_count++;
     }
 
     self->outstanding++;
@@ -116,10 +117,10 @@ static enum err add(void *pool, struct job *job, struct err_info *info) {
 static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
     const struct thread_pool *self = pool;
 
-    return jobs < self->count_max * (campaign->plans_lazily ? 1 : JOBS_PER_THREAD);
+    return jobs < self->threads_max * (campaign->plans_lazily ? 1 : JOBS_PER_THREAD);
 }
 
-static struct job *collect(void *pool) {
+static struct job *collect_job(void *pool) {
     struct thread_pool *self = pool;
     if (self->outstanding == 0)
         return NULL;
@@ -131,7 +132,7 @@ static struct job *collect(void *pool) {
 const struct executor thread_executor = {
     .open = open_threads,
     .close = close_threads,
-    .add = add,
+    .add = add_job,
     .has_capacity = has_capacity,
-    .collect = collect,
+    .collect = collect_job,
 };

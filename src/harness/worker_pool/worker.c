@@ -35,7 +35,7 @@
 #include <sys/prctl.h>
 #endif
 
-#define STOP_US (20 * US_PER_S) /* longer than the grace period in io/interrupt.h */
+#define STOP_TIMEOUT_US (20 * US_PER_S) /* longer than the grace period in io/interrupt.h */
 
 struct worker_page {
     const char *_Atomic phase; /* a literal, which has the same address in both processes */
@@ -79,21 +79,21 @@ static _Noreturn void worker_main(const struct worker *self, struct job *job, pi
 #ifdef __linux__
     (void)prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L);
 #endif
-    if (getppid() != parent || dup2(fileno(self->file[WORKER_OUTPUT]), STDOUT_FILENO) < 0 ||
-        dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
+    if (getppid() != parent || dup2(fileno(self->file[WORKER_STDOUT]), STDOUT_FILENO) < 0 ||
+        dup2(fileno(self->file[WORKER_STDERR]), STDERR_FILENO) < 0)
         _exit(EXIT_ENVIRONMENT);
 
     (void)setsid(); /* Ctrl-C goes only to the parent, which then stops the worker */
 
     shared_page = self->page;
     waiting_redirect(show_wait);
-    cpu_meter_expect_neighbours();
+    cpu_meter_expect_shared_cores();
 
     /* If this fails, it fails again in the job, which reports the error. */
     struct err_info info;
     launcher_disown(&programs_launcher);
     if (programs_open(&info) == ERR_NONE)
-        shared_page->guard = programs_launcher.guard;
+        shared_page->guard = programs_launcher.guard_pid;
 
     execute_job(job);
 
@@ -122,7 +122,7 @@ enum err worker_start(struct worker *self, struct job *job, struct err_info *inf
     if (self->page == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory for another run");
 
-    for (int i = 0; i < WORKER_FILES; i++) {
+    for (int i = 0; i < WORKER_FILE_COUNT; i++) {
         self->file[i] = open_memory_file();
         if (self->file[i] == NULL)
             return err_describe(info, ERR_NO_FD, "cannot open a file: %s", strerror(errno));
@@ -147,7 +147,7 @@ void worker_stop(struct worker *self) {
         return;
 
     (void)kill(self->pid, SIGTERM);
-    self->kill_us = clock_now_us() + STOP_US;
+    self->kill_us = clock_now_us() + STOP_TIMEOUT_US;
 }
 
 /* Returns the content of a file, which the caller frees, or NULL. */
@@ -165,7 +165,7 @@ static char *read_text(FILE *file) {
 }
 
 static void close_files(struct worker *self) {
-    for (int i = 0; i < WORKER_FILES && self->file[i] != NULL; i++) {
+    for (int i = 0; i < WORKER_FILE_COUNT && self->file[i] != NULL; i++) {
         self->text[i] = read_text(self->file[i]);
         (void)fclose(self->file[i]);
         self->file[i] = NULL;
@@ -205,8 +205,8 @@ void worker_free(struct worker *self) {
     }
 
     close_files(self);
-    free(self->text[WORKER_OUTPUT]);
-    free(self->text[WORKER_ERRORS]);
+    free(self->text[WORKER_STDOUT]);
+    free(self->text[WORKER_STDERR]);
     *self = (struct worker){ 0 };
 }
 
@@ -217,23 +217,23 @@ const char *worker_phase(const struct worker *self) {
 bool worker_describe_wait(const struct worker *self, struct text *out) {
     char wait[WAITING_BYTES] = "";
     memcpy(wait, self->page->wait, sizeof wait - 1);
-    text_addf(out, "%s", wait);
+    text_appendf(out, "%s", wait);
     return self->page->is_urgent;
 }
 
 void worker_describe_exit(const struct worker *self, struct text *out) {
     if (!WIFSIGNALED(self->status))
-        text_addf(out, "its process exited with code %d", WEXITSTATUS(self->status));
+        text_appendf(out, "its process exited with code %d", WEXITSTATUS(self->status));
     else if (WTERMSIG(self->status) == SIGKILL)
-        text_add(out, "its process was killed, perhaps for lack of memory");
+        text_append(out, "its process was killed, perhaps for lack of memory");
     else
-        text_addf(out, "its process ended with signal %d", WTERMSIG(self->status));
+        text_appendf(out, "its process ended with signal %d", WTERMSIG(self->status));
 }
 
-void worker_deliver(struct worker *self, struct job *job) {
-    job->output = self->text[WORKER_OUTPUT];
-    job->errors = self->text[WORKER_ERRORS];
-    self->text[WORKER_OUTPUT] = self->text[WORKER_ERRORS] = NULL;
+void worker_transfer_result(struct worker *self, struct job *job) {
+    job->stdout_text = self->text[WORKER_STDOUT];
+    job->stderr_text = self->text[WORKER_STDERR];
+    self->text[WORKER_STDOUT] = self->text[WORKER_STDERR] = NULL;
     if (self->page == NULL || !self->page->has_run)
         return;
 

@@ -10,7 +10,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 
-enum worker_file { WORKER_OUTPUT, WORKER_ERRORS, WORKER_FILES };
+enum worker_file { WORKER_STDOUT, WORKER_STDERR, WORKER_FILE_COUNT };
 
 /* Initialize to zero. */
 struct worker {
@@ -19,8 +19,8 @@ struct worker {
     int64_t kill_us; /* time of the SIGKILL after worker_stop(), or of its own exit; else 0 */
     struct worker_page *page; /* owned: shared memory */
     size_t page_bytes;
-    FILE *file[WORKER_FILES]; /* owned; in memory, so that a full disk loses no output */
-    char *text[WORKER_FILES]; /* owned, or NULL: the files' contents at exit */
+    FILE *file[WORKER_FILE_COUNT]; /* owned; in memory, so that a full disk loses no output */
+    char *text[WORKER_FILE_COUNT]; /* owned, or NULL: the files' contents at exit */
 };
 
 /* Forks the worker.  Call worker_free() even after an error.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
@@ -44,4 +44,4 @@ bool worker_describe_wait(const struct worker *self, struct text *out);
 /* Describes how a worker exited without a result. */
 void worker_describe_exit(const struct worker *self, struct text *out);
 /* Transfers the worker's output to `job`, and also the run if it was completed. */
-void worker_deliver(struct worker *self, struct job *job);
+void worker_transfer_result(struct worker *self, struct job *job);

@@ -22,7 +22,7 @@
 #include "runtime/threads/waiting.h"
 #include "systems/subject/trace/setup.h"
 
-#define STEP_NS (100 * NS_PER_MS)
+#define POLL_INTERVAL_NS (100 * NS_PER_MS)
 #define START_BURST_US (5 * US_PER_S) /* after this, a starting cluster uses little CPU */
 #define MEMORY_FLOOR_BYTES (32 * MIB_BYTES)
 #define DISK_FLOOR_BYTES (4 * MIB_BYTES)
@@ -101,13 +101,13 @@ static void describe_job(const struct pool_entry *entry, struct text *out) {
     struct text wait = text_local(WAITING_BYTES);
     (void)worker_describe_wait(&entry->worker, &wait);
 
-    text_addf(out, "%s", entry->job->run.name);
-    text_add_spaces(out, NAME_COLUMNS - text_columns(entry->job->run.name));
-    text_addf(out, " %3lld s  %s", (long long)((clock_now_us() - entry->started_us) / US_PER_S),
-              phase != NULL ? phase : "starting");
+    text_appendf(out, "%s", entry->job->run.name);
+    text_append_spaces(out, NAME_COLUMNS - text_columns(entry->job->run.name));
+    text_appendf(out, " %3lld s  %s", (long long)((clock_now_us() - entry->started_us) / US_PER_S),
+                 phase != NULL ? phase : "starting");
     if (wait.length > 0)
-        text_addf(out, ": waiting for %s", wait.data);
-    text_add_char(out, '\n');
+        text_appendf(out, ": waiting for %s", wait.data);
+    text_append_char(out, '\n');
 }
 
 static void describe_jobs(void *pool, struct text *out) {
@@ -125,14 +125,14 @@ static bool is_interrupted(const struct cluster_pool *self) {
 }
 
 static bool can_start(const struct cluster_pool *self, const struct job *job) {
-    struct resources total = header_cost(&job->run.spec.header);
+    struct resources total = header_resource_usage(&job->run.spec.header);
     int starting = 0;
 
     for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
         if (!is_running(entry))
             continue;
 
-        resources_add(&total, header_cost(&entry->job->run.spec.header), 1);
+        resources_add(&total, header_resource_usage(&entry->job->run.spec.header), 1);
         starting += worker_phase(&entry->worker) == NULL &&
                     clock_now_us() < entry->started_us + START_BURST_US;
     }
@@ -145,7 +145,7 @@ static bool can_start(const struct cluster_pool *self, const struct job *job) {
 }
 
 /* If the fork fails, the job waits for the running workers. */
-static void start(struct cluster_pool *self, struct pool_entry *entry) {
+static void start_entry(struct cluster_pool *self, struct pool_entry *entry) {
     const enum err err = worker_start(&entry->worker, entry->job, &self->info);
     if (err != ERR_NONE) {
         worker_free(&entry->worker);
@@ -194,9 +194,9 @@ static void set_error(const struct cluster_pool *self, const struct pool_entry *
 
     struct err_info error_info;
     struct text message = text_init(error_info.text, sizeof error_info.text);
-    text_addf(&message, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
+    text_appendf(&message, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
     if (job->is_fatal)
-        text_add(&message, self->info.text);
+        text_append(&message, self->info.text);
     else
         worker_describe_exit(&entry->worker, &message);
 
@@ -204,10 +204,10 @@ static void set_error(const struct cluster_pool *self, const struct pool_entry *
 }
 
 /* Frees an entry without a live worker.  Returns its job, or NULL if that was cancelled. */
-static struct job *finish(struct cluster_pool *self, struct pool_entry *entry) {
+static struct job *finish_entry(struct cluster_pool *self, struct pool_entry *entry) {
     struct job *job = entry->job;
     if (job != NULL && self->err == ERR_NONE)
-        worker_deliver(&entry->worker, job);
+        worker_transfer_result(&entry->worker, job);
     if (job != NULL && !job->has_result && !is_interrupted(self))
         set_error(self, entry);
 
@@ -217,34 +217,34 @@ static struct job *finish(struct cluster_pool *self, struct pool_entry *entry) {
 
 /* ---- the executor ---- */
 
-static void interrupt(void *pool) {
+static void interrupt_jobs(void *pool) {
     struct cluster_pool *self = pool;
     self->is_interrupted = true;
     stop_workers(self);
 }
 
-static struct job *collect(void *pool) {
+static struct job *collect_job(void *pool) {
     struct cluster_pool *self = pool;
 
     /* After a signal the workers have their own timeouts, and ours begins when they have gone. */
     if (signals_pending() != 0)
-        signals_renew_grace(count_workers(self) > 0);
+        signals_restart_grace_period(count_workers(self) > 0);
     if (self->err == ERR_NONE)
         check_resources(self);
 
     for (struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
         if (!is_queued(entry) && worker_has_ended(&entry->worker))
-            return finish(self, entry);
+            return finish_entry(self, entry);
     }
 
     struct pool_entry *queued = first_queued(self);
     if (queued != NULL && (self->err != ERR_NONE || is_interrupted(self)))
-        return finish(self, queued);
+        return finish_entry(self, queued);
     if (queued != NULL && can_start(self, queued->job))
-        start(self, queued);
+        start_entry(self, queued);
 
     warn_of_stuck_jobs(self);
-    (void)sys_poll(NULL, 0, STEP_NS);
+    (void)sys_poll(NULL, 0, POLL_INTERVAL_NS);
     return NULL;
 }
 
@@ -257,7 +257,7 @@ static enum err open_pool(const struct campaign_limits *limits, void **out, stru
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
-    self->jobs = limits->jobs;
+    self->jobs = limits->max_parallel_runs;
     self->machine = machine_read(programs_launcher.dir);
     *out = self;
     return ERR_NONE;
@@ -268,18 +268,18 @@ static void close_pool(void *pool) {
     struct cluster_pool *self = pool;
     while (self->entries != NULL) {
         while (!worker_has_ended(&self->entries->worker)) {
-            signals_renew_grace(true);
-            (void)sys_poll(NULL, 0, STEP_NS);
+            signals_restart_grace_period(true);
+            (void)sys_poll(NULL, 0, POLL_INTERVAL_NS);
         }
 
         remove_entry(self, self->entries);
     }
 
-    signals_renew_grace(false);
+    signals_restart_grace_period(false);
     free(self);
 }
 
-static enum err add(void *pool, struct job *job, struct err_info *info) {
+static enum err add_job(void *pool, struct job *job, struct err_info *info) {
     struct cluster_pool *self = pool;
     struct pool_entry *entry = malloc(sizeof *entry);
     if (entry == NULL)
@@ -298,7 +298,7 @@ static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) 
     return jobs < JOBS_AHEAD_MAX && (!campaign->plans_lazily || first_queued(pool) == NULL);
 }
 
-static void cancel(void *pool, struct job *job) {
+static void cancel_job(void *pool, struct job *job) {
     struct cluster_pool *self = pool;
     struct pool_entry *entry = self->entries;
     while (entry->job != job)
@@ -314,10 +314,10 @@ static void cancel(void *pool, struct job *job) {
 const struct executor worker_executor = {
     .open = open_pool,
     .close = close_pool,
-    .add = add,
+    .add = add_job,
     .has_capacity = has_capacity,
-    .collect = collect,
-    .cancel = cancel,
-    .interrupt = interrupt,
+    .collect = collect_job,
+    .cancel = cancel_job,
+    .interrupt = interrupt_jobs,
     .describe_jobs = describe_jobs,
 };

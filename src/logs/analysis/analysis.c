@@ -66,7 +66,7 @@ void analysis_free(struct analysis *self) {
 
     free(self->other_groups.data);
     free(self->entries.data);
-    free(self->leads.data);
+    free(self->leaderships.data);
     free(self->overlaps.data);
     free(self->changes.data);
     free(self->problems.data);

@@ -15,7 +15,7 @@ struct active_changes {
     int count;
 };
 
-static bool is_repetition(const struct change *change, const struct log_entry *entry) {
+static bool is_repetition(const struct role_change *change, const struct log_entry *entry) {
     const struct log_entry *first = change->first;
     const struct fact *a = first->fact, *b = entry->fact;
     const bool is_same_peer =
@@ -23,20 +23,20 @@ static bool is_repetition(const struct change *change, const struct log_entry *e
     if (first->meanings != entry->meanings || entry->ends_leadership ||
         a->has_time != b->has_time || fact_names_differ(a->names.me, b->names.me) ||
         first->clock != entry->clock ||
-        (entry_means(entry, MEANS_KNOWN_LEADER | MEANS(LOST)) && !is_same_peer))
+        (entry_has_meaning(entry, MEANS_KNOWN_LEADER | MEANS(LOST)) && !is_same_peer))
         return false;
 
     /* A candidate's term is ignored, because it rises with every failed election. */
-    if (entry_means(entry, MEANS_LEADING | MEANS_KNOWN_LEADER) && first->term != entry->term)
+    if (entry_has_meaning(entry, MEANS_LEADING | MEANS_KNOWN_LEADER) && first->term != entry->term)
         return false;
-    return !entry_means(entry, MEANS_EVENT) || entry_is_same_event(first, entry);
+    return !entry_has_meaning(entry, MEANS_EVENT) || entry_is_same_event(first, entry);
 }
 
 /* Returns false if memory runs out. */
 static bool add_entry(struct analysis *self, struct active_changes *active_changes,
                       const struct log_entry *entry) {
     for (int i = 0; i < active_changes->count; i++) {
-        struct change *change = &self->changes.data[active_changes->changes[i]];
+        struct role_change *change = &self->changes.data[active_changes->changes[i]];
         if (is_repetition(change, entry)) {
             change->count += entry_is_same_line(change->last, entry) ? 0 : entry->fact->occurrences;
             change->last = entry;
@@ -44,23 +44,23 @@ static bool add_entry(struct analysis *self, struct active_changes *active_chang
         }
     }
 
-    int kept = 0;
+    int retained = 0;
     for (int i = active_changes->count == ACTIVE_CHANGES_MAX; i < active_changes->count; i++) {
         if (!builder_supersedes(entry->fact,
                                 self->changes.data[active_changes->changes[i]].first->fact))
-            active_changes->changes[kept++] = active_changes->changes[i];
+            active_changes->changes[retained++] = active_changes->changes[i];
     }
 
-    active_changes->changes[kept] = self->changes.count;
-    active_changes->count = kept + 1;
-    return list_add(&self->changes, (struct change){ entry, entry, entry->fact->occurrences });
+    active_changes->changes[retained] = self->changes.count;
+    active_changes->count = retained + 1;
+    return list_add(&self->changes, (struct role_change){ entry, entry, entry->fact->occurrences });
 }
 
 void changes_find(struct analysis *analysis) {
     /* A node may run a server and a Sentinel. */
     struct active_changes by_process[LOG_NODES_MAX][2] = { 0 };
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
-        if (entry->node == LOG_NODE_NONE || !entry_means(entry, MEANS_CHANGE) ||
+        if (entry->node == LOG_NODE_NONE || !entry_has_meaning(entry, MEANS_CHANGE) ||
             !analysis_includes(analysis, entry))
             continue;
 

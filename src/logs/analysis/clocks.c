@@ -75,8 +75,8 @@ static bool collect_message_events(struct aligner *self) {
             self->analysis->nodes[entry->node].is_mixed)
             continue;
 
-        const struct message_event send_event = { entry, rule->sends, .is_receive = false };
-        const struct message_event arrival = { entry, rule->receives, .is_receive = true };
+        const struct message_event send_event = { entry, rule->sent_message, .is_receive = false };
+        const struct message_event arrival = { entry, rule->received_message, .is_receive = true };
         if ((send_event.name[0] != '\0' && !list_add(&self->events, send_event)) ||
             (arrival.name[0] != '\0' && !list_add(&self->events, arrival)))
             return false;
@@ -301,13 +301,13 @@ static int64_t uncertainty_between_us(const struct analysis *self, uint8_t a, ui
     return a == b ? 0 : time_max(self->clocks[a].uncertainty_us, self->clocks[b].uncertainty_us);
 }
 
-bool clocks_are_compared(const struct analysis *analysis, uint8_t a, uint8_t b) {
+bool clocks_offset_is_bounded(const struct analysis *analysis, uint8_t a, uint8_t b) {
     return error_between_us(analysis, a, b) != TIME_NEVER;
 }
 
 bool clocks_order_is_unknown(const struct analysis *analysis, uint8_t a, uint8_t b) {
     const struct log_node *one = &analysis->nodes[a], *other = &analysis->nodes[b];
-    return one->has_time && other->has_time && !clocks_are_compared(analysis, a, b) &&
+    return one->has_time && other->has_time && !clocks_offset_is_bounded(analysis, a, b) &&
            (one->time_range.to_us < other->time_range.from_us ||
             other->time_range.to_us < one->time_range.from_us);
 }
@@ -316,13 +316,13 @@ struct interval clocks_interval(const struct analysis *analysis, const struct lo
                                 const struct log_entry *until) {
     const int64_t length_us = time_max(until->at_us - from->at_us, 0);
     const int64_t error_us = error_between_us(analysis, from->clock, until->clock);
-    const bool crosses_step =
+    const bool crosses_clock_jump =
         from->node == until->node &&
         (from->clock != until->clock ||
          (from->log == until->log && from->fact->backward_jumps != until->fact->backward_jumps));
 
     return (struct interval){
-        .is_known = !crosses_step &&
+        .is_known = !crosses_clock_jump &&
                     length_us >= INTERVAL_UNCERTAINTY_RATIO *
                                      uncertainty_between_us(analysis, from->clock, until->clock),
         .length_us = length_us,

@@ -9,7 +9,7 @@ void clocks_merge(struct analysis *analysis);
 
 /* Returns true if clocks `a` and `b` are the same, or if messages in both directions bound their
  * offset.  A node's first clock has the same index as the node. */
-bool clocks_are_compared(const struct analysis *analysis, uint8_t a, uint8_t b);
+bool clocks_offset_is_bounded(const struct analysis *analysis, uint8_t a, uint8_t b);
 
 /* Returns true if the logs of nodes `a` and `b` do not overlap in time and their clock offset is
  * unknown, so that either log may be the earlier one. */

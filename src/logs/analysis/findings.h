@@ -44,13 +44,13 @@ struct log_entry {
     bool ends_leadership;
 };
 
-static inline bool entry_means(const struct log_entry *self, uint32_t any) {
-    return (self->meanings & any) != 0;
+static inline bool entry_has_meaning(const struct log_entry *self, uint32_t mask) {
+    return (self->meanings & mask) != 0;
 }
 
 /* Returns true if the writer is a process that only monitors the nodes and never leads. */
 static inline bool entry_is_from_sentinel(const struct log_entry *self) {
-    return entry_means(self, MEANS(SENTINEL));
+    return entry_has_meaning(self, MEANS(SENTINEL));
 }
 
 /* Returns the resolution of the timestamp: just under a second if it has no fraction. */
@@ -74,7 +74,8 @@ struct log_node {
     bool has_time;          /* at least one line has a timestamp */
     struct span time_range; /* earliest and latest timestamp, on the common clock */
     bool is_mixed; /* the log mixes lines of several nodes, with no prefix to distinguish them */
-    bool shares_name[LOG_NODES_MAX]; /* by node index: both nodes claim the same id or address */
+    bool shares_name_with[LOG_NODES_MAX]; /* by node index: both nodes claim the same id or address
+                                           */
 };
 
 /* A message whose send and receive were both logged.  The entries are copies. */
@@ -124,7 +125,7 @@ struct overlap {
 };
 
 /* A row of the timeline: a line and its later repetitions by the same process. */
-struct change {
+struct role_change {
     const struct log_entry *first, *last;
     uint64_t count;
 };
@@ -158,9 +159,9 @@ struct analysis {
     uint8_t clock_count, common_clock;
 
     /* Sorted by time, except that problems from the same rule block stay together. */
-    LIST(struct leadership) leads;
+    LIST(struct leadership) leaderships;
     LIST(struct overlap) overlaps;
-    LIST(struct change) changes;
+    LIST(struct role_change) changes;
     LIST(struct problem) problems;
 
     /* Either one aborts the analysis after the current step. */

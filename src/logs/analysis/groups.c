@@ -26,7 +26,7 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
         shard_of[node] = node;
 
     LIST_EACH (const struct log_entry, entry, &self->entries) {
-        if (!entry_means(entry, MEANS(FOLLOWS) | MEANS(NOTE)))
+        if (!entry_has_meaning(entry, MEANS(FOLLOWS) | MEANS(NOTE)))
             continue;
 
         const struct fact_names *names = &entry->fact->names;
@@ -54,7 +54,7 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
 
 /* Sets the group of each entry to its shard.  If `requested` names a node, returns that node's
  * shard, otherwise `requested`. */
-static const char *name_shards(struct analysis *self, const char *requested) {
+static const char *assign_shard_groups(struct analysis *self, const char *requested) {
     uint8_t shard_of[LOG_NODES_MAX] = { 0 };
     find_shards(self, shard_of);
     LIST_EACH (struct log_entry, entry, &self->entries) {
@@ -82,14 +82,14 @@ static bool list_groups(const struct analysis *self, group_list *groups) {
     const uint32_t events =
         MEANS_LEADING | MEANS_STOPPED_LEADING | MEANS_KNOWN_LEADER | MEANS_NO_LEADER;
     LIST_EACH (const struct log_entry, entry, &self->entries) {
-        if (entry->group[0] != '\0' && entry_means(entry, events) &&
+        if (entry->group[0] != '\0' && entry_has_meaning(entry, events) &&
             !list_add(groups, (struct group){ .name = entry->group, .last = entry }))
             return false;
     }
 
     list_sort(groups, by_name);
 
-    const char *minor = self->system->minor;
+    const char *minor = self->system->minor_group_word;
     size_t count = 0;
     LIST_EACH (const struct group, event, groups) {
         if (count == 0 || groups->data[count - 1].name != event->name)
@@ -106,7 +106,7 @@ static bool list_groups(const struct analysis *self, group_list *groups) {
 }
 
 static bool ends_without_leader(const struct group *group) {
-    return entry_means(group->last, MEANS_NO_LEADER | MEANS(STEPS_DOWN));
+    return entry_has_meaning(group->last, MEANS_NO_LEADER | MEANS(STEPS_DOWN));
 }
 
 static int by_priority(const void *left, const void *right) {
@@ -157,7 +157,7 @@ static enum err choose(struct analysis *self, group_list *groups, const char *re
 
 enum err groups_choose(struct analysis *analysis, const char *requested, struct err_info *info) {
     if (analysis->system->has_shards)
-        requested = name_shards(analysis, requested);
+        requested = assign_shard_groups(analysis, requested);
 
     group_list groups = { 0 };
     const enum err err =

@@ -29,7 +29,7 @@ struct leader_tracker {
 };
 
 static bool are_mutually_exclusive(const struct analysis *analysis, uint8_t a, uint8_t b) {
-    return a != b && !analysis->nodes[a].shares_name[b] &&
+    return a != b && !analysis->nodes[a].shares_name_with[b] &&
            analysis->system->leadership_model != LEADS_TOGETHER;
 }
 
@@ -38,7 +38,7 @@ static bool are_mutually_exclusive(const struct analysis *analysis, uint8_t a, u
 static struct leadership *begin_leadership(struct leader_tracker *self,
                                            const struct log_entry *entry) {
     struct analysis *analysis = self->analysis;
-    struct leadership *leadership = &analysis->leads.data[analysis->leads.count++];
+    struct leadership *leadership = &analysis->leaderships.data[analysis->leaderships.count++];
     *leadership = (struct leadership){ entry->node, FACT_NO_TERM, .first = entry, .last = entry };
     self->nodes[entry->node].leadership = leadership;
     return leadership;
@@ -55,7 +55,8 @@ static bool continues_leadership(const struct leadership *leadership,
                                  const struct log_entry *claim) {
     if (leadership->term != FACT_NO_TERM && claim->term != FACT_NO_TERM)
         return leadership->term == claim->term;
-    return !entry_means(claim, MEANS(LEADER)) || entry_is_same_event(leadership->first, claim);
+    return !entry_has_meaning(claim, MEANS(LEADER)) ||
+           entry_is_same_event(leadership->first, claim);
 }
 
 /* Returns true if `claim` comes from a thread that has not yet noticed the step-down, or from a
@@ -64,7 +65,7 @@ static bool is_stale_claim(const struct leader_tracker *self, const struct log_e
     const struct node_history *node = &self->nodes[claim->node];
     const struct log_entry *end =
         node->leadership != NULL && node->leadership->is_ended ? node->leadership->last : NULL;
-    if (entry_means(claim, MEANS(LEADER)))
+    if (entry_has_meaning(claim, MEANS(LEADER)))
         return false;
     if (node->crash != NULL && entry_is_same_event(node->crash, claim))
         return true;
@@ -119,7 +120,7 @@ static void handle_non_leader_line(const struct node_history *node, struct log_e
     if (!leadership_is_ongoing(node->leadership))
         return;
 
-    if (entry->fact->has_time && entry_means(entry, changes) &&
+    if (entry->fact->has_time && entry_has_meaning(entry, changes) &&
         (node->takeover == NULL || entry_is_same_event(node->takeover, entry)))
         end_leadership(node->leadership, entry);
     else
@@ -129,7 +130,7 @@ static void handle_non_leader_line(const struct node_history *node, struct log_e
 /* Returns true if `entry` invalidates the node's earlier statements: it is a start, follows a gap
  * in the log, or has a timestamp before the node's last claim. */
 static bool is_fresh_start(const struct node_history *node, const struct log_entry *entry) {
-    return entry_means(entry, MEANS(START)) ||
+    return entry_has_meaning(entry, MEANS(START)) ||
            (entry->log->follows_gap && entry->log != node->log) ||
            (leadership_is_ongoing(node->leadership) &&
             entry->at_us < node->leadership->last->at_us - SAME_EVENT_US);
@@ -147,29 +148,30 @@ static void handle_entry(struct leader_tracker *self, struct log_entry *entry) {
 
     if (entry->log->follows_gap)
         node->log = entry->log;
-    if (entry_means(entry, MEANS(LEADER))) {
+    if (entry_has_meaning(entry, MEANS(LEADER))) {
         node->stop = NULL;
         node->crash = NULL;
     }
 
     /* A problem in a different log may come from a different process. */
-    entry->in_shutdown = node->stop != NULL && entry->fact->has_time &&
-                         (entry->log == node->stop->log || !entry_means(entry, MEANS(CAUSE))) &&
-                         !entry_is_same_line(node->stop, entry) &&
-                         entry->order_us - node->stop->order_us <= SHUTDOWN_US;
+    entry->in_shutdown =
+        node->stop != NULL && entry->fact->has_time &&
+        (entry->log == node->stop->log || !entry_has_meaning(entry, MEANS(CAUSE))) &&
+        !entry_is_same_line(node->stop, entry) &&
+        entry->order_us - node->stop->order_us <= SHUTDOWN_US;
 
-    if (entry_means(entry, MEANS_LEADING)) {
+    if (entry_has_meaning(entry, MEANS_LEADING)) {
         if (entry->fact->has_time)
             handle_claim(self, entry);
-    } else if (entry_means(entry, MEANS_STOPPED_LEADING) && entry->fact->has_time) {
+    } else if (entry_has_meaning(entry, MEANS_STOPPED_LEADING) && entry->fact->has_time) {
         handle_step_down(self, entry);
-    } else if (entry_means(entry, MEANS_ROLE | MEANS(STOP) | MEANS(CRASHED))) {
+    } else if (entry_has_meaning(entry, MEANS_ROLE | MEANS(STOP) | MEANS(CRASHED))) {
         handle_non_leader_line(node, entry);
     }
 
-    if (entry_means(entry, MEANS(STOP)) && entry->fact->has_time && !entry->in_shutdown)
+    if (entry_has_meaning(entry, MEANS(STOP)) && entry->fact->has_time && !entry->in_shutdown)
         node->stop = entry;
-    if (entry_means(entry, MEANS(CRASHED)))
+    if (entry_has_meaning(entry, MEANS(CRASHED)))
         node->crash = entry;
 }
 
@@ -193,7 +195,8 @@ static void add_overlap(struct analysis *self, const struct leadership *old,
         .later = next,
         .first = old->first->at_us > next->first->at_us ? old->first : next->first,
         .last = next->last->at_us < old->last->at_us ? next->last : old->last,
-        .assumes_clocks_agree = !clocks_are_compared(self, next->first->clock, old->last->clock),
+        .assumes_clocks_agree =
+            !clocks_offset_is_bounded(self, next->first->clock, old->last->clock),
     };
     overlap.interval = clocks_interval(self, overlap.first, overlap.last);
     overlap.interval.is_known &= !entry_is_same_line(overlap.first, overlap.last);
@@ -202,7 +205,7 @@ static void add_overlap(struct analysis *self, const struct leadership *old,
 
 static void find_overlaps(struct analysis *self) {
     const struct leadership *latest[LOG_NODES_MAX] = { NULL };
-    LIST_EACH (const struct leadership, leadership, &self->leads) {
+    LIST_EACH (const struct leadership, leadership, &self->leaderships) {
         for (uint8_t node = 0; node < self->node_count; node++) {
             if (latest[node] != NULL && are_mutually_exclusive(self, node, leadership->node))
                 add_overlap(self, latest[node], leadership);
@@ -215,7 +218,7 @@ static void find_overlaps(struct analysis *self) {
 void leadership_find(struct analysis *analysis) {
     /* Each entry begins at most one leadership, so the list is never reallocated and pointers stay
      * valid. */
-    if (!list_grow(&analysis->leads, analysis->entries.count)) {
+    if (!list_grow(&analysis->leaderships, analysis->entries.count)) {
         analysis->out_of_memory = true;
         return;
     }

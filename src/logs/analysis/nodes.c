@@ -139,7 +139,7 @@ static void add_self_reported_names(struct resolver *self) {
         if (add_alias(self, names->me, entry->node, origin_of(entry)) &&
             !entry_is_from_sentinel(entry))
             add_endpoint(self, names->me);
-        if (entry_means(entry, MEANS_KNOWN_LEADER | MEANS_LEADING | MEANS(LOST)))
+        if (entry_has_meaning(entry, MEANS_KNOWN_LEADER | MEANS_LEADING | MEANS(LOST)))
             add_endpoint(self, names->who);
     }
 }
@@ -149,7 +149,7 @@ static void join_names(struct resolver *self) {
     for (bool has_changed = true; has_changed;) {
         has_changed = false;
         LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
-            if (!entry_means(entry, MEANS(SAME)))
+            if (!entry_has_meaning(entry, MEANS(SAME)))
                 continue;
 
             const struct fact_names *names = &entry->fact->names;
@@ -174,7 +174,7 @@ static void resolve_entries(struct resolver *self) {
          * leader may be stale. */
         entry->peer = find_node(self, entry->fact->names.who);
         if (entry->peer == entry->node && !entry_is_from_sentinel(entry) &&
-            entry_means(entry, MEANS_KNOWN_LEADER)) {
+            entry_has_meaning(entry, MEANS_KNOWN_LEADER)) {
             const uint32_t both = MEANS(FOLLOWS) | MEANS(NAMES);
             entry->meanings |= (entry->meanings & both) == both ? MEANS(LEADS) : 0;
             entry->meanings &= ~MEANS_KNOWN_LEADER;
@@ -188,8 +188,8 @@ static void find_shared_names(const struct resolver *self) {
         for (const struct alias *b = self->aliases; b < a; b++) {
             if (a->name == b->name && a->origin == ORIGIN_LINE && b->origin == ORIGIN_LINE &&
                 name_kind_of(a->name) != NAME_LOOPBACK) {
-                nodes[a->node].shares_name[b->node] = true;
-                nodes[b->node].shares_name[a->node] = true;
+                nodes[a->node].shares_name_with[b->node] = true;
+                nodes[b->node].shares_name_with[a->node] = true;
             }
         }
     }

@@ -3,5 +3,5 @@
 
 #include "logs/analysis/findings.h"
 
-/* Sets `peer` in the entries and `shares_name` in the nodes. */
+/* Sets `peer` in the entries and `shares_name_with` in the nodes. */
 void nodes_find(struct analysis *analysis);

@@ -64,7 +64,7 @@ static void merge_equal(struct analysis *self) {
 /* Applies `least N times`, which counts a writer's lines across all peers. */
 static void drop_rare(struct analysis *self) {
     struct problem *all = self->problems.data;
-    size_t kept = 0;
+    size_t retained = 0;
     for (size_t first = 0, end = 0; first < self->problems.count; first = end) {
         uint64_t lines = 0;
         while (end < self->problems.count &&
@@ -73,10 +73,10 @@ static void drop_rare(struct analysis *self) {
 
         const bool is_frequent = lines >= rule_of(&all[first])->min_count;
         for (size_t i = first; is_frequent && i < end; i++)
-            all[kept++] = all[i];
+            all[retained++] = all[i];
     }
 
-    self->problems.count = kept;
+    self->problems.count = retained;
 }
 
 static void set_first_of_kind(struct analysis *self) {

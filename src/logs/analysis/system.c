@@ -54,7 +54,7 @@ static bool count_log(score_list *scores, const struct log *log) {
 }
 
 static bool relies_on(const struct log_system *system, const struct log_system *other) {
-    return other->is_common || rules_is_listed(other, system->relies_on);
+    return other->is_common || log_system_is_listed(other, system->relies_on);
 }
 
 static bool is_better_match(const struct score *a, const struct score *b, const char *requested) {
@@ -80,10 +80,11 @@ static bool is_eligible(const score_list *scores, const struct score *score,
     if (score->system->is_common)
         return false;
     if (requested != NULL)
-        return rules_has_name(score->system, requested) && score->lines + score->unique_lines > 0;
+        return log_system_has_name(score->system, requested) &&
+               score->lines + score->unique_lines > 0;
 
     LIST_EACH (const struct score, whole, scores) {
-        if (whole->unique_lines > 0 && rules_is_listed(score->system, whole->system->embeds))
+        if (whole->unique_lines > 0 && log_system_is_listed(score->system, whole->system->embeds))
             return false;
     }
 
@@ -141,8 +142,9 @@ static bool is_node_log(const struct analysis *self, const struct log *log) {
 static bool applies(const struct log_system *system, const struct log_rule *rule, bool from_node) {
     if (rule->system == system)
         return from_node;
-    return rule->cause != NULL && (relies_on(system, rule->system) ||
-                                   (from_node && rules_is_listed(rule->system, system->borrows)));
+    return rule->cause != NULL &&
+           (relies_on(system, rule->system) ||
+            (from_node && log_system_is_listed(rule->system, system->borrows)));
 }
 
 /* If one rule marks a line as a sentinel's, the later facts of that line inherit the mark. */
@@ -166,7 +168,7 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
             return err_describe(info, ERR_TRACE,
                                 "%.80s:%lu is from %s, which the rules for %s would misread; for "
                                 "custom rules see ringleader help log-rules",
-                                log->path, (unsigned long)fact->line.number,
+                                log->path, (unsigned long)fact->line.line_no,
                                 rule->detail[0] != '\0' ? rule->detail : "another system",
                                 rule->system->title);
         if ((rule->meanings & MEANS(PRODUCT)) != 0 && rule->detail[0] != '\0')

@@ -29,7 +29,7 @@ static struct file_hosts hosts_in_file(const struct facts *facts, const struct l
     return hosts;
 }
 
-static bool has_one_stem(const struct facts *facts) {
+static bool all_logs_have_same_stem(const struct facts *facts) {
     for (size_t i = 1; i < facts->log_count; i++) {
         if (facts->logs[i].stem != facts->logs->stem)
             return false;
@@ -49,7 +49,7 @@ static struct log_node node_of(const struct facts *facts, const struct log *log)
         return (struct log_node){ .name = log->source };
 
     const bool has_host = hosts.host[0] != '\0' && !text_equal(hosts.host, "localhost");
-    if (has_host && (is_stdin || has_one_stem(facts)))
+    if (has_host && (is_stdin || all_logs_have_same_stem(facts)))
         return (struct log_node){ .name = hosts.host };
     return (struct log_node){ .name = is_stdin ? "this-node" : log->stem };
 }
@@ -111,7 +111,8 @@ static bool have_conflicting_names(const struct log_entry *a, const struct log_e
         fact_names_differ(a->group, b->group))
         return false;
 
-    const bool both_act = !rule_only_declares(a->fact->rule) && !rule_only_declares(b->fact->rule);
+    const bool both_act =
+        !rule_only_declares_names(a->fact->rule) && !rule_only_declares_names(b->fact->rule);
     return both_act || a->fact->rule == b->fact->rule || name_differs_only_in_digits(one, other);
 }
 
@@ -126,7 +127,7 @@ static bool is_renamed(const struct analysis *self, const struct log_entry *old,
     for (const struct log_entry *other = old + 1;
          other < end && other->log == old->log && other->at_us <= entry->at_us + SAME_EVENT_US;
          other++) {
-        if (entry_means(other, MEANS(START)))
+        if (entry_has_meaning(other, MEANS(START)))
             return true;
     }
 
@@ -143,20 +144,20 @@ struct self_names {
  * node. */
 static bool add_self_name(const struct analysis *self, struct self_names *names,
                           const struct log_entry *entry) {
-    int kept = 0;
+    int retained = 0;
     for (int i = names->count == SELF_NAMES_MAX; i < names->count; i++) {
         const struct log_entry *old = names->lines[i];
         if (old->log != entry->log || self_name_of(old) == self_name_of(entry))
             continue;
 
         if (!have_conflicting_names(old, entry))
-            names->lines[kept++] = old;
+            names->lines[retained++] = old;
         else if (!is_renamed(self, old, entry))
             return false;
     }
 
-    names->lines[kept] = entry;
-    names->count = kept + 1;
+    names->lines[retained] = entry;
+    names->count = retained + 1;
     return true;
 }
 

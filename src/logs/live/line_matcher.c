@@ -50,9 +50,10 @@ struct candidate {
 static bool add_rules(struct line_matcher *self) {
     struct err_info info;
     for (int i = 0; i < log_rule_count; i++) {
-        const struct slice text = { log_rules[i].bytes, log_rules[i].length };
+        const struct slice text = { log_rules[i].contents, log_rules[i].length };
         if (matcher_add_rules(self->matcher, log_rules[i].name, text, &info) != ERR_NONE ||
-            !list_add(&self->uses, (struct rule_use){ .file = matcher_last_rules(self->matcher) }))
+            !list_add(&self->uses,
+                      (struct rule_use){ .file = matcher_last_rule_file(self->matcher) }))
             return false;
     }
 
@@ -64,7 +65,7 @@ static bool add_rules(struct line_matcher *self) {
 static void select_rules(struct line_matcher *self, const char *name) {
     LIST_EACH (struct rule_use, primary, &self->uses) {
         const struct log_system *system = &primary->file->system;
-        if (name[0] == '\0' || !rules_has_name(system, name))
+        if (name[0] == '\0' || !log_system_has_name(system, name))
             continue;
 
         self->is_system_known = true;
@@ -72,8 +73,8 @@ static void select_rules(struct line_matcher *self, const char *name) {
         LIST_EACH (struct rule_use, use, &self->uses) {
             const struct log_system *other = &use->file->system;
             if (use->scope == USE_NOTHING &&
-                (other->is_common || rules_is_listed(other, system->relies_on) ||
-                 rules_is_listed(other, system->borrows)))
+                (other->is_common || log_system_is_listed(other, system->relies_on) ||
+                 log_system_is_listed(other, system->borrows)))
                 use->scope = USE_PROBLEMS;
         }
     }
@@ -104,10 +105,10 @@ void line_matcher_close(struct line_matcher *self) {
     free(self);
 }
 
-const char *line_matcher_advice(const struct line_matcher *self, const char *rules,
+const char *line_matcher_advice(const struct line_matcher *self, const char *rule_file,
                                 const char *problem) {
     LIST_EACH (const struct rule_use, use, &self->uses) {
-        if (!text_equal(use->file->system.name, rules))
+        if (!text_equal(use->file->system.name, rule_file))
             continue;
 
         LIST_EACH (const struct log_rule, rule, &use->file->rules) {
@@ -178,17 +179,17 @@ static bool find_best(struct line_matcher *self, struct slice text, struct candi
             *best = next;
     }
 
-    return !matcher_has_failed(self->matcher);
+    return !matcher_is_out_of_memory(self->matcher);
 }
 
 /* ---- describing the match ---- */
 
-static uint32_t key_of(const struct candidate *match) {
+static uint32_t dedup_key_of(const struct candidate *match) {
     const struct log_rule *rule = match->fact.rule;
     const char *peer = match->fact.names.who;
     struct text key_text = text_local(1024);
-    text_addf(&key_text, "%s:%d %.*s", rule->system->name, rule->line, (int)strcspn(peer, ":"),
-              peer);
+    text_appendf(&key_text, "%s:%d %.*s", rule->system->name, rule->line_no,
+                 (int)strcspn(peer, ":"), peer);
 
     const char *end = match->part.data + match->part.length;
     for (const char *at = match->part.data; at < end; at++) {
@@ -197,7 +198,7 @@ static uint32_t key_of(const struct candidate *match) {
         for (; at < end && is_word_char(*at); at++)
             has_digit |= is_digit(*at);
         if (!has_digit)
-            text_add_n(&key_text, word, (size_t)(at - word));
+            text_append_n(&key_text, word, (size_t)(at - word));
         if (at == end)
             break;
     }
@@ -231,7 +232,7 @@ static void format_excerpt(const struct log_line *line, struct slice part, struc
 
     if (part.length > 0 && part.data - from > CONTEXT_BYTES_MAX + 2) {
         from = find_excerpt_start(part.data);
-        text_add(out, "... ");
+        text_append(out, "... ");
     }
 
     const size_t space = out->capacity - out->length - sizeof "...";
@@ -240,13 +241,13 @@ static void format_excerpt(const struct log_line *line, struct slice part, struc
         to--;
 
     for (; from < to; from++)
-        text_add_char(out, *from == '\t' ? ' ' : *from);
-    text_add(out, to < end ? "..." : "");
+        text_append_char(out, *from == '\t' ? ' ' : *from);
+    text_append(out, to < end ? "..." : "");
 }
 
 bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out) {
-    *out = (struct line_match){ .rules = "", .problem = "", .peer = "" };
+    *out = (struct line_match){ .rule_file = "", .problem = "", .peer = "" };
     if (self->names.name_bytes > NAMES_BYTES_MAX)
         pool_free(&self->names);
 
@@ -258,7 +259,7 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
 
     struct log_line read;
     struct candidate best = { .class = MATCH_NONE };
-    line_read(&self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
+    line_parse(&self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
     if (read.kind != LINE_MESSAGE)
         return true;
     if (!find_best(self, read.text, &best))
@@ -271,9 +272,9 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
 
     const struct log_rule *rule = best.fact.rule;
     out->class = best.class;
-    out->key = key_of(&best);
+    out->dedup_key = dedup_key_of(&best);
     out->peer = best.fact.names.who;
-    out->rules = rule->system->name;
+    out->rule_file = rule->system->name;
     if (best.class >= MATCH_UNREACHABLE) {
         out->problem = rule->cause->name;
         out->min_count = rule->min_count;

@@ -8,9 +8,9 @@
 #include "core/base/text.h"
 
 /* Threads may write their lines this far out of order. */
-#define DISORDER_US (2 * US_PER_S)
+#define MAX_REORDERING_US (2 * US_PER_S)
 /* Equal lines further apart than this are both stored. */
-#define REPETITION_US (60 * US_PER_S)
+#define MAX_REPETITION_GAP_US (60 * US_PER_S)
 
 /* ---- timestamps ---- */
 
@@ -26,16 +26,17 @@ static void save_line(struct saved_line *out, struct span at, uint64_t number, s
 }
 
 /* Returns true if the jump is too large to be explained by threads logging out of order. */
-static bool count_violation(struct order_violations *steps, const struct saved_line *higher,
+static bool count_violation(struct order_violations *violations, const struct saved_line *higher,
                             const struct saved_line *lower) {
-    const int64_t step_us = higher->at.from_us - lower->at.to_us;
-    steps->all += step_us > 0;
-    if (step_us <= DISORDER_US)
+    const int64_t jump_us = higher->at.from_us - lower->at.to_us;
+    violations->all += jump_us > 0;
+    if (jump_us <= MAX_REORDERING_US)
         return false;
 
-    if (steps->significant++ == 0 || step_us > steps->higher.at.from_us - steps->lower.at.to_us) {
-        steps->higher = *higher;
-        steps->lower = *lower;
+    if (violations->significant++ == 0 ||
+        jump_us > violations->higher.at.from_us - violations->lower.at.to_us) {
+        violations->higher = *higher;
+        violations->lower = *lower;
     }
 
     return true;
@@ -96,7 +97,8 @@ bool builder_supersedes(const struct fact *fact, const struct fact *older) {
     if (fact->rule == older->rule && fact_names_differ(fact->names.me, older->names.me))
         return true;
     if (now == CLAIM_NONE || fact->rule->system != older->rule->system ||
-        rule_only_declares(older->rule) || fact_names_differ(fact->names.group, older->names.group))
+        rule_only_declares_names(older->rule) ||
+        fact_names_differ(fact->names.group, older->names.group))
         return false;
     if (now == CLAIM_EVENT || older->rule->cause != NULL)
         return now == CLAIM_EVENT;
@@ -122,11 +124,11 @@ static bool is_repetition(const struct builder *self, const struct repeat_run *r
     if (first->rule != fact->rule || a->me != b->me || a->who != b->who || a->group != b->group ||
         first->has_time != fact->has_time)
         return false;
-    if (rule_only_declares(fact->rule))
+    if (rule_only_declares_names(fact->rule))
         return a->as == b->as && a->key == b->key;
 
     const struct fact *latest = &self->facts.data[repeat_run->latest];
-    if (llabs(fact->line.at.from_us - latest->line.at.from_us) > REPETITION_US ||
+    if (llabs(fact->line.at.from_us - latest->line.at.from_us) > MAX_REPETITION_GAP_US ||
         latest->occurrences == UINT32_MAX)
         return false;
 
@@ -158,15 +160,15 @@ static bool add_repetition(struct builder *self, struct repeat_run *repeat_run, 
 
 /* Ends the runs that `fact` supersedes, and starts a new run for it. */
 static void begin_run(struct builder *self, const struct fact *fact) {
-    int kept = 0;
+    int retained = 0;
     for (int i = self->run_count == REPEAT_RUNS_MAX; i < self->run_count; i++) {
         if (!builder_supersedes(fact, &self->facts.data[self->runs[i].first]))
-            self->runs[kept++] = self->runs[i];
+            self->runs[retained++] = self->runs[i];
     }
 
     if (role_claim_of(fact->rule) != CLAIM_EVENT)
-        self->runs[kept++] = (struct repeat_run){ self->facts.count, self->facts.count, NULL };
-    self->run_count = kept;
+        self->runs[retained++] = (struct repeat_run){ self->facts.count, self->facts.count, NULL };
+    self->run_count = retained;
 }
 
 bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts) {
@@ -196,29 +198,29 @@ static void shift_span(struct span *span, int64_t by_us) {
     *span = (struct span){ span->from_us + by_us, span->to_us + by_us };
 }
 
-void builder_shift(struct builder *self, int64_t by_us) {
-    shift_span(&self->last.at, by_us);
-    shift_span(&self->time_range, by_us);
+void builder_shift_times(struct builder *self, int64_t shift_us) {
+    shift_span(&self->last.at, shift_us);
+    shift_span(&self->time_range, shift_us);
     LIST_EACH (struct fact, fact, &self->facts)
-        shift_span(&fact->line.at, by_us);
+        shift_span(&fact->line.at, shift_us);
 }
 
 static int by_position(const void *left, const void *right) {
     const struct fact *a = left, *b = right;
     return a->position != b->position ? compare(a->position, b->position)
-                                      : compare(a->rule->line, b->rule->line);
+                                      : compare(a->rule->line_no, b->rule->line_no);
 }
 
 static struct log_quote quote_of(const struct saved_line *line) {
     return (struct log_quote){ line->at, line->number, line->text };
 }
 
-void builder_finish(struct builder *self, enum direction direction, struct log *out) {
-    const struct order_violations *steps = &self->violations[direction];
-    for (size_t i = 0; direction == NEWEST_FIRST && i < self->facts.count; i++) {
+void builder_finish(struct builder *self, enum line_order order, struct log *out) {
+    const struct order_violations *violations = &self->violations[order];
+    for (size_t i = 0; order == NEWEST_FIRST && i < self->facts.count; i++) {
         struct fact *fact = &self->facts.data[i];
         fact->position = -fact->position;
-        fact->backward_jumps = steps->significant - fact->forward_jumps;
+        fact->backward_jumps = violations->significant - fact->forward_jumps;
     }
 
     list_sort(&self->facts, by_position);
@@ -226,6 +228,7 @@ void builder_finish(struct builder *self, enum direction direction, struct log *
     out->time_range = self->time_range;
     out->facts = self->facts.data;
     out->fact_count = self->facts.count;
-    out->backward_jumps = steps->significant;
-    out->largest_jump = (struct time_jump){ quote_of(&steps->higher), quote_of(&steps->lower) };
+    out->backward_jumps = violations->significant;
+    out->largest_jump =
+        (struct time_jump){ quote_of(&violations->higher), quote_of(&violations->lower) };
 }

@@ -11,7 +11,7 @@
 
 /* The order of a file's lines is known only at its end, so violations of both orders are
  * counted. */
-enum direction { OLDEST_FIRST, NEWEST_FIRST, DIRECTION_COUNT };
+enum line_order { OLDEST_FIRST, NEWEST_FIRST, LINE_ORDER_COUNT };
 
 struct saved_line {
     struct span at;
@@ -44,7 +44,7 @@ struct builder {
     bool has_timestamp;
     struct saved_line last; /* the last line with a timestamp */
     struct span time_range;
-    struct order_violations violations[DIRECTION_COUNT];
+    struct order_violations violations[LINE_ORDER_COUNT];
 };
 
 /* Records a line with a timestamp.  Call before adding the line's facts. */
@@ -60,7 +60,7 @@ bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts
 bool builder_supersedes(const struct fact *fact, const struct fact *older);
 
 /* Adds by_us to all recorded times.  Used when a later line reveals the real year or time zone. */
-void builder_shift(struct builder *self, int64_t by_us);
+void builder_shift_times(struct builder *self, int64_t shift_us);
 
 /* Sorts the facts and fills `out`, which borrows the facts and quoted lines from the builder. */
-void builder_finish(struct builder *self, enum direction direction, struct log *out);
+void builder_finish(struct builder *self, enum line_order order, struct log *out);

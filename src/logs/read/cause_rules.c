@@ -1,5 +1,5 @@
 /* Parses the blocks of a rule file.  Each `line` of a block becomes a rule with the meaning CAUSE,
- * and inherits the settings collected in `file->next_line`. */
+ * and inherits the settings collected in `file->rule_template`. */
 #include "logs/read/cause_rules.h"
 
 #include <stdlib.h>
@@ -20,13 +20,13 @@ struct block_line {
     struct rule_file *file;
     struct log_cause *cause; /* the current block; NULL before the first */
     const char *value;
-    int number;
+    int line_no;
     const char **error_at;
     struct text *message;
 };
 
 static enum err reject(const struct block_line *self, const char *message) {
-    text_add(self->message, message);
+    text_append(self->message, message);
     return ERR_USAGE;
 }
 
@@ -44,10 +44,11 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
     if (cause == NULL)
         return ERR_NO_MEMORY;
 
-    *cause = (struct log_cause){ self->value, kind, .line = self->number, .advice = "",
+    *cause = (struct log_cause){ self->value, kind, .line_no = self->line_no, .advice = "",
                                  .repro_command = "" };
     file->causes.data[file->causes.count++] = cause;
-    file->next_line = (struct log_rule){ MEANS(CAUSE), .system = &file->system, .cause = cause };
+    file->rule_template =
+        (struct log_rule){ MEANS(CAUSE), .system = &file->system, .cause = cause };
     return ERR_NONE;
 }
 
@@ -79,7 +80,7 @@ static const char *find_missing_field(const char *description, unsigned fields) 
     return NULL;
 }
 
-static enum err read_says(const struct block_line *self) {
+static enum err parse_description(const struct block_line *self) {
     const char *unknown = find_missing_field(self->value, ~0u);
     if (unknown != NULL) {
         *self->error_at = unknown;
@@ -87,17 +88,17 @@ static enum err read_says(const struct block_line *self) {
                       "expected {me}, {who}, {as}, {long}, {count}, {term}, {group} or {key}");
     }
 
-    self->file->next_line.description = self->value;
-    self->file->next_line.min_duration_us = 0;
-    self->file->next_line.min_count = 0;
-    self->file->next_line.min_term = 0;
-    self->file->next_line.means_unreachable = self->cause->means_unreachable;
+    self->file->rule_template.description = self->value;
+    self->file->rule_template.min_duration_us = 0;
+    self->file->rule_template.min_count = 0;
+    self->file->rule_template.min_term = 0;
+    self->file->rule_template.means_unreachable = self->cause->means_unreachable;
     return ERR_NONE;
 }
 
 /* Reads "1s", "3 times" or "100 terms". */
-static enum err read_least(const struct block_line *self) {
-    struct log_rule *rule = &self->file->next_line;
+static enum err parse_min_threshold(const struct block_line *self) {
+    struct log_rule *rule = &self->file->rule_template;
     char *unit;
     const long times = strtol(self->value, &unit, 10);
     if (text_equal(unit, " times") && times > 0 && times <= TIMES_MAX)
@@ -111,48 +112,48 @@ static enum err read_least(const struct block_line *self) {
 }
 
 static enum err add_line(const struct block_line *self, bool is_shared) {
-    struct log_rule rule = self->file->next_line;
+    struct log_rule rule = self->file->rule_template;
     struct pattern pattern;
     size_t offset;
     if (rule.description == NULL)
         return reject(self, "expected a `says` above this line");
-    if (!pattern_read(&pattern, slice_of(self->value), &offset, self->message)) {
+    if (!pattern_parse(&pattern, slice_of(self->value), &offset, self->message)) {
         *self->error_at += offset;
         return ERR_USAGE;
     }
 
     const char *missing_field = find_missing_field(rule.description, pattern.fields);
     if (missing_field != NULL) {
-        text_addf(self->message, "the `says` above needs %.*s} in this pattern",
-                  (int)strcspn(missing_field, "}"), missing_field);
+        text_appendf(self->message, "the `says` above needs %.*s} in this pattern",
+                     (int)strcspn(missing_field, "}"), missing_field);
         return ERR_USAGE;
     }
 
-    rule.line = self->number;
+    rule.line_no = self->line_no;
     rule.pattern = self->value;
     rule.is_shared = is_shared;
     return list_add(&self->file->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-static enum err read_unique_line(const struct block_line *self) {
+static enum err parse_unique_line(const struct block_line *self) {
     return add_line(self, false);
 }
 
-static enum err read_shared_line(const struct block_line *self) {
+static enum err parse_shared_line(const struct block_line *self) {
     return add_line(self, true);
 }
 
 /* Consecutive `advice` lines are concatenated. */
-static enum err read_advice(const struct block_line *self) {
+static enum err parse_advice(const struct block_line *self) {
     if (self->cause->advice[0] == '\0') {
         self->cause->advice = self->value;
         return ERR_NONE;
     }
 
     struct text both = text_local(2 * SENTENCE_BYTES_MAX + 2);
-    text_add(&both, self->cause->advice);
-    text_add_char(&both, ' ');
-    text_add(&both, self->value);
+    text_append(&both, self->cause->advice);
+    text_append_char(&both, ' ');
+    text_append(&both, self->value);
     if (both.length > SENTENCE_BYTES_MAX)
         return reject(self, "the advice is too long");
 
@@ -161,28 +162,28 @@ static enum err read_advice(const struct block_line *self) {
 }
 
 /* `means` applies to the preceding `says`, or to the whole block if there is none yet. */
-static enum err read_means(const struct block_line *self) {
+static enum err parse_meaning(const struct block_line *self) {
     if (!text_equal(self->value, "unreachable"))
         return reject(self, "expected `unreachable`");
 
-    self->file->next_line.means_unreachable = true;
-    self->cause->means_unreachable |= self->file->next_line.description == NULL;
+    self->file->rule_template.means_unreachable = true;
+    self->cause->means_unreachable |= self->file->rule_template.description == NULL;
     return ERR_NONE;
 }
 
-static enum err read_play(const struct block_line *self) {
+static enum err parse_repro_command(const struct block_line *self) {
     self->cause->repro_command = self->value;
     return ERR_NONE;
 }
 
 static const struct keyword {
     const char *word;
-    enum err (*read)(const struct block_line *self);
+    enum err (*parse)(const struct block_line *self);
 } keywords[] = {
-    { "line", read_unique_line }, { "says", read_says },
-    { "advice", read_advice },    { "shared-line", read_shared_line },
-    { "play", read_play },        { "least", read_least },
-    { "means", read_means },
+    { "line", parse_unique_line },   { "says", parse_description },
+    { "advice", parse_advice },      { "shared-line", parse_shared_line },
+    { "play", parse_repro_command }, { "least", parse_min_threshold },
+    { "means", parse_meaning },
 };
 
 static struct slice first_word(struct slice line) {
@@ -193,7 +194,7 @@ static struct slice first_word(struct slice line) {
 /* Returns NULL if `word` is not a block keyword. */
 static const struct keyword *find_keyword(struct slice word) {
     for (size_t i = 0; i < COUNT_OF(keywords); i++) {
-        if (slice_is(word, keywords[i].word))
+        if (slice_equals_string(word, keywords[i].word))
             return &keywords[i];
     }
 
@@ -203,7 +204,7 @@ static const struct keyword *find_keyword(struct slice word) {
 /* Returns CAUSE_KIND_COUNT if `word` does not start a block. */
 static enum cause_kind find_kind(struct slice word) {
     enum cause_kind kind = 0;
-    while (kind < CAUSE_KIND_COUNT && !slice_is(word, cause_kind_keywords[kind]))
+    while (kind < CAUSE_KIND_COUNT && !slice_equals_string(word, cause_kind_keywords[kind]))
         kind++;
     return kind;
 }
@@ -213,15 +214,15 @@ bool cause_rules_is_block_line(struct slice line) {
     return find_keyword(word) != NULL || find_kind(word) != CAUSE_KIND_COUNT;
 }
 
-enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
-                          const char **error_at, struct text *message) {
+enum err cause_rules_parse_line(struct rule_file *file, struct slice line, int line_no,
+                                const char **error_at, struct text *message) {
     const struct slice word = first_word(line);
     const struct keyword *keyword = find_keyword(word);
     const struct block_line self = {
         .file = file,
         .cause = file->causes.count > 0 ? file->causes.data[file->causes.count - 1] : NULL,
         .value = skip_blanks(word.data + word.length),
-        .number = number,
+        .line_no = line_no,
         .error_at = error_at,
         .message = message,
     };
@@ -234,7 +235,7 @@ enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
     if (keyword == NULL)
         return begin_block(&self, find_kind(word));
     if (self.cause != NULL)
-        return keyword->read(&self);
+        return keyword->parse(&self);
 
     *error_at = word.data;
     return reject(&self, "expected the beginning of a block above this line: `cause slow-disk`");

@@ -21,5 +21,5 @@ bool cause_rules_is_block_line(struct slice line);
 
 /* Parses one line of a block.  `line` must be NUL-terminated and live as long as `file`.
  * ERR_USAGE: `message` describes the error and *error_at points to its position.  ERR_NO_MEMORY. */
-enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
-                          const char **error_at, struct text *message);
+enum err cause_rules_parse_line(struct rule_file *file, struct slice line, int line_no,
+                                const char **error_at, struct text *message);

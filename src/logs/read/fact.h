@@ -45,7 +45,7 @@ static inline bool fact_names_differ(const char *a, const char *b) {
 /* A log line quoted as evidence. */
 struct log_quote {
     struct span at;   /* as wide as the timestamp's resolution */
-    uint64_t number;  /* line number, from 1 */
+    uint64_t line_no; /* line number, from 1 */
     const char *text; /* an excerpt, without passwords */
 };
 
@@ -86,8 +86,8 @@ struct time_jump {
     struct log_quote before, after;
 };
 
-static inline int64_t time_jump_us(const struct time_jump *step) {
-    return step->before.at.from_us - step->after.at.from_us;
+static inline int64_t time_jump_us(const struct time_jump *jump) {
+    return jump->before.at.from_us - jump->after.at.from_us;
 }
 
 /* The lines that one process wrote to one file.  The strings are interned. */
@@ -102,7 +102,7 @@ struct log {
     struct span time_range;   /* earliest and latest timestamp */
     bool has_zone, has_year;  /* a missing year is guessed from the file's mtime */
     bool is_time_only;        /* the timestamps have no date */
-    int32_t zone_s;           /* offset east of UTC, if has_zone */
+    int32_t utc_offset_s;     /* offset east of UTC, if has_zone */
     const struct fact *facts; /* from the rules of all systems, sorted by position */
     size_t fact_count;
     uint32_t backward_jumps;
@@ -114,8 +114,8 @@ struct facts {
     size_t log_count;
     uint64_t lines; /* non-empty lines */
     uint64_t lines_without_time;
-    uint64_t damaged;           /* lines that are truncated, too long or not text */
-    const char *const *skipped; /* files in a directory that are not logs */
+    uint64_t damaged_lines;           /* lines that are truncated, too long or not text */
+    const char *const *skipped_paths; /* files in a directory that are not logs */
     size_t skipped_count;
     const char *skip_reason; /* for the first skipped file; follows its name in a message */
     size_t broken_count;     /* archives that could not be fully decompressed */

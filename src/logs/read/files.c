@@ -89,8 +89,8 @@ static void consume(struct file_source *self, size_t bytes) {
 
 /* Rejects the input.  `reason` is copied, and follows the input's name in a message. */
 static enum err reject(struct log_input *input, const char *reason, struct err_info *info) {
-    input->rejection = pool_intern(&input->reader->pool, slice_of(reason));
-    if (input->rejection == NULL)
+    input->rejection_reason = pool_intern(&input->reader->pool, slice_of(reason));
+    if (input->rejection_reason == NULL)
         return logs_no_memory(info);
     return err_describe(info, ERR_TRACE, "%s %s", input->path, reason);
 }
@@ -238,13 +238,13 @@ static enum err cannot_decompress(const char *path, struct err_info *info) {
 static enum err pipe_through(struct file_source *self, const char *program, int errors,
                              struct err_info *info) {
     const char *path = self->input->path;
-    int ends[2], status = 0;
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
+    int sockets[2], status = 0;
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets) != 0)
         return cannot_decompress(path, info);
 
     pid_t child;
-    const int fd = ends[0], error = spawn(program, ends[1], errors, &child);
-    (void)close(ends[1]);
+    const int fd = sockets[0], error = spawn(program, sockets[1], errors, &child);
+    (void)close(sockets[1]);
     enum err err = error == 0 ? ERR_NONE : ERR_READ;
 
     for (bool sending = true; err == ERR_NONE;) {
@@ -264,14 +264,14 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
 
         const ssize_t sent =
             send(fd, self->pending.data, self->pending.length, MSG_DONTWAIT | MSG_NOSIGNAL);
-        const bool refused = sent < 0 && errno != EAGAIN && errno != EINTR;
+        const bool send_failed = sent < 0 && errno != EAGAIN && errno != EINTR;
         if (sent > 0)
             consume(self, (size_t)sent);
 
         err = fill(self, 1, info);
         /* At the end of the source, or if the program accepts no more, close its input and keep
          * reading. */
-        sending = !refused && self->pending.length > 0;
+        sending = !send_failed && self->pending.length > 0;
         if (!sending)
             (void)shutdown(fd, SHUT_WR);
     }
@@ -386,14 +386,14 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     if (source.is_damaged && !source.has_delivered)
-        input->rejection = "is a damaged archive";
+        input->rejection_reason = "is a damaged archive";
     input->is_broken = source.is_damaged;
     /* Count the damage once.  If there is an unfinished last line, log_input_end() counts it as
      * truncated. */
     if (source.is_damaged && input->partial.count > 0)
         input->partial_is_truncated = true;
     else if (source.is_damaged)
-        input->damaged++;
+        input->damaged_lines++;
 
     return log_input_end(input, info);
 }
@@ -422,7 +422,7 @@ static enum err skip(struct log_reader *self, const char *path, const char *reas
     struct log_input *input = log_input_open(self, path);
     if (input == NULL)
         return logs_no_memory(info);
-    input->rejection = reason;
+    input->rejection_reason = reason;
     input->has_ended = true;
     return ERR_NONE;
 }
@@ -452,11 +452,11 @@ static enum err read_dir(struct log_reader *self, const char *path, int depth,
 
     for (int i = 0; i < count; i++) {
         struct text inner = text_local(PATH_MAX);
-        text_add(&inner, path);
+        text_append(&inner, path);
         if (path[strlen(path) - 1] != '/')
-            text_add_char(&inner, '/');
+            text_append_char(&inner, '/');
 
-        text_add(&inner, entries[i]->d_name);
+        text_append(&inner, entries[i]->d_name);
         free(entries[i]);
         if (err != ERR_NONE)
             continue;

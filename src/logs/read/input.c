@@ -125,7 +125,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
         .source = pool_intern(&self->reader->pool, source),
         .file_label_length = part.length,
         .source_length = source.length,
-        .dates.modified_us = self->modified_us != 0 ? self->modified_us : now_us(),
+        .date_state.modified_us = self->modified_us != 0 ? self->modified_us : now_us(),
     };
     if (origin.file_label == NULL || origin.source == NULL || !list_add(&self->origins, origin))
         return NULL;
@@ -146,7 +146,7 @@ static bool match_line(struct log_reader *self, const struct log_line *line) {
             return false;
     }
 
-    return !matcher_has_failed(self->matcher);
+    return !matcher_is_out_of_memory(self->matcher);
 }
 
 /* Passes the matches of a line to `builder`.  A {me} captured by one match is copied to the other
@@ -163,8 +163,8 @@ static bool store_matches(struct log_input *self, const struct log_line *line, b
                 fact.names.me = other->names.me;
         }
 
-        line_excerpt(line, reader->matched_text.data[i], text);
-        fact.line = (struct log_quote){ .number = self->line_no, .text = text };
+        line_write_excerpt(line, reader->matched_text.data[i], text);
+        fact.line = (struct log_quote){ .line_no = self->line_no, .text = text };
         fact.has_time = has_time;
         fact.position = (int64_t)self->lines;
         if (!builder_add_fact(builder, fact, &reader->pool))
@@ -196,10 +196,10 @@ static bool process_line(struct log_input *self, struct log_line *line) {
     struct span at;
     int64_t shift_us = 0;
     const bool has_timestamp =
-        line->timestamp_count > 0 &&
-        timestamp_resolve(&origin->dates, line->timestamps, line->timestamp_count, &at, &shift_us);
+        line->timestamp_count > 0 && timestamp_resolve(&origin->date_state, line->timestamps,
+                                                       line->timestamp_count, &at, &shift_us);
     if (shift_us != 0)
-        builder_shift(&origin->builder, shift_us);
+        builder_shift_times(&origin->builder, shift_us);
 
     self->lines++;
     self->lines_without_time += !has_timestamp;
@@ -214,7 +214,7 @@ static bool process_line(struct log_input *self, struct log_line *line) {
         /* Omit the year, which may be guessed differently for a duplicate. */
         const struct sample sample = { pool_intern(&reader->pool, line->text),
                                        (timestamp->month * 31 + timestamp->day) * US_PER_DAY +
-                                           timestamp->day_us };
+                                           timestamp->time_of_day_us };
         if (sample.text == NULL || !list_add(&self->samples, sample))
             return false;
     }
@@ -230,7 +230,7 @@ static bool process_line(struct log_input *self, struct log_line *line) {
         reader->matches.count = 0;
     }
 
-    self->damaged += line->is_damaged;
+    self->damaged_lines += line->is_damaged;
     self->has_facts |= reader->matches.count > 0;
     if (has_timestamp)
         builder_add_timestamp(&origin->builder, at, self->line_no,
@@ -260,8 +260,8 @@ static bool parse_row(struct log_input *self, struct slice row, bool is_truncate
                       blank != NULL ? slice_between(bytes.data, blank) : bytes, self->has_escape);
 
         for (int count = 1; line.rest.length > 0 && count <= LINES_PER_ROW_MAX; count++) {
-            line_read(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
-                      &line);
+            line_parse(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
+                       &line);
             line.is_damaged |= truncated || (count == LINES_PER_ROW_MAX && line.rest.length > 0);
             if (!process_line(self, &line))
                 return false;
@@ -496,7 +496,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct par
         return ERR_NONE;
 
     struct log_line read;
-    line_read(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
+    line_parse(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
 
     /* There are no earlier lines to supply a year or zone, or to be shifted. */
     struct date_state dates = { .modified_us = now_us() };
@@ -507,7 +507,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct par
     out->has_zone = dates.has_zone;
     out->has_year = dates.has_year;
     out->has_date = dates.has_date;
-    out->zone_s = dates.zone_s;
+    out->utc_offset_s = dates.utc_offset_s;
     out->source = pool_intern(&self->pool, read.source.length > 0 ? read.source : read.file_label);
     out->text = read.text.data;
     if (out->source == NULL)

@@ -24,11 +24,11 @@ enum err log_input_end(struct log_input *self, struct err_info *info);
 
 /* The parse result of one line, for `explain --line`. */
 struct parsed_line_info {
-    bool has_timestamp; /* if false, `at`, `has_zone`, `has_year` and `zone_s` are unset */
+    bool has_timestamp; /* if false, `at`, `has_zone`, `has_year` and `utc_offset_s` are unset */
     struct span at;     /* as in `struct fact` */
     bool has_zone, has_year;
     bool has_date; /* false for a bare time of day */
-    int32_t zone_s;
+    int32_t utc_offset_s;
     const char *source; /* as in `struct log` */
     const char *text;   /* what patterns are matched against; valid until the next line */
     /* One per matching rule, with `line` unset; valid until the next line. */

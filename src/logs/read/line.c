@@ -31,7 +31,7 @@ struct record {
     struct timestamp timestamp;
     struct slice message; /* unescaped */
     struct slice pairs;   /* everything else but the time: " key=value key=value" */
-    bool wraps;           /* the message is another program's line, as in Docker and journald */
+    bool is_wrapper;      /* the message is another program's line, as in Docker and journald */
     bool may_wrap; /* the key is "message" or "line", which both programs and collectors use */
     struct slice host, tag, pid; /* the writer, if the record names it */
     const char *end;             /* NULL: truncated or malformed */
@@ -42,7 +42,7 @@ struct json_line_parser {
     char *to; /* the end of the pairs written so far */
     struct record_buffers *buffers;
     struct record *out;
-    const char *writer_keys; /* as for line_read() */
+    const char *writer_keys; /* as for line_parse() */
 };
 
 /* ---- strings --------------------------------------------------------------------------------- */
@@ -135,7 +135,7 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
 
 /* Reads a JSON array, after its `[`, into the pairs.  Repeats the key for each item, as long as
  * that leaves space for a whole line.  Returns false if it is truncated or malformed. */
-static bool read_list(struct json_line_parser *self, struct slice key, int depth) {
+static bool read_array(struct json_line_parser *self, struct slice key, int depth) {
     /* Copy the key, truncated if necessary, because an item that is an object overwrites it. */
     char name[64];
     if (key.length > sizeof name)
@@ -165,7 +165,8 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
     if (*self->at == '{' || *self->at == '[') {
         if (depth == JSON_DEPTH_MAX)
             return false;
-        return *self->at++ == '{' ? read_members(self, depth + 1) : read_list(self, key, depth + 1);
+        return *self->at++ == '{' ? read_members(self, depth + 1)
+                                  : read_array(self, key, depth + 1);
     }
 
     *self->to = ' ';
@@ -194,7 +195,7 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
  * words. */
 static bool read_message(struct json_line_parser *self) {
     char *message = self->buffers->message, *end = message;
-    bool whole;
+    bool is_complete;
     if (consume(self, '[')) {
         do {
             unsigned byte = 0;
@@ -204,16 +205,16 @@ static bool read_message(struct json_line_parser *self) {
                 *end++ = (char)byte;
         } while (consume(self, ','));
 
-        whole = consume(self, ']');
+        is_complete = consume(self, ']');
     } else {
         end = copy_string(self, message);
-        whole = end != NULL;
-        if (!whole)
+        is_complete = end != NULL;
+        if (!is_complete)
             end = strrchr(message, ' ');
     }
 
     self->out->message = slice_between(message, end != NULL ? end : message);
-    return whole;
+    return is_complete;
 }
 
 /* Returns true if the JSON string holds only digits.  "line" may be Loki's message or a source line
@@ -254,7 +255,7 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
     if (out->message.data == NULL &&
         (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) && is_message_key(key) &&
         !(IS(key, "line") && is_number(self->at))) {
-        out->wraps = is_wrapping_key(key);
+        out->is_wrapper = is_wrapping_key(key);
         out->may_wrap = is_collector_key(key);
         return read_message(self);
     }
@@ -282,8 +283,8 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
     *self->to = '\0';
     const char *equals = strchr(pair, '=');
     out->has_timestamp =
-        equals != NULL && (timestamp_read(equals + 1, &out->timestamp) != NULL ||
-                           timestamp_read_epoch(equals + 1, &out->timestamp) != NULL);
+        equals != NULL && (timestamp_parse(equals + 1, &out->timestamp) != NULL ||
+                           timestamp_parse_epoch(equals + 1, &out->timestamp) != NULL);
     if (out->has_timestamp)
         self->to = pair;
 
@@ -310,8 +311,8 @@ static bool read_members(struct json_line_parser *self, int depth) {
     return consume(self, '}');
 }
 
-static void record_read(const char *at, const char *writer_keys, struct record_buffers *buffers,
-                        struct record *out) {
+static void parse_json_record(const char *at, const char *writer_keys,
+                              struct record_buffers *buffers, struct record *out) {
     struct json_line_parser json_parser = { at + 1, buffers->pairs, buffers, out, writer_keys };
     *out = (struct record){ 0 };
     if (read_members(&json_parser, 1))
@@ -433,7 +434,7 @@ static bool is_plain_word(struct slice word) {
 
 /* Returns true if `path` looks like the log file name that grep puts before a line.  The colon and
  * the rest of the line must follow `path` in memory. */
-static bool is_file(struct slice path) {
+static bool looks_like_log_path(struct slice path) {
     const char *slash = memrchr(path.data, '/', path.length), *end = path.data + path.length;
     const char *at = slash != NULL ? slash + 1 : path.data;
     /* A path without an extension counts, unless it is a sentence, a URL or a date. */
@@ -482,7 +483,7 @@ static bool is_date(const char *at) {
     /* The digit positions in "0000-00-00T", lowest bit first. */
     enum { DATE_BYTES = 11, DIGIT_BITS = 0x36F };
     const byte_vector bytes = vector_at(at);
-    const unsigned digits = vector_bits((byte_vector)((bytes >= '0') & (bytes <= '9')));
+    const unsigned digits = vector_to_mask((byte_vector)((bytes >= '0') & (bytes <= '9')));
     return digits % (1u << DATE_BYTES) == DIGIT_BITS && at[4] != '\0' && at[7] == at[4] &&
            (at[10] == 'T' || at[10] == ' ');
 }
@@ -520,7 +521,7 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     }
 
     /* grep's prefix, unless it is only a number, such as a line number or an hour. */
-    if (*end != ':' || skip_digits(at) == end || !is_file(slice_between(at, end)))
+    if (*end != ':' || skip_digits(at) == end || !looks_like_log_path(slice_between(at, end)))
         return at;
 
     out->file_label = slice_between(at, end);
@@ -546,7 +547,7 @@ static bool can_precede_timestamp(struct slice start) {
 
     const char *end = start.data + start.length;
     const char *colon = skip_digits(start.data);
-    return timestamp_may_follow_tag(end) &&
+    return timestamp_starts_with_slash_date(end) &&
            skip_lower(*colon == ':' ? colon + 1 : start.data) == end;
 }
 
@@ -570,7 +571,7 @@ static bool timestamp_in_word(const char *word, bool first, struct timestamp *ti
             continue;
 
         out->start = at;
-        out->end = timestamp_read(at, timestamp);
+        out->end = timestamp_parse(at, timestamp);
         if (out->end != NULL &&
             (timestamp->form != TIMESTAMP_TIME_ONLY || (first && at - word <= 1)))
             return true;
@@ -586,14 +587,14 @@ static bool find_timestamp(const char *at, bool outermost, struct timestamp *tim
                            struct found_timestamp *out) {
     out->start = at;
     /* Most lines begin with their year. */
-    out->end = at[0] == '2' && at[1] == '0' ? timestamp_read(at, timestamp) : NULL;
+    out->end = at[0] == '2' && at[1] == '0' ? timestamp_parse(at, timestamp) : NULL;
     if (out->end != NULL)
         return true;
 
     /* Seconds since 1970 count only with a fraction, since a whole number may be anything.  They
      * look like 1709622489.25 or 1.7096e+09. */
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
-        out->end = timestamp_read_epoch(at, timestamp);
+        out->end = timestamp_parse_epoch(at, timestamp);
         if (out->end != NULL && is_blank(*out->end) && timestamp->resolution_us < US_PER_S)
             return true;
     }
@@ -655,7 +656,7 @@ struct parser {
     const char *after_timestamp; /* the end of the last timestamp, or the start of the line */
     const char *at;              /* where to look for the next timestamp or record */
     const char *end;
-    bool unwrapped; /* the text is now in the `wrapped` buffer */
+    bool is_unwrapped; /* the text is now in the `wrapped` buffer */
 };
 
 static void set_source(struct parser *self, struct slice name) {
@@ -755,14 +756,15 @@ static void unwrap(struct parser *self, const struct record *record) {
     self->after_timestamp = start;
     self->at = to;
     self->end = line.data + line.length;
-    self->unwrapped = true;
+    self->is_unwrapped = true;
 }
 
 /* Consumes and returns the next field of an RFC 5424 (syslog) header; it is empty if it is "-". */
 static struct slice next_header_field(const char **at) {
     const char *word = skip_blanks(*at);
     *at = word + strcspn(word, " ");
-    return slice_is(slice_between(word, *at), "-") ? (struct slice){ 0 } : slice_between(word, *at);
+    return slice_equals_string(slice_between(word, *at), "-") ? (struct slice){ 0 }
+                                                              : slice_between(word, *at);
 }
 
 /* If the timestamp just read belongs to `<34>1 TIMESTAMP HOST TAG PID ID [DATA] MESSAGE` (RFC
@@ -771,7 +773,7 @@ static bool unwrap_rfc5424(struct parser *self) {
     const struct slice before = self->before;
     /* `before` must be at least "<0>1 ".  A line is unwrapped only once, because there is only one
      * buffer. */
-    if (self->unwrapped || before.length < 5 || *before.data != '<' ||
+    if (self->is_unwrapped || before.length < 5 || *before.data != '<' ||
         !text_starts_with(skip_digits(before.data + 1), ">1 "))
         return false;
 
@@ -802,12 +804,12 @@ static bool find_next_timestamp(const struct parser *self, struct timestamp *tim
     /* Fast rejection, unless the previous timestamp looks like a wrapper's (syslog style, or zone
      * and microseconds as from a container runtime).  Otherwise a further timestamp must have a
      * digit in its first two bytes or follow a tag. */
-    if (out->timestamp_count > 0 && !self->unwrapped && self->at == self->after_timestamp &&
+    if (out->timestamp_count > 0 && !self->is_unwrapped && self->at == self->after_timestamp &&
         timestamp[-1].form != TIMESTAMP_SYSLOG &&
         !(timestamp[-1].has_zone && timestamp[-1].resolution_us == 1)) {
         const char *next = skip_blanks(self->at);
         if (!is_digit(next[0]) && (next[0] == '\0' || !is_digit(next[1])) &&
-            !timestamp_may_follow_tag(skip_lower(next)))
+            !timestamp_starts_with_slash_date(skip_lower(next)))
             return false;
     }
 
@@ -904,23 +906,23 @@ static struct slice collector_source(struct slice pairs) {
 /* Detects a collector's record and takes the writer from its fields.  A program's own record may
  * also name a host, but it has a level too. */
 static void detect_collector(struct record *record) {
-    record->wraps |= record->may_wrap && contains_log_line(record);
+    record->is_wrapper |= record->may_wrap && contains_log_line(record);
     const bool may_be_collected =
-        record->wraps ||
+        record->is_wrapper ||
         (record->may_wrap && slice_find(record->pairs, slice_of("level")) == NULL &&
          slice_find(record->pairs, slice_of("severity")) == NULL);
     if (may_be_collected && record->host.length == 0) {
         record->host = collector_source(record->pairs);
-        record->wraps |= record->host.length > 0;
+        record->is_wrapper |= record->host.length > 0;
     }
 }
 
 /* Makes the line's text from the JSON record at `start`: its message, then its other fields as
  * key=value.  Returns false if the record wraps another line, which is parsed next. */
-static bool read_record(struct parser *self, const char *start) {
+static bool flatten_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
-    record_read(start, self->writer_keys, &self->buffers->record, &record);
+    parse_json_record(start, self->writer_keys, &self->buffers->record, &record);
 
     /* Another record may follow on the same line.  After a truncated one, it is recognised by
      * starting with the same key. */
@@ -933,13 +935,13 @@ static bool read_record(struct parser *self, const char *start) {
     out->is_damaged |= truncated;
     /* The caller parses `rest` next.  It must lie in the `line` buffer, since `wrapped` is
      * reused. */
-    if (next != NULL && !self->unwrapped) {
+    if (next != NULL && !self->is_unwrapped) {
         out->rest = slice_between(next, self->end);
         if (truncated) {
             /* Parse again without the next record, which was mistaken for part of this one. */
             char *cut = self->buffers->line + (next - self->buffers->line);
             *cut = '\0';
-            record_read(start, self->writer_keys, &self->buffers->record, &record);
+            parse_json_record(start, self->writer_keys, &self->buffers->record, &record);
             *cut = '{';
         }
     }
@@ -947,9 +949,9 @@ static bool read_record(struct parser *self, const char *start) {
     if (record.has_timestamp && out->timestamp_count < TIMESTAMPS_MAX)
         out->timestamps[out->timestamp_count++] = record.timestamp;
     out->plain = (struct slice){ 0 };
-    if (!self->unwrapped)
+    if (!self->is_unwrapped)
         detect_collector(&record);
-    if (record.wraps && !self->unwrapped) {
+    if (record.is_wrapper && !self->is_unwrapped) {
         unwrap(self, &record);
         return false;
     }
@@ -985,15 +987,15 @@ static bool read_record(struct parser *self, const char *start) {
 static bool strip_wrappers(struct parser *self) {
     for (;;) {
         const char *record = record_at(self->at);
-        if (record != NULL && read_record(self, record))
+        if (record != NULL && flatten_record(self, record))
             return true;
         if (record == NULL && !consume_timestamp(self))
             return false;
     }
 }
 
-void line_read(struct line_buffers *buffers, const char *writer_keys, struct slice line,
-               struct log_line *out) {
+void line_parse(struct line_buffers *buffers, const char *writer_keys, struct slice line,
+                struct log_line *out) {
     out->file_label = (struct slice){ 0 };
     out->source = (struct slice){ 0 };
     out->rest = (struct slice){ 0 };
@@ -1040,7 +1042,7 @@ void line_read(struct line_buffers *buffers, const char *writer_keys, struct sli
     struct record record;
     record.end = NULL;
     if (tab != NULL && record_at(tab) == tab + 1)
-        record_read(tab + 1, writer_keys, &buffers->record, &record);
+        parse_json_record(tab + 1, writer_keys, &buffers->record, &record);
     /* Flatten the record only if it is whole and reaches to the end of the line. */
     if (record.end != parser.end)
         to = append(to, message, SIZE_MAX);
@@ -1063,13 +1065,14 @@ const char *line_find_embedded(const struct log_line *self) {
         return NULL;
 
     struct timestamp leading, other;
-    const char *at = timestamp_read(start, &leading);
+    const char *at = timestamp_parse(start, &leading);
     if (at == NULL || leading.form == TIMESTAMP_TIME_ONLY)
         return NULL;
 
     for (; (at = slice_find(slice_between(at, end), prefix)) != NULL; at++) {
-        const bool is_tagged = at == self->timestamp_text.data && timestamp_may_follow_tag(at);
-        if (is_word_char(at[-1]) && !is_tagged && timestamp_read(at, &other) != NULL &&
+        const bool is_tagged =
+            at == self->timestamp_text.data && timestamp_starts_with_slash_date(at);
+        if (is_word_char(at[-1]) && !is_tagged && timestamp_parse(at, &other) != NULL &&
             other.resolution_us == leading.resolution_us)
             return at;
     }
@@ -1129,7 +1132,7 @@ static char *write_partial_excerpt(const struct log_line *self, struct slice mat
     return append(out, slice_of(to < end ? dots : ""), SIZE_MAX);
 }
 
-void line_excerpt(const struct log_line *self, struct slice match, char *out) {
+void line_write_excerpt(const struct log_line *self, struct slice match, char *out) {
     const struct slice plain = self->plain;
     char *end = plain.length > 0 && plain.length < FACT_TEXT_BYTES
                     ? append(out, slice_between(skip_blanks(plain.data), plain.data + plain.length),

@@ -56,12 +56,12 @@ struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool ma
 
 /* Parses a non-empty line from line_load(), or the `rest` of one.  `writer_keys` lists the JSON
  * keys that name the writer, in the format of slice_in_list(). */
-void line_read(struct line_buffers *buffers, const char *writer_keys, struct slice line,
-               struct log_line *out);
+void line_parse(struct line_buffers *buffers, const char *writer_keys, struct slice line,
+                struct log_line *out);
 
 /* Returns the position in `plain` where another log line starts in mid-word, or NULL.  Too slow to
  * call for every line. */
 const char *line_find_embedded(const struct log_line *self);
 
 /* Writes an excerpt that includes `match` to `out`, at most FACT_TEXT_BYTES including the NUL. */
-void line_excerpt(const struct log_line *self, struct slice match, char *out);
+void line_write_excerpt(const struct log_line *self, struct slice match, char *out);

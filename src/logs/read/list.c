@@ -23,11 +23,11 @@ bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min
 }
 
 void list_sort_items(void *items, size_t count, size_t item_bytes,
-                     int (*order)(const void *, const void *)) {
-    const char *row = items;
-    for (size_t i = 1; i < count; i++, row += item_bytes) {
-        if (order(row, row + item_bytes) > 0) {
-            qsort(items, count, item_bytes, order);
+                     int (*comparator)(const void *, const void *)) {
+    const char *item = items;
+    for (size_t i = 1; i < count; i++, item += item_bytes) {
+        if (comparator(item, item + item_bytes) > 0) {
+            qsort(items, count, item_bytes, comparator);
             return;
         }
     }

@@ -13,7 +13,7 @@
         size_t count, capacity;                                                                    \
     }
 
-/* Iterates over the list, with `row` pointing to each element.  The list must not grow during the
+/* Iterates over the list, with `item` pointing to each element.  The list must not grow during the
  * loop. */
 /* NOLINTBEGIN(bugprone-macro-parentheses): a type and a name */
 #define LIST_EACH(type, row, list)                                                                 \
@@ -45,4 +45,4 @@
 bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count);
 
 void list_sort_items(void *items, size_t count, size_t item_bytes,
-                     int (*order)(const void *, const void *));
+                     int (*comparator)(const void *, const void *));

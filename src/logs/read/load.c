@@ -39,7 +39,7 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     return err == ERR_TRACE ? ERR_USAGE : err;
 }
 
-enum err logs_load(struct log_reader **out, const char *rules, struct err_info *info) {
+enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_info *info) {
     struct log_reader *reader = log_reader_open();
     *out = NULL;
     if (reader == NULL)
@@ -48,16 +48,16 @@ enum err logs_load(struct log_reader **out, const char *rules, struct err_info *
     enum err err = ERR_NONE;
     for (int i = 0; err == ERR_NONE && i < log_rule_count; i++) {
         const struct builtin *file = &log_rules[i];
-        err = log_reader_add_rules(reader, file->name, file->bytes, file->length, info);
+        err = log_reader_add_rules(reader, file->name, file->contents, file->length, info);
     }
 
-    while (err == ERR_NONE && rules != NULL && *rules != '\0') {
-        const size_t length = strcspn(rules, ",");
+    while (err == ERR_NONE && rule_paths != NULL && *rule_paths != '\0') {
+        const size_t length = strcspn(rule_paths, ",");
         struct text path = text_local(PATH_MAX);
-        text_add_n(&path, rules, length);
+        text_append_n(&path, rule_paths, length);
         if (length > 0)
             err = add_rules_file(reader, path.data, info);
-        rules += length + (rules[length] == ',');
+        rule_paths += length + (rule_paths[length] == ',');
     }
 
     if (err != ERR_NONE)

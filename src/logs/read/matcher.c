@@ -128,7 +128,7 @@ enum err matcher_add_rules(struct matcher *self, const char *path, struct slice 
     if (file == NULL)
         return logs_no_memory(info);
 
-    enum err err = rules_read(file, slice_of(path), text, info);
+    enum err err = rules_parse(file, slice_of(path), text, info);
     if (err == ERR_NONE)
         err = add_set(self, file, info);
     if (err != ERR_NONE)
@@ -137,7 +137,7 @@ enum err matcher_add_rules(struct matcher *self, const char *path, struct slice 
     return err;
 }
 
-const struct rule_file *matcher_last_rules(const struct matcher *self) {
+const struct rule_file *matcher_last_rule_file(const struct matcher *self) {
     return self->sets.data[self->sets.count - 1].file;
 }
 
@@ -146,11 +146,11 @@ const struct rule_file *matcher_last_rules(const struct matcher *self) {
 static void parse_pattern(const struct log_rule *rule, struct pattern *out) {
     struct text message = text_local(8);
     size_t error_offset;
-    (void)pattern_read(out, slice_of(rule->pattern), &error_offset, &message);
+    (void)pattern_parse(out, slice_of(rule->pattern), &error_offset, &message);
 }
 
 static enum exclusive_group exclusive_group_of(const struct log_rule *rule) {
-    if (rule_only_declares(rule) || rule->is_additional)
+    if (rule_only_declares_names(rule) || rule->is_additional)
         return NOT_EXCLUSIVE;
     return rule->cause != NULL ? EXCLUSIVE_CAUSES : EXCLUSIVE_MEANINGS;
 }
@@ -231,7 +231,7 @@ static bool can_still_match(const struct matcher *self, const struct rule_entry 
            self->last_matched_set[entry->exclusive_group] != entry->set;
 }
 
-bool matcher_has_failed(const struct matcher *self) {
+bool matcher_is_out_of_memory(const struct matcher *self) {
     return self->out_of_memory;
 }
 
@@ -261,18 +261,20 @@ const struct slice *matcher_next(struct matcher *self) {
             continue;
 
         const struct log_rule *rule = entry->rule;
-        if (rule->min_term > 0 && pattern_number(&self->match, PATTERN_TERM, 0) < rule->min_term)
+        if (rule->min_term > 0 &&
+            pattern_captured_number(&self->match, PATTERN_TERM, 0) < rule->min_term)
             continue;
         if (entry->exclusive_group != NOT_EXCLUSIVE)
             self->last_matched_set[entry->exclusive_group] = entry->set;
 
-        self->duration_us = pattern_duration_us(&self->match);
+        self->duration_us = pattern_captured_duration_us(&self->match);
         if (rule->min_duration_us > 0 && self->duration_us < rule->min_duration_us)
             continue;
 
         self->matched = entry;
-        self->repeats_left =
-            (rule->meanings & MEANS(SAME)) != 0 && rule_only_declares(rule) ? SAME_MAX - 1 : 0;
+        self->repeats_left = (rule->meanings & MEANS(SAME)) != 0 && rule_only_declares_names(rule)
+                                 ? SAME_MAX - 1
+                                 : 0;
         return whole;
     }
 
@@ -314,15 +316,15 @@ bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fac
     out->duration_us = self->duration_us;
 
     const struct match *match = &self->match;
-    out->term =
-        pattern_number(match, PATTERN_TERM, pattern_number(match, PATTERN_HEX, FACT_NO_TERM));
-    out->count = pattern_number(match, PATTERN_COUNT, 0);
+    out->term = pattern_captured_number(match, PATTERN_TERM,
+                                        pattern_captured_number(match, PATTERN_HEX, FACT_NO_TERM));
+    out->count = pattern_captured_number(match, PATTERN_COUNT, 0);
     return intern_names(match, pool, &out->names);
 }
 
 bool matcher_has_system(const struct matcher *self, const char *system) {
     for (size_t i = 0; i < self->sets.count; i++) {
-        if (rules_has_name(&self->sets.data[i].file->system, system))
+        if (log_system_has_name(&self->sets.data[i].file->system, system))
             return true;
     }
 

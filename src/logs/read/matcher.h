@@ -38,19 +38,19 @@ const struct slice *matcher_next(struct matcher *self);
 bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out);
 
 /* Returns true if matcher_next() ran out of memory and may have missed a match. */
-bool matcher_has_failed(const struct matcher *self);
+bool matcher_is_out_of_memory(const struct matcher *self);
 
-/* Returns the keys of all `= writer in` settings, for line_read().  The list grows as rules are
+/* Returns the keys of all `= writer in` settings, for line_parse().  The list grows as rules are
  * added, and lives as long as the matcher. */
 const char *matcher_writer_keys(const struct matcher *self);
 
 /* Returns the most recently added rule file, which must exist.  It lives as long as the matcher. */
-const struct rule_file *matcher_last_rules(const struct matcher *self);
+const struct rule_file *matcher_last_rule_file(const struct matcher *self);
 
 /* Returns true if a rule file has the name or alias `system`. */
 bool matcher_has_system(const struct matcher *self, const char *system);
 
 /* Adds the rules of one system, replacing any with the same name.  Copies `path` and `text`.
- * Returns the errors of rules_read(). */
+ * Returns the errors of rules_parse(). */
 enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,
                            struct err_info *info);

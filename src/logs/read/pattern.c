@@ -58,7 +58,7 @@ static struct slice in_braces(struct slice text, size_t at) {
 
 /* Parses the token at `at` and returns its length.  Returns 0 for plain text, leaving *out
  * undefined. */
-static size_t special_at(struct slice text, size_t at, struct pattern_token *out) {
+static size_t parse_special_token(struct slice text, size_t at, struct pattern_token *out) {
     *out = (struct pattern_token){ .shape = SHAPE_END };
     if (text.data[at] == '$')
         return at + 1 == text.length ? 1 : 0;
@@ -77,7 +77,7 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
         return inner.length + 2;
 
     for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
-        if (!slice_is(inner, field_names[field]))
+        if (!slice_equals_string(inner, field_names[field]))
             continue;
         out->shape = field_shapes[field];
         out->field = (enum pattern_field)field;
@@ -88,7 +88,7 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
 }
 
 /* The plain text at `at`, up to the next byte that may begin another token. */
-static struct slice plain_at(struct slice text, size_t at) {
+static struct slice plain_text_at(struct slice text, size_t at) {
     size_t end = at + 1;
     while (end < text.length && text.data[end] != '{' && text.data[end] != '.' &&
            text.data[end] != '$')
@@ -162,41 +162,41 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
     return best_count;
 }
 
-bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
-                  struct text *message) {
+bool pattern_parse(struct pattern *self, struct slice text, size_t *error_offset,
+                   struct text *message) {
     *self = (struct pattern){ 0 };
     *error_offset = 0;
     if (text.length > PATTERN_BYTES_MAX) {
-        text_addf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
+        text_appendf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
         return false;
     }
 
     for (size_t at = 0; at < text.length;) {
         struct pattern_token token;
-        const size_t bytes = special_at(text, at, &token);
+        const size_t bytes = parse_special_token(text, at, &token);
         *error_offset = at;
         const struct slice inner = in_braces(text, at);
 
         if (bytes == 0 && inner.length >= 3) {
             /* A misspelled field would count as plain text, and never match. */
             struct text word = text_local(16);
-            text_add_n(&word, inner.data, inner.length);
+            text_append_n(&word, inner.data, inner.length);
             /* Logs contain braces too, so do not treat short words or a different first letter as a
              * typo. */
             const char *suggestion =
                 text_closest_match(word.data, field_names, PATTERN_FIELD_COUNT);
 
             if (suggestion != NULL && strlen(suggestion) >= 3 && suggestion[0] == word.data[0]) {
-                text_addf(message, "there is no field {%s}; did you mean {%s}?", word.data,
-                          suggestion);
+                text_appendf(message, "there is no field {%s}; did you mean {%s}?", word.data,
+                             suggestion);
                 return false;
             }
         }
 
         if (bytes == 0)
-            token = (struct pattern_token){ SHAPE_TEXT, .text = plain_at(text, at) };
+            token = (struct pattern_token){ SHAPE_TEXT, .text = plain_text_at(text, at) };
         if (!add_token(self, token)) {
-            text_addf(message, "a pattern has at most %d parts", PATTERN_TOKENS_MAX);
+            text_appendf(message, "a pattern has at most %d parts", PATTERN_TOKENS_MAX);
             return false;
         }
 
@@ -206,7 +206,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
     struct slice literals[CHOICES_MAX];
     *error_offset = 0;
     if (pattern_required_literals(self, literals) == 0) {
-        text_add(message, "a pattern needs some plain text besides its fields");
+        text_append(message, "a pattern needs some plain text besides its fields");
         return false;
     }
 
@@ -232,7 +232,7 @@ static const char *find_literal(const struct pattern_token *token, struct slice 
     return first;
 }
 
-struct slice pattern_narrow(const struct pattern *self, struct slice line) {
+struct slice pattern_narrow_search(const struct pattern *self, struct slice line) {
     const char *at = line.data, *end = line.data + line.length;
     for (int i = 0; i < self->count; i++) {
         if (!is_literal(&self->tokens[i]))
@@ -299,7 +299,8 @@ static const char *read_duration(const char *at, double *out_us) {
     return at;
 }
 
-uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t fallback) {
+uint32_t pattern_captured_number(const struct match *match, enum pattern_field field,
+                                 uint32_t fallback) {
     const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == SHAPE_HEX ? 16 : 10;
     uint64_t value = 0;
@@ -316,7 +317,7 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
     return digits.length > 0 ? (uint32_t)value : fallback;
 }
 
-int64_t pattern_duration_us(const struct match *match) {
+int64_t pattern_captured_duration_us(const struct match *match) {
     const struct slice *field = match->field;
     static const struct {
         enum pattern_field field;

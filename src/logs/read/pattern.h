@@ -82,8 +82,8 @@ struct match {
 
 /* Parses `text`, which must outlive the pattern.  On failure, `message` describes the error and
  * *error_offset is its position in `text`. */
-bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
-                  struct text *message);
+bool pattern_parse(struct pattern *self, struct slice text, size_t *error_offset,
+                   struct text *message);
 
 /* Stores literals in `out`, at least one of which occurs in every matching line.  Returns their
  * count, or 0 if the pattern has no plain text. */
@@ -91,10 +91,11 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
 
 /* Returns the suffix of `line` in which a match can start, based only on the pattern's literals.
  * Returns an empty slice if a required literal is missing. */
-struct slice pattern_narrow(const struct pattern *self, struct slice line);
+struct slice pattern_narrow_search(const struct pattern *self, struct slice line);
 
 /* Returns the value of a numeric field, or `fallback` if the field is absent or too large. */
-uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t fallback);
+uint32_t pattern_captured_number(const struct match *match, enum pattern_field field,
+                                 uint32_t fallback);
 
 /* Returns the duration in {long}, {ns}, {ms} or {s}, or -1 if it is absent or over 30 years. */
-int64_t pattern_duration_us(const struct match *match);
+int64_t pattern_captured_duration_us(const struct match *match);

@@ -67,8 +67,8 @@ static void insert_grams(struct prefilter *self, struct literal *literal) {
     for (unsigned gram = 0; gram < STRIDE; gram++) {
         const uint32_t hash = hash_of(literal, gram), bucket = hash / TAGS;
         literal->tag[gram] = (uint8_t)(hash % TAGS);
-        literal->next[gram] = self->first[bucket];
-        self->first[bucket] =
+        literal->next[gram] = self->bucket_heads[bucket];
+        self->bucket_heads[bucket] =
             (uint16_t)(1 + STRIDE * (size_t)(literal - self->literals.data) + gram);
         self->tags[bucket] |= UINT32_C(1) << hash % TAGS;
     }
@@ -77,7 +77,7 @@ static void insert_grams(struct prefilter *self, struct literal *literal) {
 static void remove_from_bucket(struct prefilter *self, const struct literal *literal,
                                uint32_t bucket) {
     self->tags[bucket] = 0;
-    for (uint16_t *link = &self->first[bucket]; *link != 0;) {
+    for (uint16_t *link = &self->bucket_heads[bucket]; *link != 0;) {
         struct literal *other = literal_of(self, *link);
         const unsigned gram = gram_of(*link);
         if (other == literal) {
@@ -100,7 +100,7 @@ static void move_to_next_grams(struct prefilter *self, struct literal *literal) 
 
 /* Returns the literal in the table that has the same text and grams as this new one, or NULL. */
 static struct literal *find_equal(const struct prefilter *self, const struct literal *literal) {
-    for (unsigned link = self->first[hash_of(literal, 0) / TAGS]; link != 0;) {
+    for (unsigned link = self->bucket_heads[hash_of(literal, 0) / TAGS]; link != 0;) {
         struct literal *other = literal_of(self, link);
         if (other->length == literal->length &&
             memcmp(other->text, literal->text, literal->length) == 0)
@@ -148,16 +148,16 @@ bool prefilter_prepare(struct prefilter *self, size_t rule_count) {
 /* Inserts `rule` into the short sorted candidate list, unless it is already there. */
 static void add_candidate(struct prefilter *self, uint16_t rule) {
     uint16_t *candidates = self->candidates;
-    size_t place = self->candidate_count;
-    while (place > 0 && candidates[place - 1] > rule)
-        place--;
-    if (place > 0 && candidates[place - 1] == rule)
+    size_t position = self->candidate_count;
+    while (position > 0 && candidates[position - 1] > rule)
+        position--;
+    if (position > 0 && candidates[position - 1] == rule)
         return;
 
-    if (place < self->candidate_count)
-        memmove(candidates + place + 1, candidates + place,
-                (self->candidate_count - place) * sizeof *candidates);
-    candidates[place] = rule;
+    if (position < self->candidate_count)
+        memmove(candidates + position + 1, candidates + position,
+                (self->candidate_count - position) * sizeof *candidates);
+    candidates[position] = rule;
     self->candidate_count++;
 }
 
@@ -174,7 +174,7 @@ static void add_candidates(struct prefilter *self, const struct literal *literal
 static void try_bucket(struct prefilter *self, struct slice line, size_t at,
                        struct literal **noisy) {
     const uint32_t hash = hash_at(line.data + at);
-    for (unsigned link = self->first[hash / TAGS]; link != 0;) {
+    for (unsigned link = self->bucket_heads[hash / TAGS]; link != 0;) {
         struct literal *literal = literal_of(self, link);
         const unsigned gram = gram_of(link);
         link = literal->next[gram];

@@ -16,8 +16,8 @@ enum {
 /* A zeroed prefilter is empty. */
 struct prefilter {
     LIST(struct literal) literals, short_literals;
-    uint16_t first[1 << BUCKET_BITS]; /* per bucket: link to the first n-gram, or 0 */
-    uint32_t tags[1 << BUCKET_BITS];  /* per bucket: bit set of the tags of its n-grams */
+    uint16_t bucket_heads[1 << BUCKET_BITS]; /* per bucket: link to the first n-gram, or 0 */
+    uint32_t tags[1 << BUCKET_BITS];         /* per bucket: bit set of the tags of its n-grams */
     uint16_t *candidates; /* the rules that the last line may match, in ascending order */
     size_t candidate_count;
 };

@@ -69,7 +69,7 @@ void log_reader_close(struct log_reader *self) {
     pool_free(&self->pool);
     free(self->inputs.data);
     free(self->logs.data);
-    free(self->skipped.data);
+    free(self->skipped_paths.data);
     free(self->buffers);
     free(self);
 }
@@ -77,8 +77,8 @@ void log_reader_close(struct log_reader *self) {
 /* Returns why the input is not a log, as text that follows its name in a message, or NULL if it is
  * a log. */
 static const char *rejection_reason(const struct log_input *self) {
-    if (self->rejection != NULL)
-        return self->rejection;
+    if (self->rejection_reason != NULL)
+        return self->rejection_reason;
     if (self->lines == 0)
         return "is empty";
     if (self->lines == self->lines_without_time && !self->has_facts)
@@ -87,7 +87,7 @@ static const char *rejection_reason(const struct log_input *self) {
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
 }
 
-enum err log_reader_check(const struct log_reader *self, struct err_info *info) {
+enum err log_reader_check_has_logs(const struct log_reader *self, struct err_info *info) {
     const size_t count = self->inputs.count;
     for (size_t i = 0; i < count; i++) {
         if (rejection_reason(self->inputs.data[i]) == NULL)
@@ -179,33 +179,33 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 /* Returns true if `a` is the older part of a rotated log.  Compares the end times, then the start
  * times (both in whole seconds), then the names. */
 static bool is_older(const struct log_input *a, const struct log_input *b) {
-    const int64_t a_us =
-        a->origins.count > 0 ? a->origins.data[a->last_origin].dates.last_us : TIME_PAST;
-    const int64_t b_us =
-        b->origins.count > 0 ? b->origins.data[b->last_origin].dates.last_us : TIME_PAST;
+    const int64_t a_us = a->origins.count > 0 ? a->origins.data[a->last_origin].date_state.last_us
+                                              : TIME_DISTANT_PAST;
+    const int64_t b_us = b->origins.count > 0 ? b->origins.data[b->last_origin].date_state.last_us
+                                              : TIME_DISTANT_PAST;
     if (a_us / US_PER_S != b_us / US_PER_S)
         return a_us < b_us;
     if (a->first_us / US_PER_S != b->first_us / US_PER_S)
         return a->first_us < b->first_us;
 
-    return stems_older_by_name(a->path, b->path);
+    return stems_is_older_by_name(a->path, b->path);
 }
 
 /* Groups the parts of each rotated log, oldest first.  This order breaks ties between equal
  * timestamps. */
-static void order_parts(struct log_reader *self) {
+static void order_rotated_files(struct log_reader *self) {
     struct log_input **inputs = self->inputs.data;
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
         /* An insertion sort: find the nearest earlier part of the same log, then go back past
          * the parts that are newer. */
         size_t to = i;
-        while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path))
+        while (to > 0 && !stems_are_same_rotated_log(input->path, inputs[to - 1]->path))
             to--;
         if (to == 0)
             continue;
 
-        while (to > 0 && stems_same_rotation(input->path, inputs[to - 1]->path) &&
+        while (to > 0 && stems_are_same_rotated_log(input->path, inputs[to - 1]->path) &&
                is_older(input, inputs[to - 1]))
             to--;
         for (size_t k = i; k > to; k--)
@@ -240,8 +240,8 @@ static bool is_duplicate(const struct log_reader *self, const char *const *stems
 
         /* A rotated part may consist only of lines that the program repeated with the same
          * timestamp. */
-        const bool rotated = stems_older_by_name(input->path, other->path) ||
-                             stems_older_by_name(other->path, input->path);
+        const bool rotated = stems_is_older_by_name(input->path, other->path) ||
+                             stems_is_older_by_name(other->path, input->path);
         if (!rotated || samples[0].timestamp_us != samples[count - 1].timestamp_us)
             return true;
     }
@@ -258,7 +258,7 @@ static int64_t year_correction_us(const struct log_reader *self, const struct da
     for (size_t i = 0; !guessed->has_year && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
         for (size_t a = 0; rejection_reason(input) == NULL && a < input->origins.count; a++) {
-            const struct date_state *known = &input->origins.data[a].dates;
+            const struct date_state *known = &input->origins.data[a].date_state;
             if (guessed->has_timestamp && !guessed->has_date && known->has_date) {
                 const int64_t apart_us = known->last_us - guessed->last_us;
                 const int64_t half_us = (apart_us < 0 ? -US_PER_DAY : US_PER_DAY) / 2;
@@ -277,7 +277,7 @@ static int64_t year_correction_us(const struct log_reader *self, const struct da
 }
 
 /* Some tools export the newest line first.  A single backward jump is just a late line. */
-static enum direction direction_of(const struct log_input *input) {
+static enum line_order line_order_of(const struct log_input *input) {
     uint64_t back = 0, forward = 0;
     LIST_EACH (const struct origin, origin, &input->origins) {
         back += origin->builder.violations[OLDEST_FIRST].all;
@@ -294,8 +294,8 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
     if (!has_content(origin))
         return true;
 
-    builder_shift(lines, year_correction_us(self, &origin->dates));
-    const struct date_state *dates = &origin->dates;
+    builder_shift_times(lines, year_correction_us(self, &origin->date_state));
+    const struct date_state *dates = &origin->date_state;
 
     /* A rotated part may have no line that shows the zone.  Take it from another part. */
     const struct date_state *sibling = NULL;
@@ -304,25 +304,26 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
 
         for (size_t a = 0; sibling == NULL && a < part->origins.count; a++) {
             const struct origin *other = &part->origins.data[a];
-            if (other->dates.is_local_zone_known && other->source == origin->source &&
-                stems_same_rotation(part->path, log.path))
-                sibling = &other->dates;
+            if (other->date_state.is_local_offset_known && other->source == origin->source &&
+                stems_are_same_rotated_log(part->path, log.path))
+                sibling = &other->date_state;
         }
     }
 
     /* The times were parsed as UTC, so subtract the zone offset. */
     if (sibling != NULL)
-        builder_shift(lines, -sibling->local_zone_s * US_PER_S);
+        builder_shift_times(lines, -sibling->local_utc_offset_s * US_PER_S);
     log.has_zone = dates->has_zone || sibling != NULL;
-    log.has_year = origin->dates.has_year;
-    log.is_time_only = !origin->dates.has_date;
+    log.has_year = origin->date_state.has_year;
+    log.is_time_only = !origin->date_state.has_date;
 
     /* The log's zone is the one that most of its timestamps use. */
-    log.zone_s = dates->unzoned_surplus > 0 ? dates->local_zone_s : dates->zone_s;
+    log.utc_offset_s =
+        dates->zoneless_line_balance > 0 ? dates->local_utc_offset_s : dates->utc_offset_s;
     if (sibling != NULL)
-        log.zone_s = sibling->local_zone_s;
+        log.utc_offset_s = sibling->local_utc_offset_s;
 
-    builder_finish(lines, direction_of(input), &log);
+    builder_finish(lines, line_order_of(input), &log);
     return list_add(&self->logs, log);
 }
 
@@ -360,16 +361,16 @@ static const char **stems_of(struct log_reader *self) {
 const struct facts *log_reader_finish(struct log_reader *self) {
     /* Release this memory for the analysis. */
     matcher_free_tables(self->matcher);
-    order_parts(self);
+    order_rotated_files(self);
     const char **stems = stems_of(self);
     bool ok = stems != NULL;
 
     for (size_t i = 0; ok && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
         if (stems[i] == NULL) {
-            if (self->skipped.count == 0)
+            if (self->skipped_paths.count == 0)
                 self->facts.skip_reason = rejection_reason(input);
-            ok = list_add(&self->skipped, input->path);
+            ok = list_add(&self->skipped_paths, input->path);
         }
         if (stems[i] == NULL || is_duplicate(self, stems, i))
             continue;
@@ -393,7 +394,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
         free(sources);
         self->facts.lines += input->lines;
         self->facts.lines_without_time += input->lines_without_time;
-        self->facts.damaged += input->damaged;
+        self->facts.damaged_lines += input->damaged_lines;
         if (input->is_broken && self->facts.broken_count++ == 0) {
             self->facts.broken_path = input->path;
             self->facts.broken_line_no = input->line_no;
@@ -403,7 +404,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     free(stems);
     self->facts.logs = self->logs.data;
     self->facts.log_count = self->logs.count;
-    self->facts.skipped = self->skipped.data;
-    self->facts.skipped_count = self->skipped.count;
+    self->facts.skipped_paths = self->skipped_paths.data;
+    self->facts.skipped_count = self->skipped_paths.count;
     return ok ? &self->facts : NULL;
 }

@@ -22,7 +22,7 @@
 struct origin {
     const char *file_label, *source; /* as in `struct log_line`; interned */
     size_t file_label_length, source_length;
-    struct date_state dates;
+    struct date_state date_state;
     struct builder builder;
 };
 
@@ -51,7 +51,7 @@ struct log_input {
     bool partial_is_truncated;
     struct split_line split[2]; /* of stdout and of stderr */
     int64_t first_us;           /* time of the first line with a timestamp */
-    uint64_t line_no, lines, lines_without_time, damaged;
+    uint64_t line_no, lines, lines_without_time, damaged_lines;
     /* A timestamp alone on a line, which applies to the next line. */
     struct timestamp lone_timestamp;
     uint64_t lone_timestamp_line_no; /* the line that lone_timestamp applies to; 0: none */
@@ -59,9 +59,9 @@ struct log_input {
     LIST(struct sample) samples;
     bool has_nul, has_escape; /* seen in the input so far; if not, lines are not scanned for them */
     bool has_facts;
-    bool is_broken;        /* an archive that could not be fully decompressed */
-    bool needs_facts;      /* not named like a log, so it only counts if it has facts */
-    const char *rejection; /* why it is not a log, or NULL; follows its name in a message */
+    bool is_broken;               /* an archive that could not be fully decompressed */
+    bool needs_facts;             /* not named like a log, so it only counts if it has facts */
+    const char *rejection_reason; /* why it is not a log, or NULL; follows its name in a message */
     bool has_ended;
 };
 
@@ -76,5 +76,5 @@ struct log_reader {
     /* The result of log_reader_finish(). */
     struct facts facts;
     LIST(struct log) logs;
-    LIST(const char *) skipped;
+    LIST(const char *) skipped_paths;
 };

@@ -23,7 +23,7 @@ enum { SOURCE_BYTES = 2 * PATTERN_BYTES_MAX + 300 * PATTERN_TOKENS_MAX };
 struct regex {
     struct pattern pattern;
     pcre2_code *code;
-    pcre2_match_data *found;
+    pcre2_match_data *match_data;
     pcre2_match_context *limits;
     size_t group_of[PATTERN_FIELD_COUNT]; /* capture group of each field; 0: none */
     size_t group_count;
@@ -52,26 +52,26 @@ static const struct {
     [SHAPE_PHRASE] = { "[^|( \\t][^|(]{0,254}?", "[^|( ]" },
 };
 
-static void add_literal(const struct pattern_token *token, struct text *out) {
-    text_add(out, token->shape == SHAPE_CHOICE ? "(?:" : "");
+static void append_literal(const struct pattern_token *token, struct text *out) {
+    text_append(out, token->shape == SHAPE_CHOICE ? "(?:" : "");
     for (size_t i = 0; i < token->text.length; i++) {
         const char c = token->text.data[i];
         const bool separates = c == '|' && token->shape == SHAPE_CHOICE;
         if (!is_word_char(c) && !separates)
-            text_add_char(out, '\\');
-        text_add_char(out, c);
+            text_append_char(out, '\\');
+        text_append_char(out, c);
     }
 
-    text_add(out, token->shape == SHAPE_CHOICE ? ")" : "");
+    text_append(out, token->shape == SHAPE_CHOICE ? ")" : "");
 }
 
 /* Adds a non-greedy gap before the token `next`. */
-static void add_gap(const struct pattern_token *next, struct text *out) {
+static void append_gap(const struct pattern_token *next, struct text *out) {
     const char *token_char = shapes[next->shape].token_char;
     if (token_char != NULL)
-        text_addf(out, "(?:.+?(?!(?<=%s)%s))??", token_char, token_char);
+        text_appendf(out, "(?:.+?(?!(?<=%s)%s))??", token_char, token_char);
     else
-        text_add(out, ".*?");
+        text_append(out, ".*?");
 }
 
 static bool is_bracketed(const struct pattern *pattern, int index) {
@@ -85,12 +85,12 @@ static bool is_bracketed(const struct pattern *pattern, int index) {
     return (before == '[' && after == ']') || (before == '{' && after == '}');
 }
 
-static void add_field(struct regex *self, int index, struct text *out) {
+static void append_field(struct regex *self, int index, struct text *out) {
     const struct pattern_token *token = &self->pattern.tokens[index];
 
     /* A field that occurs twice must have the same text again. */
     if (self->group_of[token->field] != 0) {
-        text_addf(out, "\\g{%zu}", self->group_of[token->field]);
+        text_appendf(out, "\\g{%zu}", self->group_of[token->field]);
         return;
     }
 
@@ -98,12 +98,12 @@ static void add_field(struct regex *self, int index, struct text *out) {
     const bool is_captured = token->field != PATTERN_W && token->field != PATTERN_N;
     if (is_captured)
         self->group_of[token->field] = ++self->group_count;
-    text_add(out, is_captured ? "(" : "(?:");
+    text_append(out, is_captured ? "(" : "(?:");
 
     /* In brackets a capitalised name may have blanks, as in "[Iron Fist]". */
     if (token->shape == SHAPE_WORD && is_bracketed(&self->pattern, index))
-        text_add(out, NAME_WITH_BLANKS "|");
-    text_addf(out, "%s)", shapes[token->shape].expression);
+        text_append(out, NAME_WITH_BLANKS "|");
+    text_appendf(out, "%s)", shapes[token->shape].expression);
 }
 
 static void translate(struct regex *self, struct text *out) {
@@ -111,20 +111,20 @@ static void translate(struct regex *self, struct text *out) {
 
     /* PCRE2 resets its step count at each start position.  The expression is therefore anchored and
      * does the search itself.  The match begins at \K. */
-    text_add(out, "\\A");
-    add_gap(pattern->tokens, out);
-    text_add(out, "\\K");
+    text_append(out, "\\A");
+    append_gap(pattern->tokens, out);
+    text_append(out, "\\K");
 
     for (int i = 0; i < pattern->count; i++) {
         const struct pattern_token *token = &pattern->tokens[i];
         if (token->shape == SHAPE_TEXT || token->shape == SHAPE_CHOICE)
-            add_literal(token, out);
+            append_literal(token, out);
         else if (token->shape == SHAPE_END)
-            text_add(out, "\\z");
+            text_append(out, "\\z");
         else if (token->shape != SHAPE_GAP)
-            add_field(self, i, out);
+            append_field(self, i, out);
         else if (i + 1 < pattern->count)
-            add_gap(token + 1, out);
+            append_gap(token + 1, out);
     }
 }
 
@@ -145,9 +145,9 @@ struct regex *regex_compile(const struct pattern *pattern) {
         pcre2_compile((PCRE2_SPTR)source.data, source.length, PCRE2_DOTALL, &error, &offset, NULL);
     ENSURE(self->code != NULL || error == PCRE2_ERROR_HEAP_FAILED);
 
-    self->found = pcre2_match_data_create((uint32_t)self->group_count + 1, NULL);
+    self->match_data = pcre2_match_data_create((uint32_t)self->group_count + 1, NULL);
     self->limits = pcre2_match_context_create(NULL);
-    if (self->code == NULL || self->found == NULL || self->limits == NULL) {
+    if (self->code == NULL || self->match_data == NULL || self->limits == NULL) {
         regex_free(self);
         return NULL;
     }
@@ -162,7 +162,7 @@ void regex_free(struct regex *self) {
         return;
 
     pcre2_match_context_free(self->limits);
-    pcre2_match_data_free(self->found);
+    pcre2_match_data_free(self->match_data);
     pcre2_code_free(self->code);
     free(self);
 }
@@ -173,17 +173,17 @@ static struct slice group_in(struct slice line, const PCRE2_SIZE *offsets, size_
 
 enum regex_result regex_find(struct regex *self, struct slice line, struct match *out) {
     /* Skip ahead first, because the anchored expression searches slowly, byte by byte. */
-    line = pattern_narrow(&self->pattern, line);
+    line = pattern_narrow_search(&self->pattern, line);
     if (line.length == 0)
         return REGEX_NOT_FOUND;
 
     (void)pcre2_set_match_limit(self->limits, STEPS_MIN + STEPS_PER_BYTE * (uint32_t)line.length);
     const int result = pcre2_match(self->code, (PCRE2_SPTR)line.data, line.length, 0, 0,
-                                   self->found, self->limits);
+                                   self->match_data, self->limits);
     if (result < 0)
         return result == PCRE2_ERROR_NOMEMORY ? REGEX_NO_MEMORY : REGEX_NOT_FOUND;
 
-    const PCRE2_SIZE *offsets = pcre2_get_ovector_pointer(self->found);
+    const PCRE2_SIZE *offsets = pcre2_get_ovector_pointer(self->match_data);
     out->whole = group_in(line, offsets, 0);
     for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
         const size_t group = self->group_of[field];

@@ -43,18 +43,18 @@ static bool read_names(struct reader *tokens, char out[LOG_PHRASE_BYTES]) {
 }
 
 /* Reads `SYSTEM [OPTIONS] [for PRODUCT]`. */
-static bool read_runs(struct reader *tokens, struct log_system *out) {
+static bool read_repro_system(struct reader *tokens, struct log_system *out) {
     static const char separator[] = " for ";
-    if (out->runner_count == LOG_RUNNERS_MAX)
+    if (out->repro_system_count == LOG_REPRO_SYSTEMS_MAX)
         return false;
 
-    struct log_runner *runner = &out->runners[out->runner_count++];
-    if (!reader_rest_of_line(tokens, runner->system, sizeof runner->system))
+    struct log_repro_system *repro_system = &out->repro_systems[out->repro_system_count++];
+    if (!reader_rest_of_line(tokens, repro_system->system, sizeof repro_system->system))
         return false;
 
-    char *end = strstr(runner->system, separator);
+    char *end = strstr(repro_system->system, separator);
     if (end != NULL) {
-        text_copy(runner->product, sizeof runner->product, end + strlen(separator));
+        text_copy(repro_system->product, sizeof repro_system->product, end + strlen(separator));
         *end = '\0';
     }
 
@@ -86,11 +86,11 @@ static bool read_setting(struct reader *tokens, struct log_system *out) {
     if (reader_word(tokens, "leads"))
         return read_leadership_model(tokens, out);
     if (reader_word(tokens, "term"))
-        return reader_rest_of_line(tokens, out->term, sizeof out->term);
+        return reader_rest_of_line(tokens, out->term_word, sizeof out->term_word);
     if (reader_word(tokens, "sentinel"))
-        return reader_rest_of_line(tokens, out->sentinel, sizeof out->sentinel);
+        return reader_rest_of_line(tokens, out->sentinel_word, sizeof out->sentinel_word);
     if (reader_word(tokens, "minor"))
-        return reader_rest_of_line(tokens, out->minor, sizeof out->minor);
+        return reader_rest_of_line(tokens, out->minor_group_word, sizeof out->minor_group_word);
     if (reader_word(tokens, "borrows"))
         return read_names(tokens, out->borrows);
     if (reader_word(tokens, "reads"))
@@ -98,7 +98,7 @@ static bool read_setting(struct reader *tokens, struct log_system *out) {
     if (reader_word(tokens, "writer"))
         return reader_word(tokens, "in") && read_names(tokens, out->writer_keys);
     if (reader_word(tokens, "runs"))
-        return read_runs(tokens, out);
+        return read_repro_system(tokens, out);
     if (reader_word(tokens, "embeds"))
         return read_names(tokens, out->embeds);
     if (reader_word(tokens, "shards"))
@@ -165,13 +165,13 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
     /* Read only what is before the gap. */
     reader_init(tokens, line.data, (size_t)(gap - line.data), NODES_MAX);
     while (reader_has_word(tokens)) {
-        const bool has_meaning =
-            rule->meanings != 0 || rule->sends[0] != '\0' || rule->receives[0] != '\0';
+        const bool has_meaning = rule->meanings != 0 || rule->sent_message[0] != '\0' ||
+                                 rule->received_message[0] != '\0';
         bool ok;
 
         if (reader_starts_with_any(tokens, "<>")) {
-            ok = read_message(tokens,
-                              reader_starts_with_any(tokens, ">") ? rule->sends : rule->receives);
+            ok = read_message(tokens, reader_starts_with_any(tokens, ">") ? rule->sent_message
+                                                                          : rule->received_message);
         } else if (has_meaning && rule->detail[0] == '\0' && reader_starts_with_any(tokens, "\"")) {
             ok = reader_quoted(tokens, rule->detail, sizeof rule->detail);
         } else if (has_meaning && reader_word(tokens, "also")) {
@@ -193,7 +193,7 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
     struct text message = text_local(STATEMENT_MESSAGE_BYTES);
     struct pattern pattern;
     size_t error_at;
-    if (!pattern_read(&pattern, text, &error_at, &message))
+    if (!pattern_parse(&pattern, text, &error_at, &message))
         return fail_at(tokens, line, text.data + error_at, message.data);
 
     rule->pattern = text.data;
@@ -204,7 +204,7 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
         fields & (PATTERN_HAS(ME) | PATTERN_HAS(WHO) | PATTERN_HAS(AS) | PATTERN_HAS(IP));
     /* names & (names - 1) is 0 if fewer than two bits are set. */
     const char *missing = NULL;
-    if ((rule->sends[0] != '\0' || rule->receives[0] != '\0') &&
+    if ((rule->sent_message[0] != '\0' || rule->received_message[0] != '\0') &&
         (fields & (PATTERN_HAS(TERM) | PATTERN_HAS(HEX) | PATTERN_HAS(KEY))) == 0)
         missing = "a message needs {term}, {hex} or {key} in its pattern";
     else if ((rule->meanings & MEANS(SAME)) != 0 && (names & (names - 1)) == 0)
@@ -220,7 +220,7 @@ static enum err read_block_line(struct rule_file *self, struct slice line, int n
                                 struct reader *tokens) {
     struct text message = text_local(STATEMENT_MESSAGE_BYTES);
     const char *error_at;
-    const enum err err = cause_rules_read(self, line, number, &error_at, &message);
+    const enum err err = cause_rules_parse_line(self, line, number, &error_at, &message);
     if (err == ERR_USAGE)
         (void)fail_at(tokens, line, error_at, message.data);
     return err;
@@ -246,7 +246,7 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
         return ok ? ERR_NONE : ERR_USAGE;
     }
 
-    struct log_rule rule = { .system = &self->system, .line = number };
+    struct log_rule rule = { .system = &self->system, .line_no = number };
     if (self->rules.count == RULES_MAX) {
         (void)reader_fail_with(tokens, "too many rules");
         return ERR_USAGE;
@@ -261,8 +261,8 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     return list_add(&self->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
-                    struct err_info *info) {
+enum err rules_parse(struct rule_file *self, struct slice path, struct slice text,
+                     struct err_info *info) {
     /* The rules and patterns point into this copy of the text, which is cut into lines in place. */
     const char *name = pool_copy(&self->pool, path);
     char *at = pool_copy(&self->pool, text);
@@ -270,13 +270,13 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
         return logs_no_memory(info);
 
     struct log_system *system = &self->system;
-    *system = (struct log_system){ .path = name, .sentinel = "sentinel", .term = "term" };
+    *system = (struct log_system){ .path = name, .sentinel_word = "sentinel", .term_word = "term" };
 
     const char *slash = strrchr(name, '/'), *base = slash != NULL ? slash + 1 : name;
     const char *dot = strrchr(base, '.');
     const bool has_suffix = dot != NULL && dot > base && text_equal(dot, ".logs");
     struct text stem = text_init(system->name, sizeof system->name);
-    text_add_n(&stem, base, has_suffix ? (size_t)(dot - base) : strlen(base));
+    text_append_n(&stem, base, has_suffix ? (size_t)(dot - base) : strlen(base));
     text_copy(system->title, sizeof system->title, system->name);
 
     char *end = at + text.length;
@@ -309,7 +309,7 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
         const struct log_cause *cause = self->causes.data[i];
         if (cause->advice[0] == '\0')
             return err_describe(info, ERR_USAGE, "%s:%d:1: `%.40s` has no `advice`", name,
-                                cause->line, cause->name);
+                                cause->line_no, cause->name);
     }
 
     return ERR_NONE;
@@ -327,10 +327,10 @@ void rules_free(struct rule_file *self) {
     free(self);
 }
 
-bool rules_is_listed(const struct log_system *system, const char *names) {
+bool log_system_is_listed(const struct log_system *system, const char *names) {
     return slice_in_list(slice_of(system->name), names);
 }
 
-bool rules_has_name(const struct log_system *system, const char *name) {
+bool log_system_has_name(const struct log_system *system, const char *name) {
     return text_equal(system->name, name) || slice_in_list(slice_of(name), system->aliases);
 }

@@ -85,19 +85,20 @@ extern const char *const cause_kind_keywords[CAUSE_KIND_COUNT];
 struct log_cause {
     const char *name;
     enum cause_kind kind;
-    int line;                  /* in its file, from 1 */
+    int line_no;               /* in its file, from 1 */
     bool means_unreachable;    /* default for all rules of the block */
     const char *advice;        /* what to check or configure */
     const char *repro_command; /* `repro_command`: the command that reproduces the problem */
 };
 
 struct log_rule {
-    uint32_t meanings;             /* MEANS() bits */
-    char sends[LOG_WORD_BYTES];    /* `>ask`: name of a message sent to {who}, or "" */
-    char receives[LOG_WORD_BYTES]; /* `<ask`: name of a message received from {who}, or "" */
+    uint32_t meanings;                 /* MEANS() bits */
+    char sent_message[LOG_WORD_BYTES]; /* `>ask`: name of a message sent to {who}, or "" */
+    char
+        received_message[LOG_WORD_BYTES]; /* `<ask`: name of a message received from {who}, or "" */
     char detail[LOG_PHRASE_BYTES]; /* extra text for the report, such as "on request", or "" */
     const struct log_system *system;
-    int line;            /* in its file, from 1 */
+    int line_no;         /* in its file, from 1 */
     const char *pattern; /* the source text */
     bool is_additional;  /* `also`: applies in addition to the first matching rule */
     /* `shared`: other programs write such lines too, so they do not identify the system. */
@@ -120,12 +121,12 @@ enum leadership_model {
 };
 
 /* `= runs vault for Vault`: a real system that can reproduce what the logs show. */
-struct log_runner {
+struct log_repro_system {
     char system[LOG_PHRASE_BYTES]; /* with its options */
     char product[LOG_WORD_BYTES];  /* applies only to this product; "" for any */
 };
 
-enum { LOG_RUNNERS_MAX = 2 };
+enum { LOG_REPRO_SYSTEMS_MAX = 2 };
 
 struct log_system {
     const char *path;             /* of the rule file */
@@ -134,9 +135,10 @@ struct log_system {
     enum leadership_model leadership_model;
     char together_in[LOG_PHRASE_BYTES]; /* WORDS of `together in WORDS`, or "" */
     bool has_shards; /* `= shards`: each shard has its own leader and is not named in the logs */
-    char term[LOG_WORD_BYTES]; /* `= term epoch`: the system's word for a term; default "term" */
+    char term_word[LOG_WORD_BYTES]; /* `= term epoch`: the system's word for a term; default "term"
+                                     */
     /* `= minor metadata`: groups with this word in their name are selected last. */
-    char minor[LOG_WORD_BYTES];
+    char minor_group_word[LOG_WORD_BYTES];
     /* `= relies on etcd consul`: their cause rules also apply.  In all name lists, each name is
      * followed by a blank. */
     char relies_on[LOG_PHRASE_BYTES];
@@ -144,10 +146,10 @@ struct log_system {
     char
         /* `= borrows vault`: its cause rules apply to the members' logs. */
         borrows[LOG_PHRASE_BYTES];
-    struct log_runner runners[LOG_RUNNERS_MAX];
-    int runner_count;
+    struct log_repro_system repro_systems[LOG_REPRO_SYSTEMS_MAX];
+    int repro_system_count;
     /* `= sentinel operator`: the system's word for a sentinel; default "sentinel". */
-    char sentinel[LOG_WORD_BYTES];
+    char sentinel_word[LOG_WORD_BYTES];
     char aliases[LOG_PHRASE_BYTES];     /* `= reads valkey`: a name list of aliases for --system */
     char writer_keys[LOG_PHRASE_BYTES]; /* `= writer in node.name`: a name list of JSON keys */
     bool is_common; /* `= common`: not a system, but causes that can affect any system */
@@ -159,31 +161,31 @@ static inline bool rule_description_has(const struct log_rule *rule, const char 
 }
 
 /* Returns true if the rule only declares names and describes no event. */
-static inline bool rule_only_declares(const struct log_rule *rule) {
+static inline bool rule_only_declares_names(const struct log_rule *rule) {
     const uint32_t declaring =
         MEANS(NOTE) | MEANS(SAME) | MEANS(SENTINEL) | MEANS(PRODUCT) | MEANS(FOREIGN);
-    return (rule->meanings & ~declaring) == 0 && rule->sends[0] == '\0' &&
-           rule->receives[0] == '\0';
+    return (rule->meanings & ~declaring) == 0 && rule->sent_message[0] == '\0' &&
+           rule->received_message[0] == '\0';
 }
 
 struct rule_file {
     struct log_system system;
     LIST(struct log_rule) rules;
     LIST(struct log_cause *) causes;
-    struct log_rule next_line; /* what the next `line` of the last block inherits */
+    struct log_rule rule_template; /* what the next `line` of the last block inherits */
     struct pool pool;
 };
 
 /* Parses `text` into a zeroed `self`; `path` and `text` are copied.  ERR_USAGE with
  * "PATH:LINE:COLUMN: what is wrong".  ERR_NO_MEMORY.  Free `self` after an error, too. */
-enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
-                    struct err_info *info);
+enum err rules_parse(struct rule_file *self, struct slice path, struct slice text,
+                     struct err_info *info);
 
 /* Frees `self`, which came from calloc(), and all that it owns.  NULL is allowed. */
 void rules_free(struct rule_file *self);
 
 /* Returns true if `system` is in a name list such as `relies_on`. */
-bool rules_is_listed(const struct log_system *system, const char *names);
+bool log_system_is_listed(const struct log_system *system, const char *names);
 
 /* Returns true if `name` is the name or an alias of `system`. */
-bool rules_has_name(const struct log_system *system, const char *name);
+bool log_system_has_name(const struct log_system *system, const char *name);

@@ -9,7 +9,7 @@ static inline const char *find_in_vector(const char *at, struct slice part) {
     const byte_vector hits =
         (byte_vector)((vector_at(at) == part.data[0]) & (vector_at(at + last) == part.data[last]));
 
-    for (unsigned left = vector_bits(hits); left != 0; left &= left - 1) {
+    for (unsigned left = vector_to_mask(hits); left != 0; left &= left - 1) {
         const char *start = at + __builtin_ctz(left);
         if (memcmp(start, part.data, part.length) == 0)
             return start;

@@ -28,7 +28,7 @@ static inline bool slice_equal(struct slice a, struct slice b) {
     return a.length == b.length && (a.length == 0 || memcmp(a.data, b.data, a.length) == 0);
 }
 
-static inline bool slice_is(struct slice slice, const char *string) {
+static inline bool slice_equals_string(struct slice slice, const char *string) {
     return slice_equal(slice, slice_of(string));
 }
 
@@ -49,7 +49,7 @@ static inline byte_vector vector_at(const char *at) {
 }
 
 /* Converts a comparison result to a mask with one bit per byte, lowest bit first. */
-static inline unsigned vector_bits(byte_vector results) {
+static inline unsigned vector_to_mask(byte_vector results) {
 #ifdef __SSE2__
     return (unsigned)_mm_movemask_epi8((__m128i)results);
 #else

@@ -122,7 +122,7 @@ static bool are_in_series(struct slice a, struct slice b) {
 /* Returns true if the directories name the members, as in a/etcd.log b/etcd.log or a/0.log b/1.log,
  * but not in redis/A.log sentinel/A.log redis/B.log.  `stems` holds the plain_stem() of each path.
  */
-static bool named_by_dir(const char *const *paths, size_t count, const struct slice *stems) {
+static bool are_named_by_dir(const char *const *paths, size_t count, const struct slice *stems) {
     /* Limits the comparisons per path, to avoid quadratic time. */
     enum { COMPARED_MAX = 64 };
     bool name_twice = false, all_numbers = true, several_dirs = false, names_in_series = false,
@@ -177,7 +177,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
         all_equal &= slice_equal(out[i], out[0]);
     }
 
-    if (named_by_dir(paths, count, out)) {
+    if (are_named_by_dir(paths, count, out)) {
         /* Use the directories, without the components that all start or end with. */
         for (size_t i = 0; i < count; i++)
             out[i] = dir_of(paths[i]);
@@ -222,7 +222,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
     }
 }
 
-bool stems_same_rotation(const char *a, const char *b) {
+bool stems_are_same_rotated_log(const char *a, const char *b) {
     return !text_equal(a, b) && slice_equal(dir_of(a), dir_of(b)) &&
            slice_equal(name_of(a), name_of(b));
 }
@@ -241,11 +241,11 @@ bool stems_has_rotation_gap(const char *older, const char *newer) {
     enum { PARTS_MAX = 100 }; /* a larger number is a date or an id */
     const char *older_number = rotation_of(older), *newer_number = rotation_of(newer);
     const unsigned long long number = strtoull(older_number, NULL, 10);
-    return stems_same_rotation(older, newer) && number < PARTS_MAX &&
+    return stems_are_same_rotated_log(older, newer) && number < PARTS_MAX &&
            number > strtoull(newer_number, NULL, 10) + 1;
 }
 
-bool stems_older_by_name(const char *a, const char *b) {
+bool stems_is_older_by_name(const char *a, const char *b) {
     a = rotation_of(a);
     b = rotation_of(b);
     if (*a == '\0' || *b == '\0')

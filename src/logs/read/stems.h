@@ -13,11 +13,11 @@ void stems_find(const char *const *paths, size_t count, struct slice *out);
 
 /* Returns true if `a` and `b` are different parts of one rotated log, such as a.log and
  * a.log.1.gz. */
-bool stems_same_rotation(const char *a, const char *b);
+bool stems_are_same_rotated_log(const char *a, const char *b);
 
 /* Returns true if the rotation numbers show that a part is missing between `older` and `newer`. */
 bool stems_has_rotation_gap(const char *older, const char *newer);
 
 /* Returns true if `a` is the older part of a rotated log by name: `.3` is older than `.2`, which is
  * older than no suffix.  Dates sort chronologically. */
-bool stems_older_by_name(const char *a, const char *b);
+bool stems_is_older_by_name(const char *a, const char *b);

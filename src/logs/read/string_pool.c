@@ -45,7 +45,7 @@ static const char **slot_of(const char **names, size_t capacity, struct slice te
     for (size_t i = 0; i < text.length; i++)
         hash = (hash ^ (unsigned char)text.data[i]) * 16777619u;
     size_t i = hash & (capacity - 1);
-    while (names[i] != NULL && !slice_is(text, names[i]))
+    while (names[i] != NULL && !slice_equals_string(text, names[i]))
         i = (i + 1) & (capacity - 1);
 
     return &names[i];

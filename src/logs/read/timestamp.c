@@ -14,7 +14,7 @@
 #include "logs/read/fact.h"
 #include "logs/read/slice.h"
 
-enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };
+enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, UTC_OFFSET_MAX_H = 14 };
 
 /* The consume functions advance *at past what they read, and leave it unchanged on failure. */
 
@@ -126,7 +126,7 @@ static inline const char *read_am_pm(const char *at, int hour, struct timestamp 
         hour < 1 || hour > 12)
         return at;
 
-    out->day_us += (hour % 12 + (is_pm ? 12 : 0) - hour) * HOUR_US;
+    out->time_of_day_us += (hour % 12 + (is_pm ? 12 : 0) - hour) * HOUR_US;
     return word + 2;
 }
 
@@ -140,7 +140,7 @@ static const char *read_time_of_day(const char *at, struct timestamp *out) {
         !consume_number(&at, 2, 0, 60, &second) || is_digit(*at))
         return NULL;
 
-    out->day_us = ((hour * 60 + minute) * 60 + second) * US_PER_S;
+    out->time_of_day_us = ((hour * 60 + minute) * 60 + second) * US_PER_S;
     out->resolution_us = (int32_t)US_PER_S;
     if ((*at != '.' && *at != ',') || !is_digit(at[1]))
         return read_am_pm(at, hour, out);
@@ -153,7 +153,7 @@ static const char *read_time_of_day(const char *at, struct timestamp *out) {
 
     static const int32_t resolutions[] = { 1000000, 100000, 10000, 1000, 100, 10, 1 };
     out->resolution_us = resolutions[digits];
-    out->day_us += (int64_t)part * out->resolution_us;
+    out->time_of_day_us += (int64_t)part * out->resolution_us;
     return read_am_pm(skip_digits(at), hour, out);
 }
 
@@ -162,7 +162,7 @@ static const char *read_time_of_day(const char *at, struct timestamp *out) {
 static const char *read_offset(const char *at, struct timestamp *out) {
     const int sign = *at++ == '-' ? -1 : 1;
     int hours, minutes = 0;
-    if (!consume_number(&at, 2, 0, ZONE_MAX_H, &hours))
+    if (!consume_number(&at, 2, 0, UTC_OFFSET_MAX_H, &hours))
         return NULL;
 
     /* The minutes are optional.  Real zones have 00, 15, 30 or 45; anything else is no zone. */
@@ -173,7 +173,7 @@ static const char *read_offset(const char *at, struct timestamp *out) {
         return NULL;
 
     out->has_zone = true;
-    out->zone_s = sign * (hours * 60 + minutes) * 60;
+    out->utc_offset_s = sign * (hours * 60 + minutes) * 60;
     return at;
 }
 
@@ -199,13 +199,13 @@ static const char *read_zone_name(const char *at, struct timestamp *out) {
         return NULL;
 
     for (size_t i = 0; i < COUNT_OF(zones); i++) {
-        if (*at != *zones[i].name || !slice_is(slice_between(at, end), zones[i].name))
+        if (*at != *zones[i].name || !slice_equals_string(slice_between(at, end), zones[i].name))
             continue;
         if (out->has_zone || zones[i].hours == AMBIGUOUS)
             return end;
 
         out->has_zone = true;
-        out->zone_s = zones[i].hours * 3600;
+        out->utc_offset_s = zones[i].hours * 3600;
         return end;
     }
 
@@ -291,12 +291,12 @@ static const char *read_month_first(const char *at, struct timestamp *out) {
     /* This is syslog's form, unless a year follows the time, as in the output of date(1). */
     at = read_zone(at, out);
     const char *year = at;
-    struct timestamp has_year = *out;
-    if (out->year != 0 || !consume(&year, ' ') || !consume_year(&year, &has_year) ||
+    struct timestamp with_year = *out;
+    if (out->year != 0 || !consume(&year, ' ') || !consume_year(&year, &with_year) ||
         is_word_char(*year))
         return at;
 
-    *out = has_year;
+    *out = with_year;
     out->form = TIMESTAMP_PLAIN;
     return year;
 }
@@ -358,7 +358,7 @@ static const char *read_compact(const char *at, size_t digits, struct timestamp 
     return read_time_of_day(at, out);
 }
 
-const char *timestamp_read(const char *at, struct timestamp *out) {
+const char *timestamp_parse(const char *at, struct timestamp *out) {
     if (!is_digit(*at) && !is_upper(*at))
         return NULL;
 
@@ -398,14 +398,14 @@ const char *timestamp_read(const char *at, struct timestamp *out) {
     return at != NULL && *at != ':' ? at : NULL;
 }
 
-const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
+const char *timestamp_parse_epoch(const char *at, struct timestamp *out) {
     /* The number of integer digits (10, 13, 16 or 19) determines the unit.  A first digit from 1 to
      * 4 means the years 2001 to 2128. */
     enum { SECOND_DIGITS = 10, US_DIGITS = 16, NS_DIGITS = 19 };
     const char *point = skip_digits(at);
     const char *end = *point == '.' && is_digit(point[1]) ? skip_digits(point + 1) : point;
     const char *after = end;
-    ptrdiff_t whole = point - at;
+    ptrdiff_t integer_digits = point - at;
 
     if (*end == 'e' || *end == 'E') {
         int exponent;
@@ -413,24 +413,25 @@ const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
         if (!consume_number(&after, 2, 0, NS_DIGITS, &exponent) &&
             !consume_number(&after, 1, 0, 9, &exponent))
             return NULL;
-        whole += exponent;
+        integer_digits += exponent;
     }
 
-    if (*at < '1' || *at > '4' || whole < SECOND_DIGITS || whole > NS_DIGITS || whole % 3 != 1)
+    if (*at < '1' || *at > '4' || integer_digits < SECOND_DIGITS || integer_digits > NS_DIGITS ||
+        integer_digits % 3 != 1)
         return NULL;
 
-    /* The result is 1 January 1970 with the whole time in `day_us`.  In any unit, the first 16
-     * digits, padded with zeros, are the microseconds.  Only a plain integer (after == point) gets
-     * a coarser resolution for its missing digits. */
+    /* The result is 1 January 1970 with the whole time in `time_of_day_us`.  In any unit, the first
+     * 16 digits, padded with zeros, are the microseconds.  Only a plain integer (after == point)
+     * gets a coarser resolution for its missing digits. */
     *out = (struct timestamp){
         .year = YEAR_FIRST, .month = 1, .day = 1, .resolution_us = 1, .has_zone = true
     };
     for (int digits = 0; digits < US_DIGITS; digits++) {
         if (at == point && at < end)
             at++;
-        out->day_us *= 10;
+        out->time_of_day_us *= 10;
         if (at < end)
-            out->day_us += *at++ - '0';
+            out->time_of_day_us += *at++ - '0';
         else if (after == point)
             out->resolution_us *= 10; /* fractions omit trailing zeros */
     }
@@ -445,7 +446,7 @@ const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
 #define HALF_YEAR_US (183 * US_PER_DAY)
 
 /* No time zone is further from UTC. */
-#define ZONE_MAX_US (14 * HOUR_US)
+#define UTC_OFFSET_MAX_US (14 * HOUR_US)
 
 /* When inferring a zone, adjacent lines this close together count as simultaneous. */
 #define ADJACENT_LINES_US (5 * US_PER_S)
@@ -483,7 +484,7 @@ int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
 /* ---- wall times ---- */
 
 static int64_t wall_time_in_year(const struct timestamp *timestamp, int year) {
-    return midnight_us(year, timestamp->month, timestamp->day) + timestamp->day_us;
+    return midnight_us(year, timestamp->month, timestamp->day) + timestamp->time_of_day_us;
 }
 
 /* Returns the wall time of a timestamp with a year.  Caches the date, which rarely changes between
@@ -494,7 +495,7 @@ static int64_t wall_time_cached(struct date_state *self, const struct timestamp 
         self->cached_date = date;
         self->cached_midnight_us = midnight_us(timestamp->year, timestamp->month, timestamp->day);
     }
-    return self->cached_midnight_us + timestamp->day_us;
+    return self->cached_midnight_us + timestamp->time_of_day_us;
 }
 
 /* Returns the wall time of a timestamp, taking a missing year or date from near_us. */
@@ -502,7 +503,7 @@ static int64_t wall_time_near(const struct timestamp *timestamp, int64_t near_us
     if (timestamp->year != 0)
         return wall_time_in_year(timestamp, timestamp->year);
     if (timestamp->month == 0)
-        return timestamp->day_us + rounded(near_us - timestamp->day_us, US_PER_DAY);
+        return timestamp->time_of_day_us + rounded(near_us - timestamp->time_of_day_us, US_PER_DAY);
 
     const int year = year_of(near_us);
     const int64_t wall_us = wall_time_in_year(timestamp, year);
@@ -525,7 +526,7 @@ static int64_t guess_wall_time(struct date_state *self, const struct timestamp *
                                int64_t *shift_us) {
     /* The latest that the line can be; the margin allows for an unknown zone. */
     const int64_t latest_us =
-        self->modified_us + (timestamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
+        self->modified_us + (timestamp->month != 0 ? AFTER_FILE_US : UTC_OFFSET_MAX_US);
     if (timestamp->month == 0)
         /* The result is within half a day of the reference time, so a first line is never after
          * latest_us. */
@@ -572,7 +573,7 @@ static struct timestamp swapped(struct timestamp timestamp) {
 }
 
 /* How much later `b` is than `a`, which has a year. */
-static int64_t apart_us(struct timestamp a, struct timestamp b) {
+static int64_t difference_us(struct timestamp a, struct timestamp b) {
     const int64_t a_us = wall_time_in_year(&a, a.year);
     return wall_time_near(&b, a_us) - a_us;
 }
@@ -586,20 +587,23 @@ static struct timestamp resolve_day_month_order(struct date_state *self,
     const struct timestamp original = timestamps[0], other = swapped(original),
                            inner = timestamps[count - 1];
     if (!inner.is_order_ambiguous && inner.month != 0)
-        return llabs(apart_us(other, inner)) < llabs(apart_us(original, inner)) ? other : original;
+        return llabs(difference_us(other, inner)) < llabs(difference_us(original, inner))
+                   ? other
+                   : original;
     if (self->first_ambiguous.year == 0)
         self->first_ambiguous = original;
 
     const struct timestamp first = self->first_ambiguous;
     if (!self->is_order_known && (first.day != original.day || first.month != original.month)) {
-        self->day_first = llabs(apart_us(swapped(first), other)) < llabs(apart_us(first, original));
+        self->is_day_first =
+            llabs(difference_us(swapped(first), other)) < llabs(difference_us(first, original));
         self->is_order_known = first.day <= 12 || original.day <= 12;
         self->first_ambiguous = original;
-        if (self->day_first)
-            shift_earlier_lines(self, apart_us(first, swapped(first)), shift_us);
+        if (self->is_day_first)
+            shift_earlier_lines(self, difference_us(first, swapped(first)), shift_us);
     }
 
-    return self->day_first ? other : original;
+    return self->is_day_first ? other : original;
 }
 
 /* ---- lines with several timestamps ---- */
@@ -608,25 +612,25 @@ struct resolved_time {
     int64_t wall_us;
     int32_t resolution_us;
     bool has_zone;
-    int32_t zone_s;
+    int32_t utc_offset_s;
     bool is_syslog;
 };
 
 /* Returns the time in UTC, if the zone is known. */
 static int64_t time_of(struct resolved_time resolved) {
-    return resolved.wall_us - resolved.zone_s * US_PER_S;
+    return resolved.wall_us - resolved.utc_offset_s * US_PER_S;
 }
 
 /* Sets the zone of `to` so that it agrees with `from`. */
 static void infer_zone(struct resolved_time *to, struct resolved_time from) {
     to->has_zone = true;
-    to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_HOUR_US) / US_PER_S);
+    to->utc_offset_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_HOUR_US) / US_PER_S);
 }
 
 /* Returns true if a time zone can explain the difference.  Otherwise the inner timestamp is not the
  * time of the line. */
 static bool are_same_instant(struct resolved_time outer, struct resolved_time inner) {
-    return llabs(time_of(outer) - time_of(inner)) <= ZONE_MAX_US + QUARTER_HOUR_US / 2;
+    return llabs(time_of(outer) - time_of(inner)) <= UTC_OFFSET_MAX_US + QUARTER_HOUR_US / 2;
 }
 
 /* Combines a wrapper's timestamp (`outer`) with the program's (`inner`).  The inner one is closer
@@ -658,14 +662,14 @@ static struct resolved_time combine_times(struct resolved_time outer, struct res
 
 /* Infers the zone of timestamps without one from two nearly simultaneous timestamps: local_us
  * without a zone, and utc_us with one. */
-static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t utc_us) {
-    const int64_t zone_us = rounded(local_us - utc_us, QUARTER_HOUR_US);
+static void infer_local_offset(struct date_state *self, int64_t local_us, int64_t utc_us) {
+    const int64_t offset_us = rounded(local_us - utc_us, QUARTER_HOUR_US);
     /* Infer it only once, and only from a difference that is very close to a real zone offset. */
-    if (self->is_local_zone_known || llabs(zone_us) > ZONE_MAX_US ||
-        llabs(local_us - utc_us - zone_us) > ADJACENT_LINES_US)
+    if (self->is_local_offset_known || llabs(offset_us) > UTC_OFFSET_MAX_US ||
+        llabs(local_us - utc_us - offset_us) > ADJACENT_LINES_US)
         return;
-    self->is_local_zone_known = true;
-    self->local_zone_s = (int32_t)(zone_us / US_PER_S);
+    self->is_local_offset_known = true;
+    self->local_utc_offset_s = (int32_t)(offset_us / US_PER_S);
 }
 
 /* Converts the time of a line to UTC as far as its zone is known, and stores it in `last_us`. */
@@ -673,29 +677,29 @@ static void apply_zone(struct date_state *self, struct resolved_time resolved,
                        struct resolved_time outermost, int64_t *shift_us) {
     if (!resolved.has_zone) {
         if (self->last_has_zone)
-            learn_local_zone(self, resolved.wall_us, self->last_us);
-        self->last_us = resolved.wall_us - self->local_zone_s * US_PER_S;
+            infer_local_offset(self, resolved.wall_us, self->last_us);
+        self->last_us = resolved.wall_us - self->local_utc_offset_s * US_PER_S;
     } else {
         /* Until the local zone is known, assume this line's zone.  Try to infer it from this line's
          * outermost timestamp or from the previous line, if those have no zone. */
-        const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
-        if (!self->is_local_zone_known)
-            self->local_zone_s = resolved.zone_s;
+        const int64_t last_wall_us = self->last_us + self->local_utc_offset_s * US_PER_S;
+        if (!self->is_local_offset_known)
+            self->local_utc_offset_s = resolved.utc_offset_s;
         if (!outermost.has_zone)
-            learn_local_zone(self, outermost.wall_us, time_of(resolved));
+            infer_local_offset(self, outermost.wall_us, time_of(resolved));
         if (self->has_timestamp && !self->last_has_zone)
-            learn_local_zone(self, last_wall_us, time_of(resolved));
+            infer_local_offset(self, last_wall_us, time_of(resolved));
         /* This is the first timestamp with a zone, so shift all earlier times to UTC. */
         if (self->has_timestamp && !self->has_zone)
-            *shift_us -= self->local_zone_s * US_PER_S;
+            *shift_us -= self->local_utc_offset_s * US_PER_S;
 
         self->has_zone = true;
-        self->zone_s = resolved.zone_s;
+        self->utc_offset_s = resolved.utc_offset_s;
         self->last_us = time_of(resolved);
     }
 
     self->last_has_zone = resolved.has_zone;
-    self->unzoned_surplus += resolved.has_zone ? -1 : 1;
+    self->zoneless_line_balance += resolved.has_zone ? -1 : 1;
 }
 
 /* ---- the time of a line ---------------------------------------------------------------------- */
@@ -704,8 +708,9 @@ static void apply_zone(struct date_state *self, struct resolved_time resolved,
  * common case. */
 static bool is_fast_path(const struct date_state *self, const struct timestamp *timestamp) {
     return self->has_year && timestamp->year != 0 && !timestamp->is_order_ambiguous &&
-           timestamp->has_zone == self->last_has_zone && timestamp->zone_s == self->zone_s &&
-           timestamp->zone_s == self->local_zone_s;
+           timestamp->has_zone == self->last_has_zone &&
+           timestamp->utc_offset_s == self->utc_offset_s &&
+           timestamp->utc_offset_s == self->local_utc_offset_s;
 }
 
 bool timestamp_resolve(struct date_state *self, const struct timestamp *timestamps, int count,
@@ -713,8 +718,8 @@ bool timestamp_resolve(struct date_state *self, const struct timestamp *timestam
     *shift_us = 0;
 
     if (count == 1 && is_fast_path(self, timestamps)) {
-        self->last_us = wall_time_cached(self, timestamps) - timestamps->zone_s * US_PER_S;
-        self->unzoned_surplus += timestamps->has_zone ? -1 : 1;
+        self->last_us = wall_time_cached(self, timestamps) - timestamps->utc_offset_s * US_PER_S;
+        self->zoneless_line_balance += timestamps->has_zone ? -1 : 1;
         *out = (struct span){ self->last_us, self->last_us + timestamps->resolution_us - 1 };
         return true;
     }
@@ -758,7 +763,7 @@ bool timestamp_resolve(struct date_state *self, const struct timestamp *timestam
             (struct resolved_time){ timestamp == anchor ? near_us
                                                         : wall_time_near(timestamp, near_us),
                                     timestamp->resolution_us, timestamp->has_zone,
-                                    timestamp->zone_s, timestamp->form == TIMESTAMP_SYSLOG };
+                                    timestamp->utc_offset_s, timestamp->form == TIMESTAMP_SYSLOG };
     }
 
     /* Combine the timestamps, outermost first. */

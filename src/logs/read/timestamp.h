@@ -15,21 +15,21 @@ enum timestamp_form {
 
 struct timestamp {
     enum timestamp_form form;
-    int year;              /* 0 if absent */
-    int month, day;        /* from 1; 0 with TIMESTAMP_TIME_ONLY */
-    int64_t day_us;        /* since midnight; holds the whole value of an epoch time */
-    int32_t resolution_us; /* value of the last digit, from 1 to 1000000 */
+    int year;               /* 0 if absent */
+    int month, day;         /* from 1; 0 with TIMESTAMP_TIME_ONLY */
+    int64_t time_of_day_us; /* since midnight; holds the whole value of an epoch time */
+    int32_t resolution_us;  /* value of the last digit, from 1 to 1000000 */
     bool has_zone;
     bool is_order_ambiguous; /* day and month could be swapped: "03/05/2024" */
-    int32_t zone_s;          /* east of UTC */
+    int32_t utc_offset_s;    /* east of UTC */
 };
 
 /* Parses the timestamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
-const char *timestamp_read(const char *at, struct timestamp *out);
+const char *timestamp_parse(const char *at, struct timestamp *out);
 
 /* Parses the epoch time that starts exactly at `at`, and returns its end or NULL.  Accepts s, ms,
  * µs or ns from 2001 on: "1709622489.25", "1.7096e+09". */
-const char *timestamp_read_epoch(const char *at, struct timestamp *out);
+const char *timestamp_parse_epoch(const char *at, struct timestamp *out);
 
 /* Year, date and zone information gathered from earlier lines.  Starts zeroed, except
  * `modified_us`. */
@@ -37,17 +37,17 @@ struct date_state {
     int64_t modified_us; /* the file's mtime, or the current time */
     bool has_timestamp;
     bool has_date, has_year, has_zone; /* seen in any timestamp so far */
-    int32_t zone_s;
+    int32_t utc_offset_s;
     int64_t last_us; /* of the previous line */
     bool last_has_zone;
     /* In a log that mixes timestamps with and without a zone: the zone of the latter is known. */
-    bool is_local_zone_known;
-    int32_t local_zone_s;    /* that zone, or a guess */
-    int64_t unzoned_surplus; /* lines without a zone minus lines with one */
+    bool is_local_offset_known;
+    int32_t local_utc_offset_s;    /* that zone, or a guess */
+    int64_t zoneless_line_balance; /* lines without a zone minus lines with one */
     /* For dates such as 03/05/2024: the first one seen, and the order inferred from the next
      * different one. */
     struct timestamp first_ambiguous;
-    bool is_order_known, day_first;
+    bool is_order_known, is_day_first;
     int cached_date;            /* the last date with a year, as 20240305 */
     int64_t cached_midnight_us; /* the start of cached_date */
 };
@@ -65,6 +65,6 @@ int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us);
 
 /* Returns true if a date such as 2024/03/05 starts at `at`.  Go's standard logger writes such dates
  * directly after the program's prefix: "raft2024/03/05". */
-static inline bool timestamp_may_follow_tag(const char *at) {
+static inline bool timestamp_starts_with_slash_date(const char *at) {
     return skip_digits(at) - at == 4 && at[4] == '/';
 }

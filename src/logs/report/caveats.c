@@ -25,7 +25,7 @@ __attribute__((format(printf, 2, 3))) static void add_caveat(struct caveats *sel
     struct text text = text_local(4096);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
     document_add_text(self->out, BLOCK_ITEM, TONE_PLAIN, text.data);
 }
@@ -37,43 +37,44 @@ struct log_phrase caveats_describe_source(const struct log_formatter *formatter)
     struct text out = text_init(source.data, sizeof source.data);
 
     const uint8_t count = analysis->node_count;
-    text_addf(&out, "%s", analysis->title);
+    text_appendf(&out, "%s", analysis->title);
     if (analysis->group[0] != '\0')
-        text_addf(&out, ", %s%s", analysis->system->has_shards ? "the shard of " : "",
-                  analysis->group);
+        text_appendf(&out, ", %s%s", analysis->system->has_shards ? "the shard of " : "",
+                     analysis->group);
     if (count > 0)
-        text_addf(&out, ": the log%s of ", plural(count));
+        text_appendf(&out, ": the log%s of ", plural(count));
     if (count > NAMES_SHOWN)
-        text_addf(&out, "%d nodes", count);
+        text_appendf(&out, "%d nodes", count);
     for (uint8_t node = 0; count <= NAMES_SHOWN && node < count; node++) {
-        text_add_separator(&out, node, count, " and ");
-        text_add(&out, log_format_node(formatter, node).data);
+        text_append_separator(&out, node, count, " and ");
+        text_append(&out, log_format_node(formatter, node).data);
     }
 
     if (!log->has_time) {
-        text_add(&out, ", no timestamps");
+        text_append(&out, ", no timestamps");
         return source;
     }
 
-    text_add(&out, log->is_time_only ? ", no date" : ", ");
+    text_append(&out, log->is_time_only ? ", no date" : ", ");
     if (!log->is_time_only)
-        calendar_add_date(&out, log_format_local_us(formatter, formatter->time_range.from_us),
-                          log->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-    text_add(&out, log->has_zone ? ", times in " : ", no time zone");
+        calendar_append_date(&out, log_format_local_us(formatter, formatter->time_range.from_us),
+                             log->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+    text_append(&out, log->has_zone ? ", times in " : ", no time zone");
     if (log->has_zone)
-        calendar_add_zone(&out, log->zone_s);
+        calendar_append_zone(&out, log->utc_offset_s);
     return source;
 }
 
 static void add_log_caveats(struct caveats *self, const struct log *log) {
-    const struct time_jump *step = &log->largest_jump;
+    const struct time_jump *jump = &log->largest_jump;
     const char *path = log_format_path(self->formatter, log->path);
     if (log->follows_gap)
         add_caveat(self, "The rotated part before %s is missing.", path);
     if (log->backward_jumps > 0)
         add_caveat(self, "The timestamps jump backwards by %s from %s:%llu to line %llu%s.",
-                   log_format_duration(time_jump_us(step)).data, path,
-                   (unsigned long long)step->before.number, (unsigned long long)step->after.number,
+                   log_format_duration(time_jump_us(jump)).data, path,
+                   (unsigned long long)jump->before.line_no,
+                   (unsigned long long)jump->after.line_no,
                    log->backward_jumps > 1
                        ? text_temp(", the largest of %u such jumps", (unsigned)log->backward_jumps)
                        : "");
@@ -99,14 +100,14 @@ static void add_clock_caveats(struct caveats *self, const struct log_clock *cloc
             node.data, sent.data, received.data);
 }
 
-struct pairs {
+struct node_pairs {
     int count;
     struct log_phrase first, second; /* the names in the first such pair */
 };
 
-static struct pairs find_pairs(const struct log_formatter *formatter,
-                               bool (*predicate)(const struct analysis *, uint8_t, uint8_t)) {
-    struct pairs pairs = { 0 };
+static struct node_pairs find_pairs(const struct log_formatter *formatter,
+                                    bool (*predicate)(const struct analysis *, uint8_t, uint8_t)) {
+    struct node_pairs pairs = { 0 };
     for (uint8_t b = 0; b < formatter->analysis->node_count; b++) {
         for (uint8_t a = 0; a < b; a++) {
             if (predicate(formatter->analysis, a, b) && pairs.count++ == 0) {
@@ -119,7 +120,7 @@ static struct pairs find_pairs(const struct log_formatter *formatter,
     return pairs;
 }
 
-static struct log_phrase more_pairs(const struct pairs *pairs) {
+static struct log_phrase more_pairs(const struct node_pairs *pairs) {
     const int more = pairs->count - 1;
     struct log_phrase sentence = { "" };
     if (more > 0)
@@ -129,11 +130,11 @@ static struct log_phrase more_pairs(const struct pairs *pairs) {
 }
 
 static bool share_name(const struct analysis *analysis, uint8_t a, uint8_t b) {
-    return analysis->nodes[a].shares_name[b];
+    return analysis->nodes[a].shares_name_with[b];
 }
 
-static bool are_not_compared(const struct analysis *analysis, uint8_t a, uint8_t b) {
-    return !clocks_are_compared(analysis, a, b) && !clocks_order_is_unknown(analysis, a, b);
+static bool has_unknown_offset(const struct analysis *analysis, uint8_t a, uint8_t b) {
+    return !clocks_offset_is_bounded(analysis, a, b) && !clocks_order_is_unknown(analysis, a, b);
 }
 
 void caveats_add_warnings(struct document *out, const struct log_formatter *formatter) {
@@ -141,8 +142,8 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
     struct text mixed = text_local(1024);
     for (uint8_t node = 0; node < analysis->node_count; node++) {
         if (analysis->nodes[node].is_mixed)
-            text_addf(&mixed, "%s%s", mixed.length > 0 ? ", " : "",
-                      log_format_node(formatter, node).data);
+            text_appendf(&mixed, "%s%s", mixed.length > 0 ? ", " : "",
+                         log_format_node(formatter, node).data);
     }
 
     if (mixed.length > 0)
@@ -152,7 +153,7 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
             "are not used to find leaders. Use a separate file for each node.",
             mixed.data);
 
-    const struct pairs pairs = find_pairs(formatter, clocks_order_is_unknown);
+    const struct node_pairs pairs = find_pairs(formatter, clocks_order_is_unknown);
     if (pairs.count > 0)
         document_add(out, BLOCK_ITEM,
                      "The logs of %s and %s do not overlap in time, and their clocks were not "
@@ -165,12 +166,12 @@ static void add_node_caveats(struct caveats *self) {
     if (analysis->node_count == 1 && !analysis->nodes->is_mixed)
         add_caveat(self, "All lines are assumed to be from one node.");
 
-    struct pairs pairs = find_pairs(self->formatter, share_name);
+    struct node_pairs pairs = find_pairs(self->formatter, share_name);
     if (pairs.count > 0)
         add_caveat(self, "%s and %s state the same name, and may be one node.%s", pairs.first.data,
                    pairs.second.data, more_pairs(&pairs).data);
 
-    pairs = find_pairs(self->formatter, are_not_compared);
+    pairs = find_pairs(self->formatter, has_unknown_offset);
     if (pairs.count > 0)
         add_caveat(self, "The clocks of %s and %s were not compared.%s", pairs.first.data,
                    pairs.second.data, more_pairs(&pairs).data);
@@ -181,7 +182,7 @@ static void add_selection_caveats(struct caveats *self) {
     const size_t count = analysis->other_groups.count;
     struct text names = text_local(1024);
     for (size_t i = 0; i < count && (i < GROUPS_SHOWN || self->limit == SIZE_MAX); i++)
-        text_addf(&names, "%s%s", i > 0 ? "; " : "", analysis->other_groups.data[i]);
+        text_appendf(&names, "%s%s", i > 0 ? "; " : "", analysis->other_groups.data[i]);
 
     if (count > 0)
         add_caveat(self, "--group selects %zu other election%s%s %s.", count, plural(count),
@@ -210,12 +211,12 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
 
     if (facts->skipped_count > 0)
         add_caveat(&self, "%s %s, and was left out%s.",
-                   log_format_path(formatter, facts->skipped[0]), facts->skip_reason,
+                   log_format_path(formatter, facts->skipped_paths[0]), facts->skip_reason,
                    facts->skipped_count > 1 ? text_temp(" with %zu more", facts->skipped_count - 1)
                                             : "");
-    if (facts->damaged > 0)
+    if (facts->damaged_lines > 0)
         add_caveat(&self, "Of %llu lines, %llu %s truncated or damaged.",
-                   (unsigned long long)facts->lines, (unsigned long long)facts->damaged,
-                   facts->damaged == 1 ? "is" : "are");
+                   (unsigned long long)facts->lines, (unsigned long long)facts->damaged_lines,
+                   facts->damaged_lines == 1 ? "is" : "are");
     return self.count;
 }

@@ -63,9 +63,10 @@ static void draw_bars(struct chart *self) {
     LIST_EACH (const struct bar, bar, &self->bars) {
         const int64_t from_us = on_axis_us(self, bar->first);
         const int64_t until_us = time_max(on_axis_us(self, bar->last), from_us + 1);
-        timeline_set(self->timeline, bar->lane,
-                     (struct lane_interval){ from_us, bar->state, bar->term });
-        timeline_set(self->timeline, bar->lane, (struct lane_interval){ .from_us = until_us });
+        timeline_begin_interval(self->timeline, bar->lane,
+                                (struct lane_interval){ from_us, bar->state, bar->term });
+        timeline_begin_interval(self->timeline, bar->lane,
+                                (struct lane_interval){ .from_us = until_us });
     }
 }
 
@@ -73,29 +74,29 @@ static void set_axis(struct chart *self) {
     const struct log_formatter *formatter = self->formatter;
     const struct analysis *analysis = formatter->analysis;
     struct wall_clock *clock = &self->timeline->wall_clock;
-    self->timeline->term_name = analysis->system->term;
+    self->timeline->term_name = analysis->system->term_word;
     self->timeline->end_us =
         time_max(formatter->time_range.to_us - formatter->time_range.from_us + 1, US_PER_S);
-    clock->began_us = log_format_local_us(formatter, formatter->time_range.from_us);
+    clock->origin_us = log_format_local_us(formatter, formatter->time_range.from_us);
     clock->has_year = formatter->log->has_year;
     clock->node = (uint8_t)lane_of(self, analysis->clocks[analysis->common_clock].node);
 
     struct text zone = text_init(clock->zone.data, sizeof clock->zone.data);
     if (formatter->log->has_zone)
-        calendar_add_zone(&zone, formatter->log->zone_s);
+        calendar_append_zone(&zone, formatter->log->utc_offset_s);
     else
-        text_add(&zone, "(no zone)");
+        text_append(&zone, "(no zone)");
 }
 
 void chart_add(struct document *out, const struct log_formatter *formatter,
                struct timeline *timeline) {
     const struct analysis *analysis = formatter->analysis;
     struct chart self = { .formatter = formatter, .timeline = timeline };
-    if (analysis->leads.count == 0)
+    if (analysis->leaderships.count == 0)
         return;
 
     set_axis(&self);
-    LIST_EACH (const struct leadership, leadership, &analysis->leads)
+    LIST_EACH (const struct leadership, leadership, &analysis->leaderships)
         add_bar(&self,
                 (struct bar){ lane_of(&self, leadership->node), leadership->first, leadership->last,
                               LANE_LEADER,

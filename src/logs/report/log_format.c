@@ -49,7 +49,7 @@ struct log_formatter log_formatter_of(const struct analysis *analysis) {
     struct log_formatter self = {
         .analysis = analysis,
         .log = analysis->entries.data->log,
-        .time_range = { TIME_NEVER, TIME_PAST },
+        .time_range = { TIME_NEVER, TIME_DISTANT_PAST },
         .dir_bytes = shared_dir_bytes(analysis->facts),
         .domain_suffix = shared_domain_suffix(analysis),
     };
@@ -70,7 +70,7 @@ struct log_formatter log_formatter_of(const struct analysis *analysis) {
 /* ---- times ----------------------------------------------------------------------------------- */
 
 int64_t log_format_local_us(const struct log_formatter *self, int64_t at_us) {
-    return at_us + (self->log->has_zone ? self->log->zone_s * US_PER_S : 0);
+    return at_us + (self->log->has_zone ? self->log->utc_offset_s * US_PER_S : 0);
 }
 
 static struct short_text time_text(const struct log_formatter *self, int64_t common_us,
@@ -82,12 +82,12 @@ static struct short_text time_text(const struct log_formatter *self, int64_t com
         calendar_time_of_day(log_format_local_us(self, self->time_range.from_us)) +
         time_max(self->time_range.to_us, common_us) - self->time_range.from_us;
     if (until_us >= US_PER_DAY && !self->log->is_time_only) {
-        calendar_add_date(&out, at_us,
-                          until_us >= 365 * US_PER_DAY ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-        text_add_char(&out, ' ');
+        calendar_append_date(&out, at_us,
+                             until_us >= 365 * US_PER_DAY ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+        text_append_char(&out, ' ');
     }
 
-    calendar_add_time(&out, at_us, digits);
+    calendar_append_time(&out, at_us, digits);
     return time;
 }
 
@@ -97,7 +97,7 @@ struct short_text log_format_time(const struct log_formatter *self, const struct
     return time_text(self, entry->at_us, entry_resolution_us(entry) < US_PER_S / 2 ? 3 : 0);
 }
 
-struct short_text log_format_second(const struct log_formatter *self, int64_t at_us) {
+struct short_text log_format_time_seconds(const struct log_formatter *self, int64_t at_us) {
     return time_text(self, at_us, 0);
 }
 
@@ -135,10 +135,11 @@ const char *log_format_path(const struct log_formatter *self, const char *path) 
 
 struct log_phrase log_format_location(const struct log_formatter *self,
                                       const struct log_entry *entry) {
-    struct log_phrase place;
-    text_format(place.data, sizeof place.data, "%s:%llu", log_format_path(self, entry->log->path),
-                (unsigned long long)entry->fact->line.number);
-    return place;
+    struct log_phrase location;
+    text_format(location.data, sizeof location.data, "%s:%llu",
+                log_format_path(self, entry->log->path),
+                (unsigned long long)entry->fact->line.line_no);
+    return location;
 }
 
 struct log_phrase log_format_quote(const char *text) {
@@ -152,10 +153,10 @@ struct log_phrase log_format_quote(const char *text) {
 static struct log_phrase short_name(const struct log_formatter *self, const char *name) {
     struct log_phrase shortened, escaped;
     struct text out = text_of(&shortened);
-    text_add(&out, name[0] == '\0' ? "another node" : *skip_digits(name) == '\0' ? "node " : "");
-    text_add_n(&out, name,
-               strlen(name) -
-                   (ends_with(name, self->domain_suffix) ? strlen(self->domain_suffix) : 0));
+    text_append(&out, name[0] == '\0' ? "another node" : *skip_digits(name) == '\0' ? "node " : "");
+    text_append_n(&out, name,
+                  strlen(name) -
+                      (ends_with(name, self->domain_suffix) ? strlen(self->domain_suffix) : 0));
     text_format(escaped.data, sizeof escaped.data, "%s", shortened.data);
     return escaped;
 }
@@ -168,15 +169,15 @@ struct log_phrase log_format_node(const struct log_formatter *self, uint8_t node
 static struct log_phrase writer_of(const struct log_formatter *self,
                                    const struct log_entry *entry) {
     const struct log_phrase name = short_name(self, entry->writer);
-    const char *kind = self->analysis->system->sentinel;
+    const char *kind = self->analysis->system->sentinel_word;
     if (!entry_is_from_sentinel(entry))
         return name;
 
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
-    text_addf(&out, "the %s", kind);
+    text_appendf(&out, "the %s", kind);
     if (strcasecmp(entry->writer, kind) != 0)
-        text_addf(&out, " %s", name.data);
+        text_appendf(&out, " %s", name.data);
     return phrase;
 }
 
@@ -189,7 +190,7 @@ const char *log_format_peer(const struct log_formatter *self, const struct log_e
 
 /* The phrase for each meaning, in order of priority. */
 static const struct action_phrase {
-    uint32_t means;
+    uint32_t meanings;
     const char *without_peer; /* if the line names no other node */
     const char *with_peer;    /* precedes the other node's name; may be NULL */
     const char *multi_leader; /* with LEADS_TOGETHER, precedes the group's name; may be NULL */
@@ -222,37 +223,37 @@ struct log_phrase log_format_action(const struct log_formatter *self,
     const uint32_t means = entry->meanings | (entry->ends_leadership ? MEANS(RESIGNS) : 0);
     const struct action_phrase *action_phrase = action_phrases;
     while (action_phrase < action_phrases + COUNT_OF(action_phrases) &&
-           (means & action_phrase->means) == 0)
+           (means & action_phrase->meanings) == 0)
         action_phrase++;
     if (action_phrase == action_phrases + COUNT_OF(action_phrases))
         return phrase;
 
     if (system->leadership_model == LEADS_TOGETHER && action_phrase->multi_leader != NULL)
-        text_addf(&out, "%s %s", action_phrase->multi_leader, system->together_in);
+        text_appendf(&out, "%s %s", action_phrase->multi_leader, system->together_in);
     else if (other[0] != '\0' && action_phrase->with_peer != NULL)
-        text_addf(&out, "%s %s", action_phrase->with_peer, short_name(self, other).data);
+        text_appendf(&out, "%s %s", action_phrase->with_peer, short_name(self, other).data);
     else
-        text_add(&out, action_phrase->without_peer);
+        text_append(&out, action_phrase->without_peer);
 
     if (entry->term != FACT_NO_TERM)
-        text_addf(&out, " in %s %u", system->term, (unsigned)entry->term);
-    if (entry->fact->rule->detail[0] != '\0' && !entry_means(entry, MEANS(PRODUCT)))
-        text_addf(&out, "%s %s", action_phrase->means == MEANS(START) ? "" : ":",
-                  entry->fact->rule->detail);
+        text_appendf(&out, " in %s %u", system->term_word, (unsigned)entry->term);
+    if (entry->fact->rule->detail[0] != '\0' && !entry_has_meaning(entry, MEANS(PRODUCT)))
+        text_appendf(&out, "%s %s", action_phrase->meanings == MEANS(START) ? "" : ":",
+                     entry->fact->rule->detail);
     return phrase;
 }
 
-static void add_field(const struct fact *fact, const char *field, struct text *out) {
+static void append_field(const struct fact *fact, const char *field, struct text *out) {
     if (text_starts_with(field, "{long}"))
-        text_add(out, log_format_duration(time_max(fact->duration_us, 0)).data);
+        text_append(out, log_format_duration(time_max(fact->duration_us, 0)).data);
     else if (text_starts_with(field, "{count}"))
-        text_add_int(out, fact->count);
+        text_append_int(out, fact->count);
     else if (text_starts_with(field, "{term}"))
-        text_add_int(out, fact->term);
+        text_append_int(out, fact->term);
     else if (text_starts_with(field, "{group}"))
-        text_addf(out, "%s", fact->names.group);
+        text_appendf(out, "%s", fact->names.group);
     else
-        text_addf(out, "%s", text_starts_with(field, "{as}") ? fact->names.as : fact->names.key);
+        text_appendf(out, "%s", text_starts_with(field, "{as}") ? fact->names.as : fact->names.key);
 }
 
 static struct log_phrase problem_text(const struct fact *fact, const char *writer,
@@ -263,16 +264,16 @@ static struct log_phrase problem_text(const struct fact *fact, const char *write
     /* The parser has verified that each brace starts a known field. */
     const char *rest = fact->rule->description;
     for (const char *field; (field = strchr(rest, '{')) != NULL; rest = strchr(field, '}') + 1) {
-        text_add_n(&out, rest, (size_t)(field - rest));
+        text_append_n(&out, rest, (size_t)(field - rest));
         if (text_starts_with(field, "{me}"))
-            text_addf(&out, "%s", writer);
+            text_appendf(&out, "%s", writer);
         else if (text_starts_with(field, "{who}"))
-            text_addf(&out, "%s", peer[0] != '\0' ? peer : "another node");
+            text_appendf(&out, "%s", peer[0] != '\0' ? peer : "another node");
         else
-            add_field(fact, field, &out);
+            append_field(fact, field, &out);
     }
 
-    text_add(&out, rest);
+    text_append(&out, rest);
     return phrase;
 }
 
@@ -289,7 +290,7 @@ struct log_phrase log_format_entry(const struct log_formatter *self,
     const struct log_phrase action_phrase = log_format_action(self, entry);
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
-    text_addf(&out, "%s %s", writer_of(self, entry).data, action_phrase.data);
+    text_appendf(&out, "%s %s", writer_of(self, entry).data, action_phrase.data);
     return phrase;
 }
 
@@ -297,18 +298,18 @@ struct log_phrase log_format_repro_command(const struct log_formatter *self,
                                            const struct log_cause *cause) {
     static const char field[] = "{system}";
     const struct log_system *system = self->analysis->system;
-    const char *at = strstr(cause->repro_command, field), *runner = NULL;
-    for (int i = system->runner_count; i-- > 0;) {
-        if (text_starts_with(self->analysis->title, system->runners[i].product))
-            runner = system->runners[i].system;
+    const char *at = strstr(cause->repro_command, field), *repro_system = NULL;
+    for (int i = system->repro_system_count; i-- > 0;) {
+        if (text_starts_with(self->analysis->title, system->repro_systems[i].product))
+            repro_system = system->repro_systems[i].system;
     }
 
     struct log_phrase command;
     struct text out = text_of(&command);
-    if (at == NULL && (runner != NULL || system->runner_count == 0))
-        text_add(&out, cause->repro_command);
-    else if (at != NULL && runner != NULL)
-        text_addf(&out, "%.*s%s%s", (int)(at - cause->repro_command), cause->repro_command, runner,
-                  at + strlen(field));
+    if (at == NULL && (repro_system != NULL || system->repro_system_count == 0))
+        text_append(&out, cause->repro_command);
+    else if (at != NULL && repro_system != NULL)
+        text_appendf(&out, "%.*s%s%s", (int)(at - cause->repro_command), cause->repro_command,
+                     repro_system, at + strlen(field));
     return command;
 }

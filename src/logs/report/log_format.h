@@ -26,7 +26,7 @@ int64_t log_format_local_us(const struct log_formatter *self, int64_t at_us);
  * logs span several days.  Returns "?" if the line has no timestamp. */
 struct short_text log_format_time(const struct log_formatter *self, const struct log_entry *entry);
 /* Formats a time on the common clock in whole seconds. */
-struct short_text log_format_second(const struct log_formatter *self, int64_t at_us);
+struct short_text log_format_time_seconds(const struct log_formatter *self, int64_t at_us);
 /* Formats a duration as "40 ms", "5.4 s" or "3 min 38 s". */
 struct short_text log_format_duration(int64_t length_us);
 /* Formats an interval no more precisely than its error allows. */

@@ -11,7 +11,7 @@ enum { SENTENCE_BYTES = 4096 };
 
 /* Maximum number of rows in each list. */
 struct limits {
-    size_t leaderships, overlaps, changes, problems_of_kind, notes;
+    size_t leaderships, overlaps, changes, problems_per_cause, notes;
 };
 
 struct log_report {
@@ -33,7 +33,7 @@ static void add_omitted_note(const struct log_report *self, size_t count, const 
 
 static void add_counts(const struct log_report *self) {
     const struct analysis *analysis = self->analysis;
-    const size_t leaderships = analysis->leads.count, overlaps = analysis->overlaps.count;
+    const size_t leaderships = analysis->leaderships.count, overlaps = analysis->overlaps.count;
     const size_t changes = analysis->changes.count, problems = analysis->problems.count;
     document_add(self->out, BLOCK_VERDICT,
                  "\t%zu leadership period%s%s, %zu event%s, %zu known problem%s.", leaderships,
@@ -44,20 +44,20 @@ static void add_counts(const struct log_report *self) {
 
 /* ---- leaders ---- */
 
-static void add_ending(const struct log_report *self, const struct leadership *leadership,
-                       struct text *out) {
+static void append_ending(const struct log_report *self, const struct leadership *leadership,
+                          struct text *out) {
     const struct log_formatter *formatter = &self->formatter;
     const struct log_entry *superseded_by = leadership->superseded_by;
     if (leadership->is_ended)
-        text_addf(out, "; it %s", log_format_action(formatter, leadership->last).data);
+        text_appendf(out, "; it %s", log_format_action(formatter, leadership->last).data);
     else if (superseded_by == NULL)
-        text_addf(
-            out, "; no known line ends it, and its log ends at %s",
-            log_format_second(formatter, self->analysis->nodes[leadership->node].time_range.to_us)
-                .data);
+        text_appendf(out, "; no known line ends it, and its log ends at %s",
+                     log_format_time_seconds(
+                         formatter, self->analysis->nodes[leadership->node].time_range.to_us)
+                         .data);
     else if (log_format_action(formatter, superseded_by).data[0] != '\0')
-        text_addf(out, "; later it %s (%s)", log_format_action(formatter, superseded_by).data,
-                  log_format_location(formatter, superseded_by).data);
+        text_appendf(out, "; later it %s (%s)", log_format_action(formatter, superseded_by).data,
+                     log_format_location(formatter, superseded_by).data);
 }
 
 static void add_leadership(const struct log_report *self, const struct leadership *leadership) {
@@ -65,18 +65,18 @@ static void add_leadership(const struct log_report *self, const struct leadershi
     const struct log_entry *first = leadership->first, *last = leadership->last;
     const bool is_one_line = entry_is_same_line(first, last);
     struct text lines = text_local(SENTENCE_BYTES);
-    text_add(&lines, log_format_location(formatter, first).data);
+    text_append(&lines, log_format_location(formatter, first).data);
     if (first->log->path != last->log->path)
-        text_addf(&lines, " to %s", log_format_location(formatter, last).data);
+        text_appendf(&lines, " to %s", log_format_location(formatter, last).data);
     else if (!is_one_line)
-        text_addf(&lines, " to %llu", (unsigned long long)last->fact->line.number);
-    add_ending(self, leadership, &lines);
+        text_appendf(&lines, " to %llu", (unsigned long long)last->fact->line.line_no);
+    append_ending(self, leadership, &lines);
 
     document_add(
         self->out, BLOCK_ROW, "%s\t%s\t%s%s\t%s%s\t%s",
         log_format_node(formatter, leadership->node).data,
         leadership->term != FACT_NO_TERM ? short_format("%u", (unsigned)leadership->term).data : "",
-        log_format_time(formatter, first).data, entry_means(first, MEANS(LEADER)) ? "" : "?",
+        log_format_time(formatter, first).data, entry_has_meaning(first, MEANS(LEADER)) ? "" : "?",
         is_one_line && !leadership->is_ended ? "" : log_format_time(formatter, last).data,
         leadership->is_ended ? "" : "?", lines.data);
 }
@@ -103,8 +103,9 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
     const struct log_system *system = analysis->system;
     const char *verb = system->leadership_model == LEADS_TOGETHER ? "was in " : "led";
     document_add(self->out, BLOCK_HEADING, "Who %s%s%s", verb, system->together_in,
-                 analysis->leads.count > 0 ? " (? it may have begun earlier, or ended later)" : "");
-    if (analysis->leads.count == 0) {
+                 analysis->leaderships.count > 0 ? " (? it may have begun earlier, or ended later)"
+                                                 : "");
+    if (analysis->leaderships.count == 0) {
         document_add(self->out, BLOCK_NOTE, "No node's own log shows that it was the leader.");
         return;
     }
@@ -112,11 +113,11 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
     if (timeline != NULL)
         chart_add(self->out, &self->formatter, timeline);
 
-    size_t skipped = excess(analysis->leads.count, self->limits.leaderships);
+    size_t skipped = excess(analysis->leaderships.count, self->limits.leaderships);
     add_omitted_note(self, skipped, "lead");
-    document_add(self->out, BLOCK_LOG, "node\t%s\tfrom\tuntil\tlines", system->term);
-    for (size_t i = skipped; i < analysis->leads.count; i++)
-        add_leadership(self, &analysis->leads.data[i]);
+    document_add(self->out, BLOCK_LOG, "node\t%s\tfrom\tuntil\tlines", system->term_word);
+    for (size_t i = skipped; i < analysis->leaderships.count; i++)
+        add_leadership(self, &analysis->leaderships.data[i]);
 
     skipped = excess(analysis->overlaps.count, self->limits.overlaps);
     add_omitted_note(self, skipped, "overlap");
@@ -127,12 +128,12 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
 /* ---- the timeline ---------------------------------------------------------------------------- */
 
 /* "3 such lines until 10:00:09" */
-static void add_repetitions(const struct log_report *self, uint64_t count,
-                            const struct log_entry *first, const struct log_entry *last,
-                            struct text *out) {
-    text_addf(out, "%llu such lines", (unsigned long long)count);
+static void append_repetitions(const struct log_report *self, uint64_t count,
+                               const struct log_entry *first, const struct log_entry *last,
+                               struct text *out) {
+    text_appendf(out, "%llu such lines", (unsigned long long)count);
     if (last->fact->has_time && last->at_us - first->at_us >= US_PER_S)
-        text_addf(out, " until %s", log_format_time(&self->formatter, last).data);
+        text_appendf(out, " until %s", log_format_time(&self->formatter, last).data);
 }
 
 static void add_timeline(const struct log_report *self) {
@@ -148,13 +149,13 @@ static void add_timeline(const struct log_report *self) {
     add_omitted_note(self, skipped, "event");
     document_add(self->out, BLOCK_LOG, "time\tline\twhat it says");
     for (size_t i = skipped; i < analysis->changes.count; i++) {
-        const struct change *change = &analysis->changes.data[i];
+        const struct role_change *change = &analysis->changes.data[i];
         struct text description = text_local(SENTENCE_BYTES);
-        text_add(&description, log_format_entry(formatter, change->first).data);
+        text_append(&description, log_format_entry(formatter, change->first).data);
         if (change->count > 1) {
-            text_add(&description, " (");
-            add_repetitions(self, change->count, change->first, change->last, &description);
-            text_add(&description, ")");
+            text_append(&description, " (");
+            append_repetitions(self, change->count, change->first, change->last, &description);
+            text_append(&description, ")");
         }
 
         document_add(self->out, BLOCK_ROW, "%s\t%s\t%s",
@@ -169,16 +170,16 @@ static void add_problem(const struct log_report *self, const struct problem *pro
     const struct log_formatter *formatter = &self->formatter;
     const struct log_entry *first = problem->first, *worst = problem->worst;
     struct text text = text_local(SENTENCE_BYTES);
-    text_addf(&text, "%s %s%s (%s",
-              first->fact->has_time ? log_format_time(formatter, first).data : "(no time)",
-              log_format_entry(formatter, worst).data,
-              worst->in_shutdown ? ", during its shutdown" : "",
-              log_format_location(formatter, worst).data);
+    text_appendf(&text, "%s %s%s (%s",
+                 first->fact->has_time ? log_format_time(formatter, first).data : "(no time)",
+                 log_format_entry(formatter, worst).data,
+                 worst->in_shutdown ? ", during its shutdown" : "",
+                 log_format_location(formatter, worst).data);
     if (worst != first && worst->fact->has_time)
-        text_addf(&text, " at %s", log_format_time(formatter, worst).data);
+        text_appendf(&text, " at %s", log_format_time(formatter, worst).data);
     if (problem->count > 1) {
-        text_add(&text, "; ");
-        add_repetitions(self, problem->count, first, problem->last, &text);
+        text_append(&text, "; ");
+        append_repetitions(self, problem->count, first, problem->last, &text);
     }
 
     document_add(self->out, BLOCK_ITEM, "%s)", text.data);
@@ -188,7 +189,7 @@ static void add_problem(const struct log_report *self, const struct problem *pro
 static void add_problem_group(const struct log_report *self, const struct problem *problems,
                               size_t count) {
     const struct log_formatter *formatter = &self->formatter;
-    const size_t omitted = excess(count, self->limits.problems_of_kind);
+    const size_t omitted = excess(count, self->limits.problems_per_cause);
     unsigned long long lines = 0;
     for (size_t i = 0; i < count; i++) {
         if (i < count - omitted)
@@ -235,7 +236,7 @@ void log_report_add(struct document *out, const struct analysis *analysis,
         [LOG_REPORT_BRIEF] = { .leaderships = 10,
                                .overlaps = 5,
                                .changes = 20,
-                               .problems_of_kind = 4,
+                               .problems_per_cause = 4,
                                .notes = 6 },
         [LOG_REPORT_ALL] = { SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX },
     };

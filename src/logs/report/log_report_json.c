@@ -23,10 +23,10 @@ static void put_time(struct writer *out, const char *key, int64_t at_us) {
     }
 
     struct text text = text_local(40);
-    calendar_add_date(&text, at_us, DATE_WITH_YEAR);
-    text_add(&text, "T");
-    calendar_add_time(&text, at_us, 3);
-    text_add(&text, "Z");
+    calendar_append_date(&text, at_us, DATE_WITH_YEAR);
+    text_append(&text, "T");
+    calendar_append_time(&text, at_us, 3);
+    text_append(&text, "Z");
     writer_put(out, key, text.data);
 }
 
@@ -45,7 +45,7 @@ static void put_quote(struct writer *out, const char *key, const struct log *log
                       const struct log_quote *line) {
     writer_begin(out, key, '{');
     writer_put(out, "file", log->path);
-    writer_put(out, "line", line->number);
+    writer_put(out, "line", line->line_no);
     writer_put(out, "text", line->text);
     writer_end(out);
 }
@@ -60,15 +60,16 @@ static int64_t time_of(const struct log_entry *entry) {
 
 static void put_period(struct writer *out, const struct log_entry *first,
                        const struct log_entry *last) {
-    const bool is_rounding =
+    const bool is_within_resolution =
         first->fact->has_time && last->at_us + entry_resolution_us(last) >= first->at_us;
     put_time(out, "from", time_of(first));
-    put_time(out, "until", is_rounding ? time_max(time_of(first), time_of(last)) : time_of(last));
+    put_time(out, "until",
+             is_within_resolution ? time_max(time_of(first), time_of(last)) : time_of(last));
     put_line(out, "first_line", first);
     put_line(out, "last_line", last);
 }
 
-static void put_statement(const struct json_report *self, const struct log_entry *entry) {
+static void put_entry(const struct json_report *self, const struct log_entry *entry) {
     const struct log_phrase description = log_format_entry(&self->formatter, entry);
     if (entry->fact->rule->cause != NULL)
         writer_put(self->out, "name", entry->fact->rule->cause->name);
@@ -87,7 +88,7 @@ static void begin_row(struct writer *out) {
 static void put_leaderships(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "leaders", '[');
-    LIST_EACH (const struct leadership, leadership, &self->analysis->leads) {
+    LIST_EACH (const struct leadership, leadership, &self->analysis->leaderships) {
         begin_row(out);
         put_node(self, "node", leadership->node);
         if (leadership->term != FACT_NO_TERM)
@@ -122,9 +123,9 @@ static void put_overlaps(const struct json_report *self) {
 static void put_timeline(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "timeline", '[');
-    LIST_EACH (const struct change, change, &self->analysis->changes) {
+    LIST_EACH (const struct role_change, change, &self->analysis->changes) {
         begin_row(out);
-        put_statement(self, change->first);
+        put_entry(self, change->first);
         writer_put(out, "times", change->count);
         put_time(out, "until", time_of(change->last));
         put_line(out, "last_line", change->last);
@@ -141,7 +142,7 @@ static void put_problems(const struct json_report *self) {
         const struct log_phrase repro_command =
             log_format_repro_command(&self->formatter, problem_cause(problem));
         begin_row(out);
-        put_statement(self, problem->worst);
+        put_entry(self, problem->worst);
         writer_put(out, "times", problem->count);
         put_period(out, problem->first, problem->last);
         writer_string(out, "advice", problem_cause(problem)->advice);
@@ -235,7 +236,7 @@ static void put_source(const struct json_report *self) {
     writer_begin(out, "lines", '{');
     writer_put(out, "read", analysis->facts->lines);
     writer_put(out, "without_time", analysis->facts->lines_without_time);
-    writer_put(out, "damaged", analysis->facts->damaged);
+    writer_put(out, "damaged", analysis->facts->damaged_lines);
     writer_end(out);
     writer_put(out, "damaged_archives", analysis->facts->broken_count);
     writer_put(out, "skipped_files", analysis->facts->skipped_count);

@@ -26,7 +26,7 @@ static void print_time(const struct parsed_line_info *line) {
     }
 
     struct text text = text_local(120);
-    const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
+    const int64_t wall_us = line->at.from_us + line->utc_offset_s * US_PER_S;
 
     /* Each factor of ten in the span's width removes one decimal. */
     int digits = 6;
@@ -34,16 +34,16 @@ static void print_time(const struct parsed_line_info *line) {
         digits--;
 
     if (line->has_date) {
-        calendar_add_date(&text, wall_us, line->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-        text_add_char(&text, ' ');
+        calendar_append_date(&text, wall_us, line->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+        text_append_char(&text, ' ');
     }
 
-    calendar_add_time(&text, wall_us, digits);
-    text_add(&text, line->has_zone ? " " : ", no zone");
+    calendar_append_time(&text, wall_us, digits);
+    text_append(&text, line->has_zone ? " " : ", no zone");
     if (line->has_zone)
-        calendar_add_zone(&text, line->zone_s);
+        calendar_append_zone(&text, line->utc_offset_s);
     if (!line->has_year)
-        text_add(&text, line->has_date ? ", no year" : ", no date");
+        text_append(&text, line->has_date ? ", no year" : ", no date");
 
     print_row("time", text.data);
 }
@@ -52,7 +52,7 @@ static void print_fact(const struct fact *fact) {
     const struct log_rule *rule = fact->rule;
     print(stdout, "\n");
     print_row("system", rule->system->title);
-    print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
+    print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line_no, rule->pattern);
 
     static const char *const meanings[] = {
 #define X(symbol, word, says) word ": " says,
@@ -65,10 +65,11 @@ static void print_fact(const struct fact *fact) {
             print_row("means", meanings[i]);
     }
 
-    if (rule->receives[0] != '\0')
-        print(stdout, "%-8s a message `%s` was received from {who}\n", "means", rule->receives);
-    if (rule->sends[0] != '\0')
-        print(stdout, "%-8s a message `%s` was sent to {who}\n", "means", rule->sends);
+    if (rule->received_message[0] != '\0')
+        print(stdout, "%-8s a message `%s` was received from {who}\n", "means",
+              rule->received_message);
+    if (rule->sent_message[0] != '\0')
+        print(stdout, "%-8s a message `%s` was sent to {who}\n", "means", rule->sent_message);
 
     if (rule->cause != NULL) {
         print_row(cause_kind_keywords[rule->cause->kind], rule->cause->name);

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-const struct builtin *builtin_row(const struct builtin *table, const char *name, size_t length) {
+const struct builtin *builtin_lookup(const struct builtin *table, const char *name, size_t length) {
     const struct builtin *row = table;
     while (row->name != NULL &&
            (strlen(row->name) != length || memcmp(row->name, name, length) != 0))
@@ -13,7 +13,7 @@ const struct builtin *builtin_row(const struct builtin *table, const char *name,
 }
 
 const struct builtin *builtin_find(const char *name) {
-    return builtin_row(builtins, name, strlen(name));
+    return builtin_lookup(builtins, name, strlen(name));
 }
 
 int lesson_count(void) {
@@ -24,14 +24,14 @@ int lesson_count(void) {
 }
 
 const struct builtin *manual_page_find(const char *name) {
-    return builtin_row(manual_pages, name, strlen(name));
+    return builtin_lookup(manual_pages, name, strlen(name));
 }
 
 const struct builtin *example_program_find(const char *command) {
-    return builtin_row(example_programs, command, strcspn(command, " "));
+    return builtin_lookup(example_programs, command, strcspn(command, " "));
 }
 
 const char *help_text(const char *name) {
-    const struct builtin *row = builtin_row(help_texts, name, strlen(name));
-    return row != NULL ? row->bytes : NULL;
+    const struct builtin *row = builtin_lookup(help_texts, name, strlen(name));
+    return row != NULL ? row->contents : NULL;
 }

@@ -41,7 +41,7 @@ static bool is_trace_line(const char *line, size_t bytes) {
 static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
     bool ended = false, has_text = false;
-    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
+    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->line_bytes_max;) {
         if (at == self->unread.end) {
             err = lines_read_more(self, &ended, info);
             continue;
@@ -94,7 +94,7 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
 
         /* An overlong line from a device or pipe may never end, so it is left to the trace reader,
          * which rejects it.  In a regular file it may be a hole at the start of a log. */
-        const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
+        const bool endless = bytes > file->line_bytes_max && file->file_bytes == 0;
 
         /* Count only lines that are not empty. */
         lines += bytes > 1 || (bytes == 1 && *at != '\r');

@@ -48,7 +48,7 @@ int signals_pending(void) {
     return pending_signal;
 }
 
-void signals_renew_grace(bool is_slow) {
+void signals_restart_grace_period(bool is_slow) {
     if (pending_signal != 0)
         (void)alarm(is_slow ? SLOW_GRACE_S : GRACE_S);
 }

@@ -26,7 +26,7 @@ enum err lines_error(const struct lines *self, int column, const char *message,
 
 /* Describes errno.  A path that is not a file is a usage error (ERR_TRACE); anything else is a
  * system error (ERR_READ). */
-static enum err cannot_read(const char *path, struct err_info *info) {
+static enum err read_error(const char *path, struct err_info *info) {
     const int error = errno;
     err_info_set(info, "cannot read %.200s: %s", path, strerror(error));
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
@@ -67,13 +67,13 @@ ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *descr
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
     struct stat status;
     const bool is_stdin = strcmp(path, "-") == 0;
-    *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
+    *self = (struct lines){ .path = is_stdin ? "stdin" : path, .line_bytes_max = bytes_max };
 
     /* The copy gets a descriptor above the three standard ones; lines_close() relies on that. */
     self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
                         : lines_open_waiting(path);
     if (self->fd < 0)
-        return cannot_read(path, info);
+        return read_error(path, info);
     if (fstat(self->fd, &status) == 0 && S_ISREG(status.st_mode))
         self->file_bytes = status.st_size;
 
@@ -105,7 +105,7 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
 
     *ended = count == 0;
     if (count < 0)
-        return cannot_read(self->path, info);
+        return read_error(self->path, info);
 
     self->unread.end += (size_t)count;
     return ERR_NONE;
@@ -123,10 +123,11 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
             break;
 
         seen = buffer_bytes(unread);
-        if (seen > self->bytes_max) {
+        if (seen > self->line_bytes_max) {
             self->line_no++;
             return lines_error(
-                self, 1, text_temp("the line is longer than %zu MiB", self->bytes_max >> 20), info);
+                self, 1, text_temp("the line is longer than %zu MiB", self->line_bytes_max >> 20),
+                info);
         }
 
         const enum err err = lines_read_more(self, &ended, info);
@@ -153,7 +154,7 @@ bool lines_would_block(struct lines *self) {
         const size_t bytes = buffer_bytes(&self->unread);
         const bool has_line = memchr(self->unread.data + self->unread.begin, '\n', bytes) != NULL;
         /* In each of these cases lines_next() returns at once: with a line, the end or an error. */
-        if (has_line || ended || bytes > self->bytes_max)
+        if (has_line || ended || bytes > self->line_bytes_max)
             return false;
         if (self->file_bytes == 0 && poll(&readable, 1, WAIT_MS) <= 0)
             return true; /* a pipe */

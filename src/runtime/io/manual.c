@@ -22,15 +22,16 @@ static void put_bytes(struct manual *self, const char *text, size_t bytes) {
         text += print_character(self->out, text);
 }
 
-void manual_wrap(struct manual *self, const char *prefix, const char *text) {
+void manual_print_wrapped(struct manual *self, const char *prefix, const char *text) {
     const int indent = text_columns(prefix);
     self->has_output = true;
     print(self->out, "%s", prefix);
 
     for (;;) {
         text += strspn(text, " ");
-        const size_t bytes =
-            self->columns > 0 ? text_fit_words(text, self->columns - indent) : strlen(text);
+        const size_t bytes = self->line_width > 0
+                                 ? text_fitting_words_length(text, self->line_width - indent)
+                                 : strlen(text);
         put_bytes(self, text, bytes);
         fputc('\n', self->out);
 
@@ -59,11 +60,11 @@ static size_t next_shell_blank(const char *command, size_t from) {
 
 /* Prints a shell command after `indent` blanks.  If it is too long, its comment moves to the line
  * above and it is continued with backslashes, so that it can still be pasted. */
-static void manual_command(struct manual *self, int indent, const char *command) {
+static void print_shell_command(struct manual *self, int indent, const char *command) {
     indent += (int)strspn(command, " ");
     command += strspn(command, " ");
     self->has_output = true;
-    if (self->columns == 0 || indent + text_columns(command) <= self->columns) {
+    if (self->line_width == 0 || indent + text_columns(command) <= self->line_width) {
         print(self->out, "%*s%s\n", command[0] != '\0' ? indent : 0, "", command);
         return;
     }
@@ -73,7 +74,7 @@ static void manual_command(struct manual *self, int indent, const char *command)
     while (command[end] != '\0' && command[end + strspn(command + end, " ")] != '#')
         end = next_shell_blank(command, end);
     if (command[end] != '\0')
-        manual_wrap(self, text_temp("%*s# ", indent, ""), strchr(command + end, '#') + 1);
+        manual_print_wrapped(self, text_temp("%*s# ", indent, ""), strchr(command + end, '#') + 1);
 
     /* Each line takes at least one word, and leaves two columns for " \". */
     for (size_t from = 0; from < end; from += strspn(command + from, " ")) {
@@ -81,7 +82,7 @@ static void manual_command(struct manual *self, int indent, const char *command)
         size_t to = next_shell_blank(command, from);
         while (to < end) {
             const size_t next = next_shell_blank(command, to);
-            if (blanks + (int)(next - from) + (next < end ? 2 : 0) > self->columns)
+            if (blanks + (int)(next - from) + (next < end ? 2 : 0) > self->line_width)
                 break;
             to = next;
         }
@@ -95,13 +96,14 @@ static void manual_command(struct manual *self, int indent, const char *command)
 
 /* ---- headings, rows and paragraphs ----------------------------------------------------------- */
 
-void manual_heading(struct manual *self, const char *title) {
-    self->indented = true;
+void manual_print_heading(struct manual *self, const char *title) {
+    self->is_indented = true;
     if (self->has_output)
         fputc('\n', self->out);
     self->has_output = true;
-    if (!self->markdown) {
-        manual_wrap(self, "", text_temp(title[strlen(title) - 1] == '?' ? "%s" : "%s:", title));
+    if (!self->is_markdown) {
+        manual_print_wrapped(self, "",
+                             text_temp(title[strlen(title) - 1] == '?' ? "%s" : "%s:", title));
         return;
     }
 
@@ -112,22 +114,22 @@ void manual_heading(struct manual *self, const char *title) {
 
 /* Prints a row as text: in two columns, or with the description below a name that is too long. */
 static void put_text_row(struct manual *self, const char *name, const char *description) {
-    const int indent = self->indented ? 2 : 0;
-    const bool is_narrow = self->columns - self->name_width - 1 < DESCRIPTION_COLUMNS_MIN;
-    if (self->columns == 0 || (!is_narrow && indent + text_columns(name) < self->name_width)) {
-        manual_wrap(self, text_temp("%*s%-*s ", indent, "", self->name_width - indent, name),
-                    description);
+    const int indent = self->is_indented ? 2 : 0;
+    const bool is_narrow = self->line_width - self->name_width - 1 < DESCRIPTION_COLUMNS_MIN;
+    if (self->line_width == 0 || (!is_narrow && indent + text_columns(name) < self->name_width)) {
+        manual_print_wrapped(
+            self, text_temp("%*s%-*s ", indent, "", self->name_width - indent, name), description);
         return;
     }
 
-    manual_wrap(self, text_temp("%*s", indent + (int)strspn(name, " "), ""), name);
-    manual_wrap(self, text_temp("%*s", is_narrow ? indent + 8 : self->name_width + 1, ""),
-                description);
+    manual_print_wrapped(self, text_temp("%*s", indent + (int)strspn(name, " "), ""), name);
+    manual_print_wrapped(self, text_temp("%*s", is_narrow ? indent + 8 : self->name_width + 1, ""),
+                         description);
 }
 
-void manual_row(struct manual *self, const char *name, const char *description) {
+void manual_print_row(struct manual *self, const char *name, const char *description) {
     self->has_output = true;
-    if (!self->markdown) {
+    if (!self->is_markdown) {
         put_text_row(self, name, description);
         return;
     }
@@ -138,7 +140,7 @@ void manual_row(struct manual *self, const char *name, const char *description) 
     fputc('\n', self->out);
 }
 
-void manual_lines(struct manual *self, const char *text) {
+void manual_print_paragraphs(struct manual *self, const char *text) {
     if (self->has_output)
         fputc('\n', self->out);
     self->has_output = true;
@@ -146,23 +148,24 @@ void manual_lines(struct manual *self, const char *text) {
     for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
         const bool is_prose = *text != ' ' && *text != '\n';
         struct text line = text_local(PARAGRAPH_BYTES);
-        text_add_n(&line, text, (size_t)(end - text));
+        text_append_n(&line, text, (size_t)(end - text));
 
         /* Join the lines of a paragraph. */
         while (is_prose && end[1] != ' ' && end[1] != '\n' && strchr(end + 1, '\n') != NULL) {
             text = end + 1;
             end = strchr(text, '\n');
-            text_add_char(&line, ' ');
-            text_add_n(&line, text, (size_t)(end - text));
+            text_append_char(&line, ' ');
+            text_append_n(&line, text, (size_t)(end - text));
         }
 
-        if (self->markdown && is_prose) {
+        if (self->is_markdown && is_prose) {
             print_escaped(self->out, line.data, MARKUP);
             fputc('\n', self->out);
         } else if (is_prose) {
-            manual_wrap(self, "", line.data);
+            manual_print_wrapped(self, "", line.data);
         } else {
-            manual_command(self, self->markdown ? 2 : 0, line.data); /* four blanks begin code */
+            print_shell_command(self, self->is_markdown ? 2 : 0,
+                                line.data); /* four blanks begin code */
         }
     }
 }

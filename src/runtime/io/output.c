@@ -43,8 +43,8 @@ static bool is_same_file(const char *path, const struct stat *status) {
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
 
-enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
-                      struct err_info *info) {
+enum err output_check_overwrite(struct overwrite_policy policy, const char *path,
+                                enum output_kind kind, struct err_info *info) {
     struct stat status;
     /* Nothing can be destroyed on stdout, in a file that does not exist, or in a device or pipe. */
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
@@ -53,7 +53,7 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     /* The file must not be the key script, the output trace or an input.  The trace does not
      * conflict with itself. */
     bool in_use = is_same_file(policy.key_script, &status) ||
-                  (kind != OUTPUT_TRACE && is_same_file(policy.trace, &status));
+                  (kind != OUTPUT_TRACE && is_same_file(policy.trace_path, &status));
     for (int i = 0; i < policy.input_count; i++)
         in_use |= is_same_file(policy.inputs[i], &status);
     if (in_use)
@@ -103,9 +103,9 @@ enum err output_check_writable(const char *path, struct err_info *info) {
 
 enum err output_check_dir_writable(const char *path, struct err_info *info) {
     struct text nearest = text_local(PATH_MAX);
-    text_add(&nearest, path[0] == '/' ? "" : "./");
-    text_add(&nearest, path);
-    text_add(&nearest, "/");
+    text_append(&nearest, path[0] == '/' ? "" : "./");
+    text_append(&nearest, path);
+    text_append(&nearest, "/");
     int error = nearest.truncated ? ENAMETOOLONG : ENOENT;
 
     /* The nearest directory that exists decides.  With the final slash, a file gives ENOTDIR. */
@@ -121,7 +121,7 @@ enum err output_check_dir_writable(const char *path, struct err_info *info) {
 void output_make_parents(const char *path, mode_t mode) {
     for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
         struct text parent = text_local(PATH_MAX);
-        text_add_n(&parent, path, (size_t)(slash - path));
+        text_append_n(&parent, path, (size_t)(slash - path));
         if (parent.length > 0 && !parent.truncated)
             (void)mkdir(parent.data, mode);
     }
@@ -129,7 +129,7 @@ void output_make_parents(const char *path, mode_t mode) {
 
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info) {
-    if (output_check(policy, path, kind, info) != ERR_NONE)
+    if (output_check_overwrite(policy, path, kind, info) != ERR_NONE)
         return NULL;
 
     /* Opening a named pipe waits for its reader. */
@@ -156,7 +156,7 @@ static bool is_below_working_directory(const char *path) {
     for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
         struct text dir = text_local(PATH_MAX);
         struct stat status;
-        text_add_n(&dir, path, (size_t)(slash - path));
+        text_append_n(&dir, path, (size_t)(slash - path));
 
         /* An empty name means an absolute path, or two slashes in a row. */
         if (slash == name || text_starts_with(name, "../"))
@@ -219,7 +219,7 @@ int output_end(int exit_code) {
     if (is_stdout_incomplete) {
         print(stderr, "ringleader: the output is incomplete: %s\n", err_text(ERR_NO_MEMORY));
         is_stdout_incomplete = false; /* report it once */
-        exit_code = exit_code_worse(exit_code, EXIT_ENVIRONMENT);
+        exit_code = exit_code_most_severe(exit_code, EXIT_ENVIRONMENT);
     }
 
     if (fflush(stdout) == 0 && !ferror(stdout))
@@ -235,16 +235,16 @@ int output_end(int exit_code) {
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
     clearerr(stdout); /* report it once */
 
-    return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
+    return exit_code_most_severe(exit_code, EXIT_ENVIRONMENT);
 }
 
-void output_trace_name(const char *pattern, const char *name, struct text *out) {
+void output_expand_trace_path(const char *pattern, const char *name, struct text *out) {
     const size_t before = strcspn(pattern, "%");
-    text_add_n(out, pattern, before);
+    text_append_n(out, pattern, before);
     if (pattern[before] == '\0')
         return;
 
     for (; *name != '\0'; name++)
-        text_add_n(out, *name == '/' ? "-" : name, 1);
-    text_add(out, pattern + before + 1);
+        text_append_n(out, *name == '/' ? "-" : name, 1);
+    text_append(out, pattern + before + 1);
 }

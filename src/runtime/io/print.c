@@ -25,14 +25,14 @@ static void put(FILE *out, const char *string) {
 void print(FILE *out, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
-    print_arguments(out, format, arguments);
+    print_va_list(out, format, arguments);
     va_end(arguments);
 }
 
-void print_arguments(FILE *out, const char *format, va_list arguments) {
+void print_va_list(FILE *out, const char *format, va_list arguments) {
     char buffer[PRINTED_BYTES_MAX];
     struct text text = text_init(buffer, sizeof buffer);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     put(out, buffer);
     if (text.truncated)
         fputs("...\n", out);
@@ -41,7 +41,7 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
 size_t print_character(FILE *out, const char *string) {
     char buffer[ESCAPED_CHAR_BYTES];
     struct text text = text_init(buffer, sizeof buffer);
-    const size_t bytes = text_add_escaped_char(&text, string);
+    const size_t bytes = text_append_escaped_char(&text, string);
     put(out, buffer);
     return bytes;
 }

@@ -19,18 +19,18 @@ static void begin_value(struct writer *self, const char *key) {
 }
 
 void writer_begin(struct writer *self, const char *key, char bracket) {
-    REQUIRE(self->depth < (int)sizeof self->closing);
+    REQUIRE(self->depth < (int)sizeof self->closing_brackets);
 
     begin_value(self, key);
     print(self->out, "%c", bracket);
-    self->closing[self->depth++] = bracket == '{' ? '}' : ']';
+    self->closing_brackets[self->depth++] = bracket == '{' ? '}' : ']';
     self->needs_comma = false;
 }
 
 void writer_end(struct writer *self) {
     REQUIRE(self->depth > 0);
 
-    print(self->out, "%c", self->closing[--self->depth]);
+    print(self->out, "%c", self->closing_brackets[--self->depth]);
     self->needs_comma = self->depth > 0;
     if (self->depth == 0)
         fputc('\n', self->out);

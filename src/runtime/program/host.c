@@ -40,7 +40,7 @@
 #include "runtime/threads/sys.h"
 
 #define SEED_BOUND 0x80000000u
-#define RELAY_US (500 * US_PER_MS) /* maximum delay for a message to count as relayed */
+#define RELAY_DELAY_MAX_US (500 * US_PER_MS) /* maximum delay for a message to count as relayed */
 /* Offset between the nodes' random streams, so that adjacent seeds are unrelated.  Recorded runs
  * depend on this value. */
 enum { SEED_STRIDE = 1054 };
@@ -53,7 +53,7 @@ static void emit_error(struct host *self, uint8_t node, enum program_status stat
                        const char *text) {
     struct event event;
     make_event(&event, self->sim.network.now_us, EVENT_ERROR, node);
-    event.has_exited = status == PROGRAM_EXITED;
+    event.has_ended = status == PROGRAM_EXITED;
     text_copy(event.detail, sizeof event.detail, text);
     if (self->missed_timeout_us > 0) {
         event.span_from_us = event.t_us - self->missed_timeout_us;
@@ -64,7 +64,7 @@ static void emit_error(struct host *self, uint8_t node, enum program_status stat
     network_emit(&self->sim.network, &event);
 }
 
-void host_error(struct host *self, uint8_t node, const char *text) {
+void host_report_error(struct host *self, uint8_t node, const char *text) {
     emit_error(self, node, PROGRAM_RUNNING, text);
 }
 
@@ -87,24 +87,24 @@ void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_e
     if (was_reported)
         return;
 
-    text_add(&text, header_node_name(&self->header, node).data);
+    text_append(&text, header_node_name(&self->header, node).data);
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
 
     /* No notes in virtual time: a note is a command, which a comparison cluster would repeat. */
     if (!is_note)
-        host_error(self, node, text.data);
+        host_report_error(self, node, text.data);
     else if (self->on_lockstep_line == NULL)
-        network_note(&self->sim.network, NOTE_PLAIN, text.data);
+        network_emit_note(&self->sim.network, NOTE_PLAIN, text.data);
 }
 
-void host_report_response(struct host *self, uint8_t node, enum response_status status,
-                          int64_t timeout_ns) {
+void host_report_response_error(struct host *self, uint8_t node, enum response_status status,
+                                int64_t timeout_ns) {
     const struct host_node *program = &self->node[node];
     const int seconds = (int)(timeout_ns / NS_PER_S);
     if (status == RESPONSE_NO_MEMORY) {
-        self->no_memory = true;
+        self->is_out_of_memory = true;
     } else if (status == RESPONSE_EXTRA_OUTPUT) {
         host_report_protocol_error(
             self, node, PROTOCOL_ERROR_EXTRA_OUTPUT,
@@ -115,9 +115,10 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
                                    PROGRAM_LINE_BYTES / 1024);
     } else if ((self->protocol_errors >> PROTOCOL_ERROR_NO_RESPONSE & 1) !=
                0) { /* report each further failure briefly */
-        host_error(self, node,
-                   text_temp("%s does not answer \"%s\", either",
-                             program_peer_name(&self->header, node).data, program->request_type));
+        host_report_error(self, node,
+                          text_temp("%s does not answer \"%s\", either",
+                                    program_peer_name(&self->header, node).data,
+                                    program->request_type));
     } else if (status == RESPONSE_TOO_LONG && program->process.is_skipping_line) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " writes a line that does not end: %d MB so far",
@@ -131,14 +132,14 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
                                    " has not read its stdin for %d s", seconds);
         /* The remaining cases are timeouts: stdout is closed, a partial line is buffered, or
          * nothing was written since `init`. */
-    } else if (program->process.out < 0 && program->process.pid != 0) {
+    } else if (program->process.stdout_fd < 0 && program->process.pid != 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " has closed its stdout, but is still running");
     } else if (buffer_bytes(&program->process.output) > 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " did not end its line with a newline within %d s", seconds);
     } else if (status == RESPONSE_NO_INIT_OK ||
-               (text_equal(program->request_type, "init") && program->lines == 0)) {
+               (text_equal(program->request_type, "init") && program->output_line_count == 0)) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " did not answer \"init\" with \"init_ok\" within %d s",
                                    seconds);
@@ -147,20 +148,21 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
             self, node, PROTOCOL_ERROR_NO_RESPONSE,
             " did not end its answer to \"%s\" with a \"state\" within %d s%s",
             program->request_type, seconds,
-            program->has_reported ? ": it hangs, does not flush, or forgot to end with one"
-                                  : " (a program with a clock of its own needs --engine threads)");
+            program->has_reported_state
+                ? ": it hangs, does not flush, or forgot to end with one"
+                : " (a program with a clock of its own needs --engine threads)");
     }
 }
 
 /* Counts and parses a line written by a program, and reports any error.  Returns false if the line
  * is malformed. */
-static bool parse(struct host *self, uint8_t node, const char *line, size_t length,
-                  struct parsed_line *out) {
+static bool parse_output_line(struct host *self, uint8_t node, const char *line, size_t length,
+                              struct parsed_line *out) {
     struct text error = text_local(EVENT_TEXT_BYTES);
-    const uint32_t number = ++self->node[node].lines;
-    const bool is_valid = program_parse(&self->header, line, length, out, &error);
+    const uint32_t number = ++self->node[node].output_line_count;
+    const bool is_valid = program_parse_line(&self->header, line, length, out, &error);
     /* A line without a body is not a message.  A valid line with an error text has an unknown
-     * receiver; a PARSED_UNKNOWN without one addresses a Maelstrom service. */
+     * receiver; a PARSED_UNKNOWN_DEST without one addresses a Maelstrom service. */
     if (!is_valid && out->body == NULL)
         host_report_protocol_error(self, node, PROTOCOL_ERROR_LINE, ": line %u on stdout %s",
                                    number, error.data);
@@ -168,7 +170,7 @@ static bool parse(struct host *self, uint8_t node, const char *line, size_t leng
         host_report_protocol_error(self, node, PROTOCOL_ERROR_FIELD, ": %s", error.data);
     else if (error.length > 0)
         host_report_protocol_error(self, node, PROTOCOL_ERROR_RECEIVER, " %s", error.data);
-    else if (out->kind == PARSED_UNKNOWN)
+    else if (out->kind == PARSED_UNKNOWN_DEST)
         host_report_protocol_error(self, node, PROTOCOL_NOTE_SERVICE,
                                    " calls an unsupported Maelstrom service, and gets an error");
 
@@ -180,7 +182,7 @@ static bool parse(struct host *self, uint8_t node, const char *line, size_t leng
 /* A message in flight, allocated individually with a copy of its body. */
 struct host_flight {
     struct sim_entry flight;
-    struct body body;
+    struct frame_body body;
     char json[];
 };
 
@@ -199,7 +201,7 @@ static void free_ended_flights(struct host *self) {
  * is no memory. */
 static bool transmit(struct network *network, const struct frame *frame) {
     struct host *self = (struct host *)network;
-    const struct body *body = frame->body;
+    const struct frame_body *body = frame->body;
     /* The bytes on a link are limited; each message counts with a fixed amount for its envelope. */
     size_t *queued_bytes = &self->queued_bytes[frame->message.from][frame->to];
     free_ended_flights(self);
@@ -207,7 +209,7 @@ static bool transmit(struct network *network, const struct frame *frame) {
         return false;
 
     struct host_flight *copy = malloc(sizeof *copy + body->length);
-    self->no_memory |= copy == NULL;
+    self->is_out_of_memory |= copy == NULL;
     if (copy == NULL)
         return false;
 
@@ -229,11 +231,11 @@ _Static_assert(offsetof(struct host, sim.network) == 0, "the network is cast to 
 static void reply_error(struct host *self, uint8_t node, int64_t msg_id, int code,
                         const char *reason) {
     struct text text = text_local(160);
-    text_add(&text, "{\"type\":\"error\"");
+    text_append(&text, "{\"type\":\"error\"");
     if (msg_id >= 0)
-        text_addf(&text, ",\"in_reply_to\":%lld", (long long)msg_id);
-    text_addf(&text, ",\"code\":%d,\"text\":\"%s\"}", code, reason);
-    const struct body body = {
+        text_appendf(&text, ",\"in_reply_to\":%lld", (long long)msg_id);
+    text_appendf(&text, ",\"code\":%d,\"text\":\"%s\"}", code, reason);
+    const struct frame_body body = {
         .unreported = true, .type = "error", .length = text.length, .json = text.data
     };
     const struct frame frame = { .message.from = node,
@@ -249,7 +251,8 @@ static void reply_error(struct host *self, uint8_t node, int64_t msg_id, int cod
 
 /* Emits a ROLE, LEASE, FOLLOW or VOTERS event with the node's last reported state.  `reason` is the
  * program's own explanation, or "". */
-static void emit_report(struct host *self, uint8_t node, enum event_kind kind, const char *reason) {
+static void emit_state_event(struct host *self, uint8_t node, enum event_kind kind,
+                             const char *reason) {
     const struct host_node *program = &self->node[node];
     struct event event;
     make_event(&event, self->sim.network.now_us, kind, node);
@@ -268,7 +271,7 @@ static void emit_report(struct host *self, uint8_t node, enum event_kind kind, c
     /* The lease ends by the node's own clock, but events have cluster time. */
     if (kind == EVENT_LEASE)
         event.lease_until_us =
-            node_clock_cluster(&self->sim.network.node[node].clock, program->lease_local_us);
+            node_clock_to_cluster(&self->sim.network.node[node].clock, program->lease_local_us);
     if (kind == EVENT_FOLLOW)
         event.leader = program->reported.leader;
     if (kind == EVENT_VOTERS) {
@@ -307,13 +310,13 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
     const uint32_t term = program->reported.term;
     struct text reason = text_local(sizeof program->reason);
     unsigned changes = reported_update(&program->reported, node, state);
-    program->names_leader |= (state->fields & STATE_HAS_LEADER) != 0;
-    /* is_leader_unreported should be the opposite of names_leader.  If they are equal, the last
-     * ROLE event is out of date. */
-    if (program->is_leader_unreported == program->names_leader)
+    program->has_reported_leader |= (state->fields & STATE_HAS_LEADER) != 0;
+    /* is_leader_unreported should be the opposite of has_reported_leader.  If they are equal, the
+     * last ROLE event is out of date. */
+    if (program->is_leader_unreported == program->has_reported_leader)
         changes |= CHANGED_ROLE;
 
-    program->is_leader_unreported = !program->names_leader;
+    program->is_leader_unreported = !program->has_reported_leader;
     if ((state->fields & STATE_HAS_REASON) != 0)
         json_decode_string(state->reason, &reason);
     /* A `state` without `reason` keeps the last explanation. */
@@ -324,18 +327,18 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
 
     /* Emit the voters first: a new leader is checked against the voters in the same `state`. */
     if ((changes & CHANGED_VOTERS) != 0)
-        emit_report(self, node, EVENT_VOTERS, "");
+        emit_state_event(self, node, EVENT_VOTERS, "");
     if ((changes & CHANGED_ROLE) != 0)
-        emit_report(self, node, EVENT_ROLE, reason.data);
+        emit_state_event(self, node, EVENT_ROLE, reason.data);
     if (reported_is_leader(&program->reported)) {
         const bool is_new =
             (changes & CHANGED_LEADERSHIP) != 0 && (!was_leader || program->reported.term != term);
         if (update_lease(program, state, was_leader) || is_new)
-            emit_report(self, node, EVENT_LEASE, "");
+            emit_state_event(self, node, EVENT_LEASE, "");
     }
 
     if ((changes & CHANGED_LEADER) != 0)
-        emit_report(self, node, EVENT_FOLLOW, reason.data);
+        emit_state_event(self, node, EVENT_FOLLOW, reason.data);
 }
 
 /* ---- --set leader-sends: the roles of programs that send no `state` --------------------- */
@@ -358,11 +361,11 @@ static uint64_t hash_body(const char *body) {
         if (json_name_matches(member.name, "msg_id"))
             continue;
 
-        const char *status = member.value + json_length(member.value);
+        const char *value_end = member.value + json_length(member.value);
         /* The hash covers the text of name and value; 31 is just the customary multiplier.
          * rng_splitmix64() mixes its bits, and a sum is the same in any order. */
         uint64_t hash = 0;
-        for (const char *byte = member.name; byte < status; byte++)
+        for (const char *byte = member.name; byte < value_end; byte++)
             hash = hash * 31 + (unsigned char)*byte;
         sum += rng_splitmix64(&hash);
     }
@@ -374,24 +377,24 @@ static uint64_t hash_body(const char *body) {
  * state or knows a newer term.  Records the message in case the node relays it. */
 static void infer_from_delivery(struct host *self, const struct frame *frame) {
     struct host_node *program = &self->node[frame->to];
-    struct relay *relay = &program->relay;
+    struct relay_history *relay = &program->relay;
     const uint32_t term = frame->message.term;
     const uint8_t leader = frame->body->leader;
-    if (program->has_reported || term_is_newer(program->reported.term, term))
+    if (program->has_reported_state || term_is_newer(program->reported.term, term))
         return;
 
     /* `relay` is a circular buffer of recently received leader messages. */
-    struct relayed received = { .hash = hash_body(frame->body->json), .leader = leader };
+    struct relayed_message received = { .hash = hash_body(frame->body->json), .leader = leader };
     for (int i = 0; i < RELAYED_MAX; i++) {
         /* If all heartbeats are identical, one sent back to their sender is this node's own, not a
          * relay. */
-        if (relay->message[i].hash == received.hash)
-            received.to = set_of(frame->message.from);
+        if (relay->messages[i].hash == received.hash)
+            received.known_to = set_of(frame->message.from);
     }
 
-    relay->last_us = self->sim.network.now_us;
-    relay->message[relay->next] = received;
-    relay->next = (relay->next + 1) % RELAYED_MAX;
+    relay->last_received_us = self->sim.network.now_us;
+    relay->messages[relay->next_index] = received;
+    relay->next_index = (relay->next_index + 1) % RELAYED_MAX;
 
     /* A message that names the receiver as leader means that the others elected it.  If the
      * receiver already knows a leader in this term, the message may be its own, relayed back, and
@@ -402,26 +405,26 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
 }
 
 /* Returns the leader that originated a message of the --set leader-sends type.  This is the sender,
- * `node`, unless the message names another node or is a relay.  A relay is sent within RELAY_US,
- * and at most once to each node. */
+ * `node`, unless the message names another node or is a relay.  A relay is sent within
+ * RELAY_DELAY_MAX_US, and at most once to each node. */
 static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_line *message) {
-    struct relay *relay = &self->node[node].relay;
+    struct relay_history *relay = &self->node[node].relay;
     if (message->leader != NODE_NONE)
         return message->leader;
     if (message->has_src && message->src != NODE_NONE && message->src != node)
         return message->src;
     /* The message is not a relay if the sender leads or has no recent leader message. */
     if (reported_is_leader(&self->node[node].reported) ||
-        self->sim.network.now_us - relay->last_us >= RELAY_US)
+        self->sim.network.now_us - relay->last_received_us >= RELAY_DELAY_MAX_US)
         return node;
 
     /* Find the oldest identical received message that the receiver does not have yet. */
     const uint64_t hash = hash_body(message->body);
     for (unsigned i = 0; i < RELAYED_MAX; i++) {
-        struct relayed *received = &relay->message[(relay->next + i) % RELAYED_MAX];
-        if (received->hash != hash || set_has(received->to, message->to))
+        struct relayed_message *received = &relay->messages[(relay->next_index + i) % RELAYED_MAX];
+        if (received->hash != hash || set_has(received->known_to, message->to))
             continue;
-        received->to = set_with(received->to, message->to);
+        received->known_to = set_with(received->known_to, message->to);
         return received->leader;
     }
 
@@ -438,7 +441,7 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     uint8_t leader = NODE_NONE;
     /* A message without a term has TERM_NONE.  One that lags behind the node's term says nothing
      * about the node's role. */
-    if (maelstrom && !program->has_reported &&
+    if (maelstrom && !program->has_reported_state &&
         !term_is_newer(program->reported.term, parsed->term)) {
         /* A reply does not indicate a leader, even if it has that type. */
         if (text_equal(parsed->type, self->header.programs.leader_sends) && !parsed->is_reply)
@@ -449,12 +452,12 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     }
 
     const struct message message = { .from = node, .term = parsed->term };
-    struct body body = { .json = parsed->body,
-                         .length = json_length(parsed->body),
-                         .is_forwarded = maelstrom && parsed->has_src,
-                         .src = parsed->src,
-                         .implies_leader = leader != NODE_NONE,
-                         .leader = leader };
+    struct frame_body body = { .json = parsed->body,
+                               .length = json_length(parsed->body),
+                               .is_forwarded = maelstrom && parsed->has_src,
+                               .src = parsed->src,
+                               .implies_leader = leader != NODE_NONE,
+                               .leader = leader };
     text_copy(body.type, sizeof body.type, parsed->type);
     /* This applies the link's faults, and may send the message once, twice or not at all. */
     (void)network_send(&self->sim.network, parsed->to, &message, &body);
@@ -463,7 +466,7 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
 /* Replaces the owned string *target with a copy of a JSON value. */
 static void store_json_copy(struct host *self, char **target, const char *value) {
     char *copy = strndup(value, json_length(value));
-    self->no_memory |= copy == NULL;
+    self->is_out_of_memory |= copy == NULL;
     if (copy == NULL)
         return;
     free(*target);
@@ -476,7 +479,7 @@ static int64_t line_local_us(const struct host *self, uint8_t node) {
     const struct host_node *program = &self->node[node];
     if (self->on_lockstep_line == NULL)
         return network_local_us(&self->sim.network, node);
-    return time_max(program->written_local_us, program->request_local_us);
+    return time_max(program->store_done_local_us, program->request_local_us);
 }
 
 /* Completes a node's `store`: the value that was being written is now the one that survives a
@@ -485,16 +488,16 @@ static void finish_store(struct host *self, uint8_t node) {
     struct host_node *program = &self->node[node];
     struct event event;
     self->sim.network.node[node].is_waiting_for_disk = false;
-    /* store_json_copy() may have failed, and then `writing` is not the new value. */
-    if (self->no_memory)
+    /* store_json_copy() may have failed, and then `pending_value` is not the new value. */
+    if (self->is_out_of_memory)
         return;
 
-    free(program->stored);
-    program->stored = program->writing;
-    program->writing = NULL;
+    free(program->stored_value);
+    program->stored_value = program->pending_value;
+    program->pending_value = NULL;
     make_event(&event, self->sim.network.now_us, EVENT_STORE, node);
     /* The event has space for only the first EVENT_BODY_BYTES of the value. */
-    text_copy(event.stored_value, EVENT_BODY_BYTES + 1, program->stored);
+    text_copy(event.stored_value, EVENT_BODY_BYTES + 1, program->stored_value);
     network_emit(&self->sim.network, &event);
 }
 
@@ -502,7 +505,8 @@ static void finish_store(struct host *self, uint8_t node) {
 static void wait_for_disk(struct host *self, uint8_t node, int64_t from_local_us) {
     struct host_node *program = &self->node[node];
     self->sim.network.node[node].is_waiting_for_disk = true;
-    program->written_local_us = program->disk_hangs ? TIME_NEVER : from_local_us + program->disk_us;
+    program->store_done_local_us =
+        program->disk_hangs ? TIME_NEVER : from_local_us + program->store_latency_us;
     if (program->disk_hangs)
         network_emit_node(&self->sim.network, EVENT_HANG, node);
 }
@@ -513,13 +517,13 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
     struct parsed_line parsed;
     /* A malformed line stays PARSED_IGNORED, except that a faulty `state` or `store` is carried
      * out as far as it makes sense. */
-    (void)parse(self, node, line, length, &parsed);
+    (void)parse_output_line(self, node, line, length, &parsed);
 
     switch (parsed.kind) {
     case PARSED_MESSAGE:
         send_message(self, node, &parsed);
         break;
-    case PARSED_UNKNOWN:
+    case PARSED_UNKNOWN_DEST:
         /* The receiver does not exist.  Only a request, which has a msg_id, gets a reply. */
         if (parsed.msg_id >= 0)
             reply_error(self, node, parsed.msg_id, 1, "there is no such node");
@@ -531,14 +535,14 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
                                               : "the disk fails: the value is not stored");
             break;
         }
-        store_json_copy(self, &program->writing, parsed.stored_value);
-        if (program->disk_us == 0 && !program->disk_hangs)
+        store_json_copy(self, &program->pending_value, parsed.stored_value);
+        if (program->store_latency_us == 0 && !program->disk_hangs)
             finish_store(self, node);
         else
             wait_for_disk(self, node, line_local_us(self, node));
         break;
     case PARSED_STATE:
-        program->has_reported = true;
+        program->has_reported_state = true;
         /* An unsolicited `state` must not underflow the count. */
         program->pending_responses -= program->pending_responses > 0;
         program->is_response_due = false;
@@ -553,14 +557,14 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
         }
         host_handle_state(self, node, &parsed);
         break;
-    case PARSED_READY:
-        self->survives = parsed.survives;
+    case PARSED_INIT_OK:
+        self->fault_tolerance = parsed.fault_tolerance;
         break;
     case PARSED_IGNORED:
         break;
     }
 
-    sim_schedule(&self->sim, node);
+    sim_reschedule(&self->sim, node);
     return parsed.kind;
 }
 
@@ -576,9 +580,10 @@ static void skip_extra_lines(struct host *self, uint8_t node) {
     for (int i = 0; i < PROGRAM_LINES_MAX; i++) {
         if (process_read_line(&self->node[node].process, &line, &length) != PROCESS_LINE)
             return;
-        /* Blank and malformed lines are not extra output; parse() reports the latter. */
-        if (parse(self, node, line, length, &parsed) && parsed.body != NULL)
-            host_report_response(self, node, RESPONSE_EXTRA_OUTPUT, 0);
+        /* Blank and malformed lines are not extra output; parse_output_line() reports the latter.
+         */
+        if (parse_output_line(self, node, line, length, &parsed) && parsed.body != NULL)
+            host_report_response_error(self, node, RESPONSE_EXTRA_OUTPUT, 0);
     }
 }
 
@@ -602,29 +607,30 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
 
     const int64_t offset_us = self->sim.network.node[node].clock_offset_us;
     /* The ids count all lines to all programs from 0; line_bytes is 0 only before the first. */
-    self->head = (struct line_envelope){ .from = from,
-                                         .to = node,
-                                         .now_ms = program->request_local_us / US_PER_MS,
-                                         .clock_offset_ms = offset_us / US_PER_MS,
-                                         .seed = rng_below(&program->rng, SEED_BOUND),
-                                         .id = self->line_bytes > 0 ? self->head.id + 1 : 0 };
-    program_begin_line(&self->header, &self->head, &line);
-    self->body_at = line.length;
+    self->envelope =
+        (struct line_envelope){ .from = from,
+                                .to = node,
+                                .now_ms = program->request_local_us / US_PER_MS,
+                                .clock_offset_ms = offset_us / US_PER_MS,
+                                .seed = rng_below(&program->rng, SEED_BOUND),
+                                .id = self->line_bytes > 0 ? self->envelope.id + 1 : 0 };
+    program_begin_line(&self->header, &self->envelope, &line);
+    self->body_offset = line.length;
     if (body != NULL)
-        text_add_n(&line, body, length);
+        text_append_n(&line, body, length);
     else
-        program_add_init(&self->header, node, program->stored,
-                         self->sim.network.node[node].incarnations + 1, &line);
+        program_append_init(&self->header, node, program->stored_value,
+                            self->sim.network.node[node].incarnations + 1, &line);
 
-    text_add_char(&line, '}');
+    text_append_char(&line, '}');
     /* self->line has space for the longest line that a program may write, plus our head. */
     REQUIRE(!line.truncated);
     self->line_bytes = line.length;
 
     /* This fails if out of memory, or if too much is queued for the program. */
     if (!process_write_line(&program->process, line.data, line.length)) {
-        self->no_memory |= program->process.no_memory;
-        if (!self->no_memory)
+        self->is_out_of_memory |= program->process.is_out_of_memory;
+        if (!self->is_out_of_memory)
             host_report_protocol_error(self, node, PROTOCOL_ERROR_BACKLOG,
                                        " does not read its stdin: %d MB are unread",
                                        PROCESS_BACKLOG_BYTES >> 20);
@@ -638,7 +644,7 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
 /* Delivers a message to the node's program.  A message relayed on behalf of another node appears to
  * come from that node. */
 static void on_frame(struct network *network, uint8_t node, const struct frame *frame) {
-    const struct body *body = frame->body;
+    const struct frame_body *body = frame->body;
     uint8_t from = body->is_forwarded ? body->src : frame->message.from;
     if (body->unreported)
         from = NODE_NONE; /* our own error reply */
@@ -648,15 +654,15 @@ static void on_frame(struct network *network, uint8_t node, const struct frame *
     write_line((struct host *)network, node, from, body->type, body->json, body->length);
 }
 
-/* Returns when on_time() is due: at the completion of a pending `store`, otherwise at the wake. */
+/* Returns when on_timer() is due: at the completion of a pending `store`, otherwise at the wake. */
 static int64_t next_local_us(const struct network *network, uint8_t node) {
     const struct host_node *program = &((const struct host *)network)->node[node];
-    return network->node[node].is_waiting_for_disk ? program->written_local_us
+    return network->node[node].is_waiting_for_disk ? program->store_done_local_us
                                                    : program->wake_local_us;
 }
 
 /* Completes the node's `store` if it waits for its disk, or else wakes its program. */
-static void on_time(struct network *network, uint8_t node) {
+static void on_timer(struct network *network, uint8_t node) {
     static const char wake[] = "{\"type\":\"wake\"}";
     struct host *self = (struct host *)network;
     if (network->node[node].is_waiting_for_disk) {
@@ -690,18 +696,18 @@ static void on_command(struct network *network, uint8_t node, const struct comma
     case COMMAND_KILL:
         /* A mid-response kill is only recorded here; the engine kills the node when the program
          * next writes. */
-        program->dies_mid_response |= command->mid_response && network->node[node].alive;
+        program->crashes_mid_response |= command->mid_response && network->node[node].alive;
         break;
     case COMMAND_REVIVE:
-        program->dies_mid_response = false;
+        program->crashes_mid_response = false;
         break;
     case COMMAND_DRIFT: /* a running lease now ends at another cluster time */
         if (network->node[node].alive && reported_is_leader(&program->reported) &&
             program->lease_local_us != TIME_NEVER && program->lease_local_us > local_us)
-            emit_report(self, node, EVENT_LEASE, "");
+            emit_state_event(self, node, EVENT_LEASE, "");
         break;
     case COMMAND_DISK:
-        program->disk_us = command->delay_us;
+        program->store_latency_us = command->delay_us;
         program->disk_fails = command->fails;
         program->disk_hangs = command->hangs;
         program->disk_is_full = command->is_full;
@@ -727,7 +733,7 @@ static void on_command(struct network *network, uint8_t node, const struct comma
         break;
     }
 
-    sim_schedule(&self->sim, node);
+    sim_reschedule(&self->sim, node);
 }
 
 /* Reports, once, that no node leads and no progress is possible.  Not reported while a node is
@@ -748,7 +754,7 @@ static void on_idle(struct network *network) {
         const struct host_node *program = &self->node[node];
         /* Not a deadlock if a node is not running, leads or has an unknown role, or if a `store` or
          * a real-time response is pending. */
-        if (!network_is_running(network, node) || !program->has_reported ||
+        if (!network_is_running(network, node) || !program->has_reported_state ||
             reported_is_leader(&program->reported))
             return;
         if (network->node[node].is_waiting_for_disk ||
@@ -761,9 +767,10 @@ static void on_idle(struct network *network) {
         return;
 
     self->is_deadlock_reported = true;
-    host_error(self, NODE_NONE,
-               "nobody leads, and nothing can happen any more: no message is under way and nobody "
-               "waits for a \"wake\"; set \"wake_in_ms\" again after each");
+    host_report_error(
+        self, NODE_NONE,
+        "nobody leads, and nothing can happen any more: no message is under way and nobody "
+        "waits for a \"wake\"; set \"wake_in_ms\" again after each");
 }
 
 /* ---- incarnations ---- */
@@ -773,9 +780,9 @@ enum err host_prepare_disk(struct host *self, uint8_t node, struct err_info *inf
     if (!self->sim.network.node[node].is_wiped)
         return ERR_NONE;
 
-    free(program->stored);
-    program->stored = NULL;
-    process_remove_dir(&program->process);
+    free(program->stored_value);
+    program->stored_value = NULL;
+    process_remove_node_dir(&program->process);
     if (process_has_files(&program->process))
         return err_describe(info, ERR_WRITE, "wipe: cannot remove all files in %s's $NODE_DIR",
                             node_name(node));
@@ -811,7 +818,7 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
         return false;
 
     program->is_init_sent = false;
-    program->lines = 0;
+    program->output_line_count = 0;
     program->wake_local_us = TIME_NEVER;
     program->reason[0] = '\0';
     /* The node restarts as a follower without a leader.  Its term survives unless the disk was
@@ -819,7 +826,7 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
     reported_restart(&program->reported);
     if (network->node[node].is_wiped)
         program->reported.term = TERM_NONE;
-    sim_schedule(&self->sim, node);
+    sim_reschedule(&self->sim, node);
     /* The term is unknown until this incarnation reports one. */
     event->term = TERM_NONE;
     network_emit(network, event);
@@ -828,8 +835,8 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
 
 static void on_stop(struct network *network, uint8_t node) {
     struct host_node *program = &((struct host *)network)->node[node];
-    program->dies_mid_response = false;
-    program->written_local_us = 0; /* a pending `store` is lost */
+    program->crashes_mid_response = false;
+    program->store_done_local_us = 0; /* a pending `store` is lost */
 }
 
 void host_end_incarnation(struct host *self, uint8_t node) {
@@ -851,8 +858,8 @@ void host_handle_exit(struct host *self, uint8_t node, const char *exit_status) 
         exit_status = described.data;
     }
 
-    text_addf(&text, "%s ended by itself with %s", header_node_name(&self->header, node).data,
-              exit_status);
+    text_appendf(&text, "%s ended by itself with %s", header_node_name(&self->header, node).data,
+                 exit_status);
     emit_error(self, node, PROGRAM_EXITED, text.data);
     host_kill(self, node);
 }
@@ -865,19 +872,19 @@ static void last_stderr(struct network *network, uint8_t node, struct text *last
     /* Without a launcher, the process has never been started. */
     if (process->launcher == NULL)
         return;
-    process_last_stderr(process, last);
-    process_log_path(process, path);
+    process_append_last_stderr_line(process, last);
+    process_append_log_path(process, path);
 }
 
 const struct node_kind program_nodes = {
     .start = on_start,
     .stop = on_stop,
     .receive = on_frame,
-    .on_timer = on_time,
-    .next_local_us = next_local_us,
-    .command = on_command,
+    .on_timer = on_timer,
+    .next_timer_local_us = next_local_us,
+    .handle_command = on_command,
     .links_changed = sim_links_changed,
-    .idle = on_idle,
+    .notify_idle = on_idle,
     .last_stderr = last_stderr,
 };
 
@@ -900,9 +907,9 @@ void host_init(struct host *self, const struct trace_header *header, const char 
         /* Programs can read their clocks, so start them at 0 instead of the network's default
          * offsets. */
         self->sim.network.node[i].clock.local_us = 0;
-        node->process.in = -1;
-        node->process.out = -1;
-        node->reported = reported_none();
+        node->process.stdin_fd = -1;
+        node->process.stdout_fd = -1;
+        node->reported = reported_initial();
         node->wake_local_us = TIME_NEVER;
     }
 }
@@ -910,7 +917,7 @@ void host_init(struct host *self, const struct trace_header *header, const char 
 void host_close(struct host *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
     for (uint8_t i = 0; i < self->header.elect.nodes; i++) { /* let them exit in parallel */
-        sys_close(&self->node[i].process.in);
+        sys_close(&self->node[i].process.stdin_fd);
         /* A process that was stopped with SIGSTOP could not end. */
         process_set_stopped(&self->node[i].process, false);
     }
@@ -919,8 +926,8 @@ void host_close(struct host *self, int64_t timeout_ns) {
         /* Kills immediately once the shared timeout has expired. */
         process_shut_down(&self->node[i].process, until_ns - sys_real_ns());
         process_close(&self->node[i].process);
-        free(self->node[i].stored);
-        free(self->node[i].writing);
+        free(self->node[i].stored_value);
+        free(self->node[i].pending_value);
         free(self->node[i].memory);
     }
 

@@ -27,7 +27,7 @@ extern char **environ;
  * the line
  * "." skips that search.  A process inside exec() has no environment, hence the sleep.  The user's
  * PATH may not include the standard tools. */
-static char guard[] =
+static char guard_script[] =
     "trap '' HUP INT QUIT TERM TSTP\n"
     "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
     "all=' ' found=\n"
@@ -52,7 +52,7 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
     }
 
     /* "ringleader" is the script's $0, and the directory its $1. */
-    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
+    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard_script,
                                 (char[]){ "ringleader" }, self->dir,        NULL };
     int fds[2];
     const bool piped = sys_pipe(fds);
@@ -60,12 +60,12 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
      * With -1 for its stdout, that goes to /dev/null like its stderr.  The result is 0 or an
      * errno. */
     const int error = !piped ? errno
-                             : process_spawn_shell(&self->guard, arguments, environ, fds[0], -1,
+                             : process_spawn_shell(&self->guard_pid, arguments, environ, fds[0], -1,
                                                    "/dev/null", POSIX_SPAWN_SETPGROUP);
     sys_close(&fds[0]);
-    self->guard_in = fds[1];
+    self->guard_pipe = fds[1];
     if (error != 0) {
-        sys_close(&self->guard_in);
+        sys_close(&self->guard_pipe);
         (void)rmdir(self->dir);
         self->dir[0] = '\0';
         const char *message =
@@ -77,7 +77,7 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
     struct process_info process;
     if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 &&
-        process_inspect(self->guard, &process))
+        process_inspect(self->guard_pid, &process))
         self->guard_start_ticks = process.start_ticks;
 #endif
     return ERR_NONE;
@@ -100,7 +100,7 @@ static bool kill_orphans(const struct launcher *self) {
         struct process_info process;
         any = false;
 
-        while (process_next(proc, &process)) {
+        while (process_next_info(proc, &process)) {
             if (process.parent != getpid() || process.start_ticks <= self->guard_start_ticks)
                 continue;
             (void)kill(process.pid, SIGKILL);
@@ -130,18 +130,18 @@ bool launcher_close(struct launcher *self) {
 
     /* The file lists each child's pid followed by a blank.  The line "." makes the guard skip its
      * search. */
-    if (text_equal(children, text_temp("%d ", self->guard)))
-        (void)!write(self->guard_in, ".\n", 2);
+    if (text_equal(children, text_temp("%d ", self->guard_pid)))
+        (void)!write(self->guard_pipe, ".\n", 2);
 
-    close(self->guard_in);
-    const pid_t reaped = process_wait(self->guard, NULL, PROCESS_EXIT_TIMEOUT_S * NS_PER_S);
+    close(self->guard_pipe);
+    const pid_t reaped = process_wait(self->guard_pid, NULL, PROCESS_EXIT_TIMEOUT_S * NS_PER_S);
     self->dir[0] = '\0';
     return kill_orphans(self) && reaped != 0;
 }
 
 void launcher_disown(struct launcher *self) {
     if (self->dir[0] != '\0')
-        sys_close(&self->guard_in);
+        sys_close(&self->guard_pipe);
     memcpy(self->parent_dir, self->dir, sizeof self->dir);
     self->dir[0] = '\0';
 }

@@ -42,7 +42,7 @@ enum { IGNORED_MAX = 8 };
 struct lockstep_pending {
     struct lockstep_pending *next;
     struct response response;
-    size_t at; /* offset of the next line */
+    size_t offset; /* offset of the next line */
     int64_t request_local_us, timeout_ns;
     enum response_status status;
     int lines_left; /* lines still to execute; -1: all */
@@ -58,7 +58,7 @@ struct lockstep {
     struct lockstep_pending *pending[NODES_MAX]; /* owned; oldest first */
     bool in_command;
     int ignored_count; /* command message types that got no response */
-    char ignored[IGNORED_MAX][EVENT_WORD_BYTES];
+    char ignored_types[IGNORED_MAX][EVENT_WORD_BYTES];
     struct pool_run *pool; /* owned; NULL: a new process for each incarnation */
     bool is_reused[NODES_MAX];
     /* A shadow starts with each incarnation of its node.  If the node reports `memory`, the shadow
@@ -84,7 +84,8 @@ static bool check_starved(struct host *host, uint8_t node, enum response_status 
 static bool check_failed_start(struct host *host, uint8_t node, const struct response *response,
                                enum response_status status) {
     struct network *network = &host->sim.network;
-    const bool is_first = network->node[node].incarnations == 1 && host->node[node].lines == 0;
+    const bool is_first =
+        network->node[node].incarnations == 1 && host->node[node].output_line_count == 0;
     if (is_first && network->err == ERR_NONE)
         network->err = startup_check_response(&host->header, &host->node[node].process, response,
                                               status, &network->info);
@@ -106,14 +107,14 @@ static void on_line(struct host *host, uint8_t node) {
 
     /* The shadow gets the same body with its own envelope. */
     struct text line = text_init(self->shadow_line, sizeof self->shadow_line);
-    struct line_envelope head = host->head;
+    struct line_envelope head = host->envelope;
     const char *extra;
     size_t length;
 
     /* While a response waits for the disk, its `memory` has not been stored yet. */
     head.memory = self->pending[node] == NULL ? host->node[node].memory : NULL;
     program_begin_line(&host->header, &head, &line);
-    text_add_n(&line, host->line + host->body_at, host->line_bytes - host->body_at);
+    text_append_n(&line, host->line + host->body_offset, host->line_bytes - host->body_offset);
 
     const bool is_init = text_equal(host->node[node].request_type, "init");
     for (int i = 0; i < PROGRAM_LINES_MAX && !is_init; i++) {
@@ -125,8 +126,8 @@ static void on_line(struct host *host, uint8_t node) {
 }
 
 /* Returns true if a process has more output now or within EXTRA_OUTPUT_WAIT_NS. */
-static bool writes_more(const struct process *process) {
-    struct pollfd fd = { .fd = process->out, .events = POLLIN };
+static bool has_more_output(const struct process *process) {
+    struct pollfd fd = { .fd = process->stdout_fd, .events = POLLIN };
     if (buffer_bytes(&process->output) > 0)
         return true;
     (void)sys_poll(&fd, 1, EXTRA_OUTPUT_WAIT_NS);
@@ -142,8 +143,8 @@ static void compare_responses(struct lockstep *self, uint8_t node, const struct 
         return;
 
     /* A surplus line shifts all later responses. */
-    if (writes_more(&host->node[node].process) || writes_more(&self->shadow[node])) {
-        host_report_response(host, node, RESPONSE_EXTRA_OUTPUT, 0);
+    if (has_more_output(&host->node[node].process) || has_more_output(&self->shadow[node])) {
+        host_report_response_error(host, node, RESPONSE_EXTRA_OUTPUT, 0);
         return;
     }
 
@@ -165,13 +166,13 @@ static void check_shadow(struct lockstep *self, uint8_t node,
     const unsigned explained = 1u << PROTOCOL_ERROR_LINE | 1u << PROTOCOL_ERROR_EXTRA_OUTPUT |
                                1u << PROTOCOL_ERROR_NONDETERMINISM;
     struct process *shadow = &self->shadow[node];
-    struct response response = { .count = 0 };
+    struct response response = { .line_count = 0 };
     if (shadow->pid == 0 || (self->host.protocol_errors & explained) != 0)
         return;
 
     const enum response_status status = response_read(&response, shadow, pending->timeout_ns);
-    if (status == RESPONSE_NO_MEMORY || shadow->no_memory)
-        self->host.no_memory = true;
+    if (status == RESPONSE_NO_MEMORY || shadow->is_out_of_memory)
+        self->host.is_out_of_memory = true;
     else if (!check_starved(&self->host, node, status))
         compare_responses(self, node, &pending->response, &response);
 
@@ -181,7 +182,7 @@ static void check_shadow(struct lockstep *self, uint8_t node,
 /* ---- executing responses ---- */
 
 /* Removes and frees a node's oldest pending response. */
-static void drop_first(struct lockstep *self, uint8_t node) {
+static void drop_oldest_response(struct lockstep *self, uint8_t node) {
     struct lockstep_pending *first = self->pending[node];
     self->pending[node] = first->next;
     response_free(&first->response);
@@ -195,7 +196,8 @@ static bool handle_next_line(struct lockstep *self, uint8_t node) {
     const int64_t last_request_us = program->request_local_us;
     const char *line;
     size_t length;
-    if (first->lines_left == 0 || !response_next_line(&first->response, &first->at, &line, &length))
+    if (first->lines_left == 0 ||
+        !response_next_line(&first->response, &first->offset, &line, &length))
         return false;
     if (first->lines_left > 0)
         first->lines_left--;
@@ -216,9 +218,9 @@ static void execute_pending(struct lockstep *self, uint8_t node) {
             continue;
 
         const struct lockstep_pending done = *self->pending[node];
-        drop_first(self, node);
+        drop_oldest_response(self, node);
         if (done.status == RESPONSE_LINE_DROPPED)
-            host_report_response(host, node, done.status, 0);
+            host_report_response_error(host, node, done.status, 0);
         /* After an injected crash the process is healthy, and on_stop() decides whether to reuse
          * it. */
         if (done.crashes) {
@@ -231,8 +233,9 @@ static void execute_pending(struct lockstep *self, uint8_t node) {
                 process_kill(&self->shadow[i]);
             /* The timeout is for the message.  A program that had started to respond got only
              * RESPONSE_TIMEOUT_NS. */
-            host_report_response(host, node, done.status,
-                                 done.response.count > 0 ? RESPONSE_TIMEOUT_NS : done.timeout_ns);
+            host_report_response_error(host, node, done.status,
+                                       done.response.line_count > 0 ? RESPONSE_TIMEOUT_NS
+                                                                    : done.timeout_ns);
             host_kill(host, node);
         }
     }
@@ -250,7 +253,7 @@ static int pick_crash_point(struct lockstep *self, uint8_t node, const struct re
     size_t length, at = 0;
     int first = 1;
     /* The crash comes after the first line and before the last. */
-    if (response->count < 2)
+    if (response->line_count < 2)
         return -1;
 
     const bool has_store = text_find(response->lines.data, response->lines.end, "\"store\"") >= 0 &&
@@ -260,11 +263,11 @@ static int pick_crash_point(struct lockstep *self, uint8_t node, const struct re
 
     /* Usually let the leading stores complete, and crash among the later lines. */
     const bool anywhere = rng_below(&self->crash_rng, ANYWHERE_ONE_IN) == 0;
-    while (!anywhere && first < response->count - 1 &&
+    while (!anywhere && first < response->line_count - 1 &&
            response_next_line(response, &at, &line, &length) &&
            text_find(line, length, "\"store\"") >= 0)
         first++;
-    return first + (int)rng_below(&self->crash_rng, (uint32_t)(response->count - first));
+    return first + (int)rng_below(&self->crash_rng, (uint32_t)(response->line_count - first));
 }
 
 /* Waits for a node's response to its last line, compares it with the shadow's, and queues it.  If
@@ -293,9 +296,9 @@ static void queue_response(struct lockstep *self, uint8_t node) {
         return;
     }
 
-    if (self->in_command && status == RESPONSE_TIMED_OUT && queued.response.count == 0) {
-        /* `ignored` is circular: the newest type replaces the oldest. */
-        memcpy(self->ignored[self->ignored_count++ % IGNORED_MAX], program->request_type,
+    if (self->in_command && status == RESPONSE_TIMED_OUT && queued.response.line_count == 0) {
+        /* `ignored_types` is circular: the newest type replaces the oldest. */
+        memcpy(self->ignored_types[self->ignored_count++ % IGNORED_MAX], program->request_type,
                EVENT_WORD_BYTES);
         return;
     }
@@ -304,23 +307,23 @@ static void queue_response(struct lockstep *self, uint8_t node) {
     pool_record_response(self->pool, node, &queued.response, status);
     if (status == RESPONSE_COMPLETE || status == RESPONSE_LINE_DROPPED)
         check_shadow(self, node, &queued);
-    if (program->dies_mid_response)
+    if (program->crashes_mid_response)
         queued.lines_left = pick_crash_point(self, node, &queued.response);
     if (status == RESPONSE_TOO_LONG)
         queued.lines_left = 0; /* thousands of messages would only be noise */
     /* Only pick_crash_point() gives a positive number. */
     queued.crashes = queued.lines_left > 0;
 
-    host->no_memory |= status == RESPONSE_NO_MEMORY || program->process.no_memory;
+    host->is_out_of_memory |= status == RESPONSE_NO_MEMORY || program->process.is_out_of_memory;
     struct lockstep_pending **last = &self->pending[node];
     while (*last != NULL)
         last = &(*last)->next;
-    if (!host->no_memory)
+    if (!host->is_out_of_memory)
         *last = malloc(sizeof queued);
     if (*last != NULL) {
         **last = queued;
     } else {
-        host->no_memory = true;
+        host->is_out_of_memory = true;
         response_free(&queued.response);
     }
 }
@@ -333,7 +336,7 @@ static void on_response(struct network *network, uint8_t node) {
         queue_response(self, node);
     self->is_response_due[node] = false;
     execute_pending(self, node);
-    if (self->host.no_memory && network->err == ERR_NONE)
+    if (self->host.is_out_of_memory && network->err == ERR_NONE)
         network->err =
             err_describe(&network->info, ERR_NO_MEMORY, "out of memory for the nodes' output");
 }
@@ -344,10 +347,10 @@ static void on_command(struct network *network, uint8_t node, const struct comma
     struct lockstep *self = (struct lockstep *)network;
     self->in_command = true;
     /* If this sends a line, on_line() sets self->is_response_due[node]. */
-    program_nodes.command(network, node, command);
+    program_nodes.handle_command(network, node, command);
 
     for (int i = 0; i < self->ignored_count && i < IGNORED_MAX; i++) {
-        if (text_equal(self->ignored[i], self->host.node[node].request_type))
+        if (text_equal(self->ignored_types[i], self->host.node[node].request_type))
             self->is_response_due[node] = false;
     }
 
@@ -365,7 +368,7 @@ static bool begin_incarnation(struct lockstep *self, uint8_t node) {
     struct network *network = &host->sim.network;
     process_kill(&self->shadow[node]);
     if (network->node[node].is_wiped)
-        process_remove_dir(&self->shadow[node]);
+        process_remove_node_dir(&self->shadow[node]);
     if (network->err == ERR_NONE)
         network->err = host_prepare_disk(host, node, &network->info);
 
@@ -396,7 +399,7 @@ static void on_stop(struct network *network, uint8_t node) {
     pool_release(self->pool, node);
     process_kill(&self->host.node[node].process);
     while (self->pending[node] != NULL)
-        drop_first(self, node);
+        drop_oldest_response(self, node);
 }
 
 /* Returns the reusable processes to the pool, ends all others, and frees the pending responses. */
@@ -408,7 +411,7 @@ static void close_all(struct network *network) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         process_close(&self->shadow[node]);
         while (self->pending[node] != NULL)
-            drop_first(self, node);
+            drop_oldest_response(self, node);
     }
 }
 
@@ -426,7 +429,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     self->kind = program_nodes;
     self->kind.start = on_start;
     self->kind.stop = on_stop;
-    self->kind.command = on_command;
+    self->kind.handle_command = on_command;
     self->kind.await_response = on_response;
     self->kind.close = close_all;
     network->kind = &self->kind;
@@ -454,8 +457,8 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     return err;
 }
 
-struct fault_tolerance lockstep_survives(const struct sim *sim) {
-    return ((const struct host *)sim)->survives;
+struct fault_tolerance lockstep_fault_tolerance(const struct sim *sim) {
+    return ((const struct host *)sim)->fault_tolerance;
 }
 
 bool lockstep_has_memory(const struct sim *sim) {

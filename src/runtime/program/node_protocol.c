@@ -42,40 +42,42 @@ struct short_text program_peer_name(const struct trace_header *header, uint8_t n
 void program_begin_line(const struct trace_header *header, const struct line_envelope *envelope,
                         struct text *out) {
     const bool maelstrom = program_is_for_maelstrom(header);
-    text_add_char(out, '{');
+    text_append_char(out, '{');
     if (maelstrom)
-        text_addf(out, "\"id\":%llu,", (unsigned long long)envelope->id);
-    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", program_peer_name(header, envelope->from).data,
-              program_peer_name(header, envelope->to).data);
+        text_appendf(out, "\"id\":%llu,", (unsigned long long)envelope->id);
+    text_appendf(out, "\"src\":\"%s\",\"dest\":\"%s\"",
+                 program_peer_name(header, envelope->from).data,
+                 program_peer_name(header, envelope->to).data);
     if (!maelstrom)
-        text_addf(out, ",\"now_ms\":%lld,\"wall_ms\":%lld,\"seed\":%u", (long long)envelope->now_ms,
-                  (long long)(WALL_EPOCH_MS + envelope->now_ms + envelope->clock_offset_ms),
-                  envelope->seed);
+        text_appendf(out, ",\"now_ms\":%lld,\"wall_ms\":%lld,\"seed\":%u",
+                     (long long)envelope->now_ms,
+                     (long long)(WALL_EPOCH_MS + envelope->now_ms + envelope->clock_offset_ms),
+                     envelope->seed);
 
     if (envelope->memory != NULL) {
-        text_add(out, ",\"memory\":");
-        text_add(out, envelope->memory);
+        text_append(out, ",\"memory\":");
+        text_append(out, envelope->memory);
     }
 
-    text_add(out, ",\"body\":");
+    text_append(out, ",\"body\":");
 }
 
-void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
-                      uint32_t incarnation, struct text *out) {
-    text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
-              program_peer_name(header, node).data);
+void program_append_init(const struct trace_header *header, uint8_t node, const char *stored,
+                         uint32_t incarnation, struct text *out) {
+    text_appendf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
+                 program_peer_name(header, node).data);
     for (uint8_t i = 0; i < header->elect.nodes; i++)
-        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',',
-                  program_peer_name(header, header->ring[i]).data);
+        text_appendf(out, "%c\"%s\"", i == 0 ? '[' : ',',
+                     program_peer_name(header, header->ring[i]).data);
     if (program_is_for_maelstrom(header)) {
-        text_add(out, "]}");
+        text_append(out, "]}");
         return;
     }
 
     /* "ringleader":1 announces that the protocol extensions are available. */
-    text_add(out, "],\"ringleader\":1,\"stored\":");
-    text_add(out, stored != NULL ? stored : "null"); /* verbatim; %s would escape it */
-    text_addf(out, ",\"life\":%u}", incarnation);
+    text_append(out, "],\"ringleader\":1,\"stored\":");
+    text_append(out, stored != NULL ? stored : "null"); /* verbatim; %s would escape it */
+    text_appendf(out, ",\"life\":%u}", incarnation);
 }
 
 /* ---- values ------------------------------------------------------------------------- */
@@ -115,7 +117,7 @@ static bool read_term(const struct trace_header *header, const char *value, uint
     struct json_member first, name, extra;
     int64_t number;
     /* Numbers from TERM_NAMED (2^31) on are reserved for the pairs that term_with_name() packs. */
-    if (json_integer(value, 0, TERM_NAMED - 1, &number)) {
+    if (json_parse_integer(value, 0, TERM_NAMED - 1, &number)) {
         *out = (uint32_t)number;
         return true;
     }
@@ -127,7 +129,8 @@ static bool read_term(const struct trace_header *header, const char *value, uint
 
     const bool unnamed = is_null_or_empty(name.value);
     const uint8_t node = read_node(header, name.value);
-    if ((node == NODE_NONE && !unnamed) || !json_integer(first.value, 0, TERM_NUMBER_MAX, &number))
+    if ((node == NODE_NONE && !unnamed) ||
+        !json_parse_integer(first.value, 0, TERM_NUMBER_MAX, &number))
         return false;
 
     *out = term_with_name((uint32_t)number, node);
@@ -153,8 +156,8 @@ static bool read_nodes(const struct trace_header *header, const char *value, str
 
 /* Reads `voters`: a list of names, or for joint consensus a list of two such lists.  null and []
  * mean no view.  Returns false for any other value. */
-static bool read_view(const struct trace_header *header, const char *value,
-                      struct voter_view *out) {
+static bool read_voter_view(const struct trace_header *header, const char *value,
+                            struct voter_view *out) {
     struct json_member old, next, extra;
     *out = (struct voter_view){ .voters = SET_EMPTY };
     if (json_type_of(value) == JSON_NULL || read_nodes(header, value, &out->voters))
@@ -198,7 +201,7 @@ static bool read_wake_us(const char *value, int64_t *out) {
 
 /* The escaped start of a program's text, for an error message. */
 struct excerpt {
-    char at[EXCERPT_BYTES + ESCAPED_CHAR_BYTES + sizeof "..."];
+    char data[EXCERPT_BYTES + ESCAPED_CHAR_BYTES + sizeof "..."];
 };
 
 /* Returns about EXCERPT_BYTES of a text, with control characters made visible, and "..." if there
@@ -206,20 +209,20 @@ struct excerpt {
 static struct excerpt excerpt(const char *from, size_t length) {
     struct excerpt out;
     struct text raw = text_local(EXCERPT_BYTES + 8); /* one character more than is shown */
-    struct text text = text_init(out.at, sizeof out.at);
-    text_add_n(&raw, from, length);
+    struct text text = text_init(out.data, sizeof out.data);
+    text_append_n(&raw, from, length);
     const char *rest = raw.data;
     while (*rest != '\0' && text.length < EXCERPT_BYTES)
-        rest += text_add_escaped_char(&text, rest);
+        rest += text_append_escaped_char(&text, rest);
     if (*rest != '\0')
-        text_add(&text, "...");
+        text_append(&text, "...");
 
     return out;
 }
 
-static void add_all_names(const struct trace_header *header, struct text *out) {
+static void append_all_names(const struct trace_header *header, struct text *out) {
     for (uint8_t node = 0; node < header->elect.nodes; node++)
-        text_addf(out, "%s%s", node > 0 ? ", " : "", program_peer_name(header, node).data);
+        text_appendf(out, "%s%s", node > 0 ? ", " : "", program_peer_name(header, node).data);
 }
 
 /* ---- lines to ringleader ------------------------------------------------------------ */
@@ -264,7 +267,7 @@ static const char *read_field(const struct trace_header *header, unsigned field,
         out->reason = value;
         return type == JSON_STRING ? NULL : "a string";
     case STATE_HAS_VOTERS:
-        return read_view(header, value, &out->view) ? NULL : "a list of names, each one of ";
+        return read_voter_view(header, value, &out->view) ? NULL : "a list of names, each one of ";
     default:
         /* STATE_HAS_MEMORY, which may be any JSON value. */
         out->memory = value;
@@ -280,11 +283,11 @@ static void describe_unknown_field(const char *name, struct text *error) {
     if (nearest == NULL && text_starts_with(word.data, "wake"))
         nearest = "wake_in_ms";
 
-    text_addf(error, "\"state\" has no field \"%s\"; ", excerpt(word.data, word.length).at);
+    text_appendf(error, "\"state\" has no field \"%s\"; ", excerpt(word.data, word.length).data);
     if (nearest != NULL)
-        text_addf(error, "did you mean \"%s\"?", nearest);
+        text_appendf(error, "did you mean \"%s\"?", nearest);
     for (int i = 0; i < STATE_FIELD_COUNT && nearest == NULL; i++)
-        text_addf(error, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
+        text_appendf(error, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
 }
 
 /* Reads the fields of a `state` from out->body, and marks the valid ones in out->fields.  Only the
@@ -323,23 +326,23 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
         if (expected == NULL || error->length > 0)
             continue;
 
-        text_addf(error, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
-                  excerpt(member.value, json_length(member.value)).at, expected);
+        text_appendf(error, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
+                     excerpt(member.value, json_length(member.value)).data, expected);
         const enum json_type type = json_type_of(member.value);
         if (expects_node_names(1u << i, type))
-            add_all_names(header, error);
+            append_all_names(header, error);
         if ((1u << i & NUMERIC_FIELDS) != 0 && type == JSON_STRING)
-            text_add(error, ", without quotes");
+            text_append(error, ", without quotes");
     }
 }
 
-/* Adds an item of `survives` to *out.  Returns false if the item is unknown. */
-static bool add_survived(const char *item, struct fault_tolerance *out) {
+/* Adds an item of `fault_tolerance` to *out.  Returns false if the item is unknown. */
+static bool add_tolerated_fault(const char *item, struct fault_tolerance *out) {
     for (int i = 0; i < SURVIVES_COUNT && json_type_of(item) == JSON_STRING; i++) {
         const char *word = survivable_info[i].name;
         if (json_string_equals(item, word))
             out->claimed |= 1u << i;
-        else if (json_string_equals(item, short_format(SURVIVES_NO "%s", word).data))
+        else if (json_string_equals(item, short_format(SURVIVES_WAIVER_PREFIX "%s", word).data))
             out->waived |= 1u << i;
         else
             continue;
@@ -349,7 +352,7 @@ static bool add_survived(const char *item, struct fault_tolerance *out) {
     return false;
 }
 
-/* Reads the optional `survives` list of an `init_ok`. */
+/* Reads the optional `fault_tolerance` list of an `init_ok`. */
 static void parse_survives(struct parsed_line *out, struct text *error) {
     const char *list = json_find(out->body, "survives");
     if (list == NULL || json_type_of(list) == JSON_NULL)
@@ -358,17 +361,18 @@ static void parse_survives(struct parsed_line *out, struct text *error) {
     bool is_valid = json_type_of(list) == JSON_ARRAY;
     struct json_member item = { .value = list };
     for (const char *at = list; is_valid && json_next(&at, &item);)
-        is_valid = add_survived(item.value, &out->survives);
+        is_valid = add_tolerated_fault(item.value, &out->fault_tolerance);
 
-    const unsigned both = out->survives.claimed & out->survives.waived;
+    const unsigned both = out->fault_tolerance.claimed & out->fault_tolerance.waived;
     if (!is_valid) {
-        text_addf(error, "\"survives\" has %s; expected a list of [" SURVIVES_NO "]",
-                  excerpt(item.value, json_length(item.value)).at);
+        text_appendf(error, "\"survives\" has %s; expected a list of [" SURVIVES_WAIVER_PREFIX "]",
+                     excerpt(item.value, json_length(item.value)).data);
         for (int i = 0; i < SURVIVES_COUNT; i++)
-            text_addf(error, "%s%s", i > 0 ? "|" : "", survivable_info[i].name);
+            text_appendf(error, "%s%s", i > 0 ? "|" : "", survivable_info[i].name);
     } else if (both != 0) {
         const char *word = survivable_info[__builtin_ctz(both)].name;
-        text_addf(error, "\"survives\" has both \"%s\" and \"" SURVIVES_NO "%s\"", word, word);
+        text_appendf(error, "\"survives\" has both \"%s\" and \"" SURVIVES_WAIVER_PREFIX "%s\"",
+                     word, word);
     }
 }
 
@@ -379,7 +383,7 @@ static void parse_host_message(const struct trace_header *header, struct parsed_
     static const char *const types[] = { "init_ok", "state", "store" };
     struct json_member member;
     if (text_equal(out->type, "init_ok")) {
-        out->kind = PARSED_READY;
+        out->kind = PARSED_INIT_OK;
         parse_survives(out, error);
     } else if (text_equal(out->type, "state")) {
         parse_state(header, out, error);
@@ -394,17 +398,17 @@ static void parse_host_message(const struct trace_header *header, struct parsed_
 
         /* A `value` that was found has replaced the body. */
         if (out->stored_value == out->body)
-            text_add(error, "\"store\" has no field \"value\"");
+            text_append(error, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
         const char *nearest = text_closest_match(out->type, types, COUNT_OF(types));
         if (nearest == NULL && program_is_for_maelstrom(header))
             return; /* a reply to a client */
-        text_addf(error, "\"%s\" is not a message that ringleader knows; ",
-                  excerpt(out->type, strlen(out->type)).at);
+        text_appendf(error, "\"%s\" is not a message that ringleader knows; ",
+                     excerpt(out->type, strlen(out->type)).data);
         if (nearest != NULL)
-            text_addf(error, "did you mean \"%s\"?", nearest);
+            text_appendf(error, "did you mean \"%s\"?", nearest);
         else
-            text_add(error, "expected init_ok, state or store");
+            text_append(error, "expected init_ok, state or store");
     }
 }
 
@@ -417,21 +421,22 @@ static void describe_invalid_json(const char *line, size_t length, size_t at_byt
     const struct excerpt all = excerpt(line, length);
     const struct excerpt rest = excerpt(line + at_byte, length - at_byte);
     if (line[strspn(line, " ")] != '{') {
-        text_addf(error,
-                  "is not a message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; print "
-                  "debug output to stderr",
-                  all.at);
+        text_appendf(
+            error,
+            "is not a message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; print "
+            "debug output to stderr",
+            all.data);
     } else if (at_byte >= length) {
-        text_addf(error, "ends in the middle: `%s`", all.at);
+        text_appendf(error, "ends in the middle: `%s`", all.data);
     } else if (text_char_length(line + at_byte, length - at_byte) == 0) {
-        text_addf(error, "is not UTF-8 here: `%s`", rest.at);
+        text_appendf(error, "is not UTF-8 here: `%s`", rest.data);
     } else if (line[at_byte] == '\'') {
-        text_addf(error,
-                  "is not JSON: `%s`; strings need double quotes (Python: "
-                  "print(json.dumps(...)))",
-                  all.at);
+        text_appendf(error,
+                     "is not JSON: `%s`; strings need double quotes (Python: "
+                     "print(json.dumps(...)))",
+                     all.data);
     } else {
-        text_addf(error, "is not JSON from here on: `%s`", rest.at);
+        text_appendf(error, "is not JSON from here on: `%s`", rest.data);
     }
 }
 
@@ -448,18 +453,18 @@ static void describe_unknown_receiver(const struct trace_header *header, const c
             return; /* not an error under Maelstrom */
     }
 
-    text_addf(error, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).at);
+    text_appendf(error, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).data);
     if (text_closest_match(name, (const char *const[]){ "ringleader" }, 1) != NULL)
-        text_add(error, "did you mean `ringleader`? ");
+        text_append(error, "did you mean `ringleader`? ");
 
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
         if (strcasecmp(name, program_peer_name(header, node).data) == 0)
-            text_addf(error, "did you mean `%s`? ", program_peer_name(header, node).data);
+            text_appendf(error, "did you mean `%s`? ", program_peer_name(header, node).data);
     }
 
-    text_add(error, "there are ");
-    add_all_names(header, error);
-    text_add(error, " and ringleader");
+    text_append(error, "there are ");
+    append_all_names(header, error);
+    text_append(error, " and ringleader");
 }
 
 /* Reads the members that any body may have, such as type, term and msg_id, from out->body into
@@ -476,10 +481,10 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
         if (json_name_matches(name, "term"))
             (void)read_term(header, value, &out->term);
         if (json_name_matches(name, "msg_id"))
-            (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
+            (void)json_parse_integer(value, 0, INT64_MAX, &out->msg_id);
         /* An id of 0 does not count as a reply. */
         if (json_name_matches(name, "in_reply_to"))
-            out->is_reply = json_integer(value, 1, INT64_MAX, &id);
+            out->is_reply = json_parse_integer(value, 1, INT64_MAX, &id);
 
         /* For --set leader-sends: the named leader, or else the original sender. */
         const uint8_t node =
@@ -498,8 +503,8 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
     return out->type[0] != '\0';
 }
 
-bool program_parse(const struct trace_header *header, const char *line, size_t length,
-                   struct parsed_line *out, struct text *error) {
+bool program_parse_line(const struct trace_header *header, const char *line, size_t length,
+                        struct parsed_line *out, struct text *error) {
     /* One character is enough to detect an error by the text's length. */
     struct text ignored = text_local(2);
     const char *dest = NULL, *body = NULL;
@@ -538,16 +543,16 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     }
 
     if (dest == NULL || body == NULL) {
-        text_addf(error, "has no %s: `%s`",
-                  dest == NULL ? "\"dest\", the name of a node or ringleader"
-                               : "\"body\", an object with a \"type\"",
-                  excerpt(line, length).at);
+        text_appendf(error, "has no %s: `%s`",
+                     dest == NULL ? "\"dest\", the name of a node or ringleader"
+                                  : "\"body\", an object with a \"type\"",
+                     excerpt(line, length).data);
         return false;
     }
 
     out->body = body;
     if (!parse_body(header, out)) {
-        text_addf(error, "the body %s has no \"type\"", excerpt(body, json_length(body)).at);
+        text_appendf(error, "the body %s has no \"type\"", excerpt(body, json_length(body)).data);
         return false;
     }
 
@@ -557,15 +562,15 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     }
 
     out->to = read_node(header, dest);
-    out->kind = out->to != NODE_NONE ? PARSED_MESSAGE : PARSED_UNKNOWN;
-    if (out->kind == PARSED_UNKNOWN)
+    out->kind = out->to != NODE_NONE ? PARSED_MESSAGE : PARSED_UNKNOWN_DEST;
+    if (out->kind == PARSED_UNKNOWN_DEST)
         describe_unknown_receiver(header, dest, error);
     return true;
 }
 
 /* ---- reported state ---- */
 
-struct reported_state reported_none(void) {
+struct reported_state reported_initial(void) {
     struct reported_state self;
     memset(&self, 0, sizeof self);
     self.term = TERM_NONE;
@@ -574,10 +579,10 @@ struct reported_state reported_none(void) {
 }
 
 struct reported_state reported_after_crash(const struct reported_state *self) {
-    struct reported_state survivor = reported_none();
+    struct reported_state survivor = reported_initial();
     survivor.has_role = self->has_role;
     survivor.term = self->term;
-    survivor.standing = self->standing;
+    survivor.voter_status = self->voter_status;
     survivor.view = self->view;
     return survivor;
 }
@@ -591,10 +596,10 @@ void reported_restart(struct reported_state *self) {
  * CHANGED_* bits.  A learner revived as a follower counts as a role change, although every
  * incarnation starts as a follower. */
 static unsigned update_voters(struct reported_state *self, const struct parsed_line *state) {
-    const enum voter_status standing =
-        voter_status_from_role((enum voter_status)self->standing, self->role);
-    const unsigned changes = standing != self->standing ? CHANGED_ROLE : 0;
-    self->standing = (uint8_t)standing;
+    const enum voter_status status =
+        voter_status_from_role((enum voter_status)self->voter_status, self->role);
+    const unsigned changes = status != self->voter_status ? CHANGED_ROLE : 0;
+    self->voter_status = (uint8_t)status;
     if ((state->fields & STATE_HAS_VOTERS) == 0 || voter_view_equal(state->view, self->view))
         return changes;
 

@@ -45,15 +45,16 @@ enum {
 };
 
 /* Usage statistics of a process. */
-struct usage {
-    uint64_t run; /* number of the last run that used it */
+struct process_usage {
+    uint64_t last_run; /* number of the last run that used it */
     int uses;
-    int64_t first_bytes, bytes; /* resident memory after the first use, and most recently */
+    int64_t first_resident_bytes,
+        resident_bytes; /* resident memory after the first use, and most recently */
 };
 
 struct used_process {
     struct process process;
-    struct usage usage;
+    struct process_usage usage;
 };
 
 /* A step is an input line with its response. */
@@ -87,7 +88,7 @@ struct process_pool {
 
 struct pool_node {
     bool is_recorded; /* is running, started without files, and all responses were complete */
-    struct usage usage;
+    struct process_usage usage;
     struct transcript transcript;
     struct step_kinds kinds;
 };
@@ -118,7 +119,7 @@ static void stop_reuse(struct process_pool *self, enum reuse_blocker blocker) {
 static bool pop_idle(struct process_pool *self, uint64_t run, struct used_process *out) {
     pthread_mutex_lock(&self->lock);
     int i = 0;
-    while (i < self->idle_count && self->idle[i].usage.run == run)
+    while (i < self->idle_count && self->idle[i].usage.last_run == run)
         i++;
 
     const bool is_found = i < self->idle_count;
@@ -133,33 +134,34 @@ static bool pop_idle(struct process_pool *self, uint64_t run, struct used_proces
 }
 
 static void count_use(struct used_process *used) {
-    struct usage *usage = &used->usage;
+    struct process_usage *usage = &used->usage;
     if (usage->uses++ % USES_PER_MEASUREMENT != 0)
         return;
 
     struct cpu_meter meter;
     cpu_meter_open_process(&meter, used->process.pid);
-    usage->bytes = meter.totals.resident_bytes;
+    usage->resident_bytes = meter.totals.resident_bytes;
     cpu_meter_close(&meter);
 
     if (usage->uses == 1)
-        usage->first_bytes = usage->bytes;
+        usage->first_resident_bytes = usage->resident_bytes;
 }
 
-static bool should_retire(const struct usage *usage) {
-    return usage->uses >= USES_MAX || usage->bytes > GROWTH_MAX * usage->first_bytes;
+static bool should_retire(const struct process_usage *usage) {
+    return usage->uses >= USES_MAX ||
+           usage->resident_bytes > GROWTH_MAX * usage->first_resident_bytes;
 }
 
 /* The caller holds the lock. */
 static bool has_capacity(const struct process_pool *self, int64_t bytes) {
     for (int i = 0; i < self->idle_count; i++)
-        bytes += self->idle[i].usage.bytes;
+        bytes += self->idle[i].usage.resident_bytes;
     return !self->has_stopped && self->idle_count < IDLE_MAX && bytes <= IDLE_BYTES_MAX;
 }
 
 static void empty_log(struct process *process) {
     struct text path = text_local(PATH_MAX);
-    process_log_path(process, &path);
+    process_append_log_path(process, &path);
     if (truncate(path.data, 0) == 0)
         process->log_offset = 0;
 }
@@ -170,7 +172,8 @@ static void put_idle(struct process_pool *self, struct used_process *used) {
     empty_log(&used->process);
 
     pthread_mutex_lock(&self->lock);
-    const bool is_reusable = !should_retire(&used->usage) && has_capacity(self, used->usage.bytes);
+    const bool is_reusable =
+        !should_retire(&used->usage) && has_capacity(self, used->usage.resident_bytes);
     if (is_reusable)
         self->idle[self->idle_count++] = *used;
     pthread_mutex_unlock(&self->lock);
@@ -257,7 +260,8 @@ static bool passes_probe(struct process_pool *self, struct process *process) {
 }
 
 static void audit(const struct pool_run *run, struct transcript *transcript) {
-    struct used_process fresh = { { .in = -1, .out = -1 }, { .run = run->number } };
+    struct used_process fresh = { { .stdin_fd = -1, .stdout_fd = -1 },
+                                  { .last_run = run->number } };
     struct err_info info;
     if (process_start(&fresh.process, run->host->launcher, run->host->command, &info) != ERR_NONE ||
         !reproduces(run->pool, &fresh.process, transcript, RESPONSE_INIT_TIMEOUT_NS))
@@ -292,7 +296,7 @@ void pool_close(struct process_pool *self) {
     free(self);
 }
 
-enum reuse_blocker pool_blocker(struct process_pool *self) {
+enum reuse_blocker pool_reuse_blocker(struct process_pool *self) {
     pthread_mutex_lock(&self->lock);
     const enum reuse_blocker blocker = self->blocker;
     pthread_mutex_unlock(&self->lock);
@@ -353,7 +357,7 @@ bool pool_acquire(struct pool_run *self, uint8_t node) {
     struct pool_node *entry = &self->node[node];
     struct process *process = &self->host->node[node].process;
     entry->is_recorded = !process_has_files(process);
-    entry->usage = (struct usage){ .uses = 0 };
+    entry->usage = (struct process_usage){ .uses = 0 };
     entry->kinds.count = 0;
 
     struct used_process used;
@@ -387,7 +391,7 @@ void pool_record_response(struct pool_run *self, uint8_t node, const struct resp
 
     const struct host_node *program = &self->host->node[node];
     struct step_kind kind = { .role = role_by_name(program->reported.role),
-                              .has_effects = response->count > 1 };
+                              .has_effects = response->line_count > 1 };
     text_copy(kind.type, sizeof kind.type, program->request_type);
     (void)intern_kind(&entry->kinds, &kind);
     transcript_add_response(&entry->transcript, response);
@@ -409,9 +413,9 @@ static void return_to_pool(struct pool_run *self, struct pool_node *entry,
     else if (is_novel)
         audit(self, &entry->transcript);
 
-    entry->usage.run = self->number;
+    entry->usage.last_run = self->number;
     put_idle(self->pool, &(struct used_process){ *process, entry->usage });
-    *process = (struct process){ .in = -1, .out = -1 };
+    *process = (struct process){ .stdin_fd = -1, .stdout_fd = -1 };
 }
 
 void pool_release(struct pool_run *self, uint8_t node) {

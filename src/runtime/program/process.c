@@ -34,8 +34,9 @@ extern char **environ;
 
 enum {
     READ_BYTES = 16 * 1024,
-    TAIL_BYTES = 4096,       /* of stderr, searched for the last line */
-    TRACE_BYTES = 256 << 10, /* searched for an error line, which a long stack trace may follow */
+    TAIL_BYTES = 4096, /* of stderr, searched for the last line */
+    ERROR_SEARCH_BYTES =
+        256 << 10, /* searched for an error line, which a long stack trace may follow */
     LOG_BYTES_MAX = 64 << 20,
 };
 
@@ -44,7 +45,7 @@ int process_shell_status(int status) {
 }
 
 int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
-                        const char *log, short group) {
+                        const char *log, short spawn_flags) {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t attributes;
     sigset_t blocked, restored;
@@ -58,7 +59,7 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
     sigaddset(&restored, SIGXFSZ);
     (void)posix_spawnattr_init(&attributes);
     posix_spawnattr_setflags(&attributes,
-                             (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
+                             (short)(spawn_flags | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
     posix_spawnattr_setsigmask(&attributes, &blocked);
     posix_spawnattr_setsigdefault(&attributes, &restored);
 
@@ -91,10 +92,10 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
 
 bool process_inspect(long pid, struct process_info *out) {
     /* fields of /proc/PID/stat, counted after the name */
-    enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
+    enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, START_TIME = 19 };
     char path[64], line[400];
     snprintf(path, sizeof path, "/proc/%ld/stat", pid);
-    /* process_next() passes 0 for the entries of /proc that are not processes. */
+    /* process_next_info() passes 0 for the entries of /proc that are not processes. */
     if (pid <= 0 || !sys_read_file(path, line, sizeof line))
         return false;
 
@@ -104,10 +105,10 @@ bool process_inspect(long pid, struct process_info *out) {
 
     const char *name = line + strcspn(line, "(") + 1;
     /* The state follows the name: R runs or is ready to, D waits for a disk. */
-    *out = (struct process_info){ .pid = (pid_t)pid, .is_runnable = at[2] == 'R' || at[2] == 'D' };
+    *out = (struct process_info){ .pid = (pid_t)pid, .is_active = at[2] == 'R' || at[2] == 'D' };
     snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
 
-    for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
+    for (int i = 0; i <= START_TIME && (at = strchr(at, ' ')) != NULL; i++) {
         const unsigned long value = strtoul(++at, NULL, 10);
         if (i == PARENT)
             out->parent = (pid_t)value;
@@ -117,14 +118,14 @@ bool process_inspect(long pid, struct process_info *out) {
          * for. */
         if (i >= FIRST_TIME && i <= LAST_TIME)
             out->cpu_ticks += value;
-        if (i == BEGIN)
+        if (i == START_TIME)
             out->start_ticks = value;
     }
 
     return true;
 }
 
-bool process_next(DIR *proc, struct process_info *out) {
+bool process_next_info(DIR *proc, struct process_info *out) {
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
         if (process_inspect(strtol(entry->d_name, NULL, 10), out))
             return true;
@@ -134,60 +135,61 @@ bool process_next(DIR *proc, struct process_info *out) {
 
 bool process_is_busy(const struct process *self, int64_t *cpu_ns) {
     struct process_info info;
-    bool is_runnable = false;
+    bool is_active = false;
     DIR *proc = opendir("/proc");
     if (proc == NULL)
         return false;
 
     *cpu_ns = 0;
-    while (process_next(proc, &info)) {
+    while (process_next_info(proc, &info)) {
         if (info.group != self->pid)
             continue;
-        is_runnable |= info.is_runnable;
+        is_active |= info.is_active;
         *cpu_ns += (int64_t)info.cpu_ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
     }
 
     closedir(proc);
-    return is_runnable;
+    return is_active;
 }
 
 /* ---- files ---- */
 
 struct path {
-    char at[300];
+    char data[300];
 };
 
 /* Returns the path of the process's directory (with the suffix "") or of its log (with ".log"). */
 static struct path path_of(const struct process *self, const char *suffix) {
     struct path path;
-    snprintf(path.at, sizeof path.at, "%s/%u%s", self->launcher->dir, self->dir, suffix);
+    snprintf(path.data, sizeof path.data, "%s/%u%s", self->launcher->dir, self->node_dir_id,
+             suffix);
     return path;
 }
 
-void process_log_path(const struct process *self, struct text *path) {
-    text_addf(path, "%s", path_of(self, ".log").at);
+void process_append_log_path(const struct process *self, struct text *path) {
+    text_appendf(path, "%s", path_of(self, ".log").data);
 }
 
 /* Returns the size of the log in bytes, or 0 if there is none. */
 static int64_t log_size(const struct process *self) {
     struct stat log;
-    return stat(path_of(self, ".log").at, &log) == 0 ? log.st_size : 0;
+    return stat(path_of(self, ".log").data, &log) == 0 ? log.st_size : 0;
 }
 
 bool process_set_persistent_log(struct process *self, struct launcher *launcher, const char *path) {
     REQUIRE(self->launcher == NULL);
     *self = (struct process){ .launcher = launcher,
-                              .dir = ++launcher->dir_count,
-                              .in = -1,
-                              .out = -1,
+                              .node_dir_id = ++launcher->dir_count,
+                              .stdin_fd = -1,
+                              .stdout_fd = -1,
                               .has_persistent_log = true };
-    return symlink(path, path_of(self, ".log").at) == 0;
+    return symlink(path, path_of(self, ".log").data) == 0;
 }
 
 bool process_trim_log(struct process *self) {
     if (self->launcher == NULL || self->has_persistent_log || log_size(self) <= LOG_BYTES_MAX)
         return false;
-    if (truncate(path_of(self, ".log").at, 0) != 0)
+    if (truncate(path_of(self, ".log").data, 0) != 0)
         return false;
 
     self->log_offset = 0; /* the log is opened with O_APPEND */
@@ -195,7 +197,7 @@ bool process_trim_log(struct process *self) {
 }
 
 bool process_has_files(const struct process *self) {
-    DIR *dir = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
+    DIR *dir = self->launcher != NULL ? opendir(path_of(self, "").data) : NULL;
     int entries = 0;
     if (dir == NULL)
         return false;
@@ -220,22 +222,23 @@ enum { WALK_FLAGS = FTW_PHYS | FTW_MOUNT, WALK_DIRS = 16 };
 
 /* nftw() callback: restores the owner's permissions on a directory, and descends into one that
  * nftw() could not read. */
-static int unlock_dir(const char *path, const struct stat *status, int type, struct FTW *walk) {
+static int restore_dir_permissions(const char *path, const struct stat *status, int type,
+                                   struct FTW *walk) {
     (void)walk;
     if ((type != FTW_D && type != FTW_DNR) || (status->st_mode & S_IRWXU) == S_IRWXU)
         return 0;
 
     if (chmod(path, S_IRWXU) == 0 && type == FTW_DNR)
-        (void)nftw(path, unlock_dir, WALK_DIRS, WALK_FLAGS);
+        (void)nftw(path, restore_dir_permissions, WALK_DIRS, WALK_FLAGS);
     return 0;
 }
 
-void process_remove_dir(const struct process *self) {
+void process_remove_node_dir(const struct process *self) {
     if (self->launcher == NULL)
         return;
 
-    (void)nftw(path_of(self, "").at, unlock_dir, WALK_DIRS, WALK_FLAGS);
-    (void)nftw(path_of(self, "").at, remove_file, WALK_DIRS, WALK_FLAGS | FTW_DEPTH);
+    (void)nftw(path_of(self, "").data, restore_dir_permissions, WALK_DIRS, WALK_FLAGS);
+    (void)nftw(path_of(self, "").data, remove_file, WALK_DIRS, WALK_FLAGS | FTW_DEPTH);
 }
 
 /* ---- start and end ------------------------------------------------------------------ */
@@ -243,7 +246,7 @@ void process_remove_dir(const struct process *self) {
 /* Notifies the guard that the process group was created ('+') or is gone ('-'). */
 static void notify_guard(const struct process *self, char change) {
     const struct short_text line = short_format("%c %ld\n", change, (long)self->pid);
-    (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
+    (void)!write(self->launcher->guard_pipe, line.data, strlen(line.data));
 }
 
 /* Makes the process's directory, and runs the command in a shell with `in` and `out` as its stdin
@@ -253,15 +256,15 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     char line[4096], node_dir[sizeof dir + sizeof "NODE_DIR="];
     char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
     text_copy(line, sizeof line, command);
-    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.at);
-    if (mkdir(dir.at, 0700) != 0 && errno != EEXIST)
+    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.data);
+    if (mkdir(dir.data, 0700) != 0 && errno != EEXIST)
         return errno;
 
     /* The inherited environment, then self->variables, which override it in the shell. */
     size_t count = 0, extra = 0;
     while (environ[count] != NULL)
         count++;
-    for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1)
+    for (char *at = self->extra_env; at != NULL && *at != '\0'; at += strlen(at) + 1)
         extra++;
 
     /* The two more are for NODE_DIR and the final NULL. */
@@ -270,13 +273,13 @@ static int spawn_program(struct process *self, const char *command, int in, int 
         return ENOMEM;
 
     memcpy(environment, environ, count * sizeof *environment);
-    for (char *at = self->variables; extra > 0; extra--, at += strlen(at) + 1)
+    for (char *at = self->extra_env; extra > 0; extra--, at += strlen(at) + 1)
         environment[count++] = at;
     environment[count] = node_dir;
 
     /* A new session detaches it from the terminal; either way it leads a new group. */
     const int error =
-        process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
+        process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").data,
                             self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
     free(environment);
     return error;
@@ -288,8 +291,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     REQUIRE(self->pid == 0);
 
     self->launcher = launcher;
-    if (self->dir == 0)
-        self->dir = ++launcher->dir_count;
+    if (self->node_dir_id == 0)
+        self->node_dir_id = ++launcher->dir_count;
     self->input.begin = 0;
     self->input.end = 0;
     self->output.begin = 0;
@@ -301,12 +304,13 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
 
     /* A socket as stdin lets the process pass back a descriptor.  On failure, both calls set errno
      * and leave -1 in both ends. */
-    const bool piped = (self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
+    const bool piped =
+        (self->stdin_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
     const int error = piped ? spawn_program(self, command, in[0], out[1]) : errno;
     sys_close(&in[0]);
     sys_close(&out[1]);
-    self->in = in[1];
-    self->out = out[0];
+    self->stdin_fd = in[1];
+    self->stdout_fd = out[0];
 
     if (error == 0) {
         notify_guard(self, '+');
@@ -330,8 +334,8 @@ void process_set_stopped(struct process *self, bool is_stopped) {
 void process_close_pipes(struct process *self) {
     if (self->launcher == NULL)
         return; /* zeroed: 0 is not our pipe */
-    sys_close(&self->in);
-    sys_close(&self->out);
+    sys_close(&self->stdin_fd);
+    sys_close(&self->stdout_fd);
 }
 
 pid_t process_wait(pid_t pid, int *status, int64_t timeout_ns) {
@@ -350,8 +354,8 @@ pid_t process_wait(pid_t pid, int *status, int64_t timeout_ns) {
 /* Kills the process group, waits for its leader, and stores the leader's exit status. */
 static void kill_group(struct process *self) {
     (void)kill(-self->pid, SIGKILL); /* before the wait, while the pid cannot be reused */
-    if (process_wait(self->pid, &self->status, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) == 0)
-        self->status = SIGKILL; /* as if it had died; launcher_close() reaps or reports it */
+    if (process_wait(self->pid, &self->wait_status, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) == 0)
+        self->wait_status = SIGKILL; /* as if it had died; launcher_close() reaps or reports it */
     notify_guard(self, '-');
     self->pid = 0;
 }
@@ -378,7 +382,7 @@ void process_shut_down(struct process *self, int64_t timeout_ns) {
         return;
 
     process_set_stopped(self, false);
-    sys_close(&self->in);
+    sys_close(&self->stdin_fd);
     for (process_reap(self); self->pid != 0 && sys_real_ns() < until_ns; process_reap(self))
         (void)sys_poll(NULL, 0, 2 * NS_PER_MS);
     process_kill(self);
@@ -390,20 +394,20 @@ void process_close(struct process *self) {
     process_kill(self);
     free(self->input.data);
     free(self->output.data);
-    *self = (struct process){ .in = -1, .out = -1 };
+    *self = (struct process){ .stdin_fd = -1, .stdout_fd = -1 };
 }
 
 /* ---- lines -------------------------------------------------------------------------- */
 
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *input = &self->input;
-    if (self->in < 0)
+    if (self->stdin_fd < 0)
         return true; /* it closed its stdin, so discard the line */
     if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES)
         return false;
 
     if (!buffer_add_line(input, line, length)) {
-        self->no_memory = true;
+        self->is_out_of_memory = true;
         return false;
     }
 
@@ -413,15 +417,16 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
 
 bool process_flush(struct process *self) {
     struct buffer *input = &self->input;
-    while (self->in >= 0 && input->begin < input->end) {
-        const ssize_t written = write(self->in, input->data + input->begin, buffer_bytes(input));
+    while (self->stdin_fd >= 0 && input->begin < input->end) {
+        const ssize_t written =
+            write(self->stdin_fd, input->data + input->begin, buffer_bytes(input));
         if (written > 0) {
             input->begin += (size_t)written;
             self->written_bytes += (uint64_t)written;
         } else if (errno == EAGAIN) {
             return false;
         } else if (errno != EINTR) {
-            sys_close(&self->in);
+            sys_close(&self->stdin_fd);
         }
     }
 
@@ -478,24 +483,24 @@ enum process_read_result process_read_line(struct process *self, const char **li
             return PROCESS_LINE_TOO_LONG;
         }
 
-        if (self->out < 0)
+        if (self->stdout_fd < 0)
             break;
         if (!buffer_reserve(output, READ_BYTES)) {
-            self->no_memory = true;
+            self->is_out_of_memory = true;
             break;
         }
 
-        const ssize_t count = read(self->out, output->data + output->end, READ_BYTES);
+        const ssize_t count = read(self->stdout_fd, output->data + output->end, READ_BYTES);
         if (count > 0)
             output->end += (size_t)count;
         else if (count < 0 && errno == EAGAIN)
             break;
         else if (count == 0 || errno != EINTR)
-            sys_close(&self->out);
+            sys_close(&self->stdout_fd);
     }
 
     /* It has ended even if a process that left its group still holds its stdout. */
-    if (self->out < 0)
+    if (self->stdout_fd < 0)
         process_reap(self);
     return self->pid == 0 ? PROCESS_EXITED : PROCESS_NO_DATA;
 }
@@ -504,7 +509,7 @@ enum process_read_result process_read_line(struct process *self, const char **li
 
 /* Reads at most TAIL_BYTES of the log, and returns how many bytes it got. */
 static size_t read_log(const struct process *self, int64_t from_byte, char out[TAIL_BYTES]) {
-    const int fd = open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC);
+    const int fd = open(path_of(self, ".log").data, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return 0;
 
@@ -513,7 +518,7 @@ static size_t read_log(const struct process *self, int64_t from_byte, char out[T
     return length > 0 ? (size_t)length : 0;
 }
 
-void process_last_stderr(const struct process *self, struct text *out) {
+void process_append_last_stderr_line(const struct process *self, struct text *out) {
     if (self->launcher == NULL)
         return;
 
@@ -524,17 +529,17 @@ void process_last_stderr(const struct process *self, struct text *out) {
 
     const char *newline = memrchr(tail, '\n', end);
     const char *line = newline != NULL ? newline + 1 : tail;
-    text_add_n(out, line, strnlen(line, (size_t)(tail + end - line)));
+    text_append_n(out, line, strnlen(line, (size_t)(tail + end - line)));
 }
 
-void process_stderr_tail(const struct process *self, struct text *out) {
+void process_append_error_line(const struct process *self, struct text *out) {
     if (self->launcher == NULL)
         return;
 
     struct stderr_tail tail = { .messages_since_error = 0 };
     const int64_t size = log_size(self);
     bool is_within_line = false;
-    for (int64_t at = time_max(size - TRACE_BYTES, self->log_offset); at < size;) {
+    for (int64_t at = time_max(size - ERROR_SEARCH_BYTES, self->log_offset); at < size;) {
         char part[TAIL_BYTES];
         size_t length = read_log(self, at, part);
         if (length == 0)
@@ -556,21 +561,21 @@ void process_stderr_tail(const struct process *self, struct text *out) {
 void process_describe_exit(const struct process *self, struct text *out) {
     enum { REASON_BYTES = 180 }; /* fits into an event, with the preceding text */
     struct text reason = text_local(REASON_BYTES);
-    const int status = WEXITSTATUS(self->status);
+    const int status = WEXITSTATUS(self->wait_status);
     /* The ordinary signals have numbers below 32; a higher status is the program's own. */
-    const bool by_shell =
-        WIFEXITED(self->status) && status > SHELL_SIGNAL_BASE && status < SHELL_SIGNAL_BASE + 32;
-    const int number = by_shell ? status - SHELL_SIGNAL_BASE : WTERMSIG(self->status);
-    process_stderr_tail(self, &reason);
+    const bool by_shell = WIFEXITED(self->wait_status) && status > SHELL_SIGNAL_BASE &&
+                          status < SHELL_SIGNAL_BASE + 32;
+    const int number = by_shell ? status - SHELL_SIGNAL_BASE : WTERMSIG(self->wait_status);
+    process_append_error_line(self, &reason);
 
-    if (WIFSIGNALED(self->status) || by_shell) {
-        text_addf(out, "signal %d (%s)", number, strsignal(number));
+    if (WIFSIGNALED(self->wait_status) || by_shell) {
+        text_appendf(out, "signal %d (%s)", number, strsignal(number));
         if (text_equal(reason.data, strsignal(number)))
             return; /* the shell's message would be redundant */
     } else {
-        text_addf(out, "status %d", status);
+        text_appendf(out, "status %d", status);
     }
 
     if (reason.length > 0)
-        text_addf(out, "; its last output: %s", reason.data);
+        text_appendf(out, "; its last output: %s", reason.data);
 }

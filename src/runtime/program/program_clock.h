@@ -10,8 +10,8 @@
 struct program_clock {
     const struct process *process; /* borrowed; NULL: not open */
     struct cpu_meter meter;
-    int64_t start_ns, read_ns; /* real time of the start, and of the last reading */
-    int64_t used_ns;           /* the program's CPU time at the last reading */
+    int64_t start_ns, last_read_ns; /* real time of the start, and of the last reading */
+    int64_t last_cpu_ns;            /* the program's CPU time at the last reading */
     /* Totals since the start. */
     int64_t ran_ns;      /* running on a CPU */
     int64_t waited_ns;   /* waiting for a CPU, according to the kernel's accounting */

@@ -31,19 +31,19 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
 #define STDIN_TIMEOUT_NS (5 * NS_PER_S) /* the same as that of Maelstrom's clients */
 #define EXIT_TIMEOUT_NS NS_PER_S        /* after stdin is closed */
-#define TICK_NS (100 * NS_PER_MS)       /* well below PACER_GAP_NS */
+#define TICK_NS (100 * NS_PER_MS)       /* well below CLUSTER_CLOCK_GAP_NS */
 #define SILENCE_CHECK_NS (500 * NS_PER_MS)
 #define REFILL_NS (10 * NS_PER_MS)
 #define FIRST_WAKE_NS (200 * NS_PER_MS) /* time after init_ok in which to request a first wake */
 #define SPEED_NOTE_NS (2 * NS_PER_S)    /* delay before noting that the speed has no effect */
 
 enum {
-    CREDIT = 64,           /* lines per REFILL_NS */
+    LINE_CREDIT = 64,      /* lines per REFILL_NS */
     FLOOD_REFILLS = 100,   /* refills with exhausted credit that count as a flood */
     QUEUE_LAG_MAX = 16384, /* no credit is granted while more events are queued */
     LONG_CHUNKS_MAX = RESPONSE_BYTES_MAX / PROGRAM_LINE_BYTES,
@@ -56,13 +56,13 @@ struct realtime_node {
     int64_t deadline_ns;         /* for that response */
     enum response_status status; /* unless RESPONSE_COMPLETE, the program has failed */
     struct silence silence;
-    uint64_t consumed;           /* bytes read from stdin, as of the last check */
+    uint64_t consumed_bytes;     /* bytes read from stdin, as of the last check */
     struct response early_lines; /* lines written before cluster time started */
-    size_t early_at;             /* offset of the next early line */
-    int lines;                   /* in the pending response */
+    size_t early_offset;         /* offset of the next early line */
+    int response_line_count;     /* in the pending response */
     int long_chunks;             /* of the current overlong line */
     int credit;
-    int flooded; /* refills with exhausted credit, minus the others */
+    int flood_level; /* refills with exhausted credit, minus the others */
 };
 
 struct realtime {
@@ -94,7 +94,7 @@ static bool has_own_clock(const struct realtime *self, uint8_t id, int64_t now_n
 }
 
 /* Returns the nodes in `among` that have their own clock. */
-static struct node_set own_clocks(struct network *network, struct node_set among) {
+static struct node_set nodes_with_own_clock(struct network *network, struct node_set among) {
     for (uint8_t id = 0; id < network->config.nodes; id++) {
         if (!has_own_clock(realtime_of(network), id, sys_now_ns()))
             among = set_without(among, id);
@@ -106,7 +106,7 @@ static struct node_set own_clocks(struct network *network, struct node_set among
  * while the cluster is paused. */
 static void update_stopped(struct network *network) {
     struct realtime *self = realtime_of(network);
-    const bool paused = self->base.has_started && self->base.pacer.paused;
+    const bool paused = self->base.has_started && self->base.clock.paused;
     for (uint8_t id = 0; id < network->config.nodes; id++) {
         process_set_stopped(&self->host.node[id].process,
                             network->node[id].paused ||
@@ -137,7 +137,7 @@ static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
         node->deadline_ns = now_ns + RESPONSE_INIT_TIMEOUT_NS;
     /* The deadline was set RESPONSE_INIT_TIMEOUT_NS ahead, so this tests that RESPONSE_TIMEOUT_NS
      * have passed without a line. */
-    if (!self->started && node->early_lines.count == 0 &&
+    if (!self->started && node->early_lines.line_count == 0 &&
         node->deadline_ns - now_ns <= RESPONSE_INIT_TIMEOUT_NS - RESPONSE_TIMEOUT_NS)
         response_notify_slow_init(self->host.launcher);
     if (now_ns >= node->deadline_ns)
@@ -150,20 +150,20 @@ static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
 static void check_silence(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
-    const uint64_t before = node->consumed;
+    const uint64_t before = node->consumed_bytes;
     int unread = 0;
     /* FIONREAD gives the number of unread bytes in the pipe. */
-    if (program->process.in < 0 || ioctl(program->process.in, FIONREAD, &unread) != 0)
+    if (program->process.stdin_fd < 0 || ioctl(program->process.stdin_fd, FIONREAD, &unread) != 0)
         unread = 0;
 
-    node->consumed = program->process.written_bytes - (uint64_t)unread;
+    node->consumed_bytes = program->process.written_bytes - (uint64_t)unread;
     /* A `state` is required if the program requests wakes or has closed its stdout.  Any other
      * program is overdue only if it has pending input and has read none since the last check. */
-    const bool is_overdue = program->uses_wake || program->process.out < 0
+    const bool is_overdue = program->uses_wake || program->process.stdout_fd < 0
                                 ? program->is_response_due
-                                : unread > 0 && node->consumed == before;
+                                : unread > 0 && node->consumed_bytes == before;
 
-    struct pollfd fd = { .fd = program->process.out, .events = POLLIN };
+    struct pollfd fd = { .fd = program->process.stdout_fd, .events = POLLIN };
     (void)sys_poll(&fd, 1, 0); /* there may be unread output */
     if (!is_overdue || !node->ready || has_failed(node) || program->process.is_stopped ||
         !may_read(self, id) || (fd.revents & POLLIN) != 0) {
@@ -182,8 +182,9 @@ static bool check_failed_start(struct realtime *self, uint8_t id) {
     const struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
     struct cluster *base = &self->base;
-    if (base->network->node[id].incarnations > 1 || program->has_reported ||
-        program->pending_responses > 1 || program->lines > (uint32_t)node->early_lines.count)
+    if (base->network->node[id].incarnations > 1 || program->has_reported_state ||
+        program->pending_responses > 1 ||
+        program->output_line_count > (uint32_t)node->early_lines.line_count)
         return false;
 
     const enum response_status end = program->process.pid == 0 ? RESPONSE_EXITED : node->status;
@@ -191,7 +192,7 @@ static bool check_failed_start(struct realtime *self, uint8_t id) {
         base->failure = startup_check_response(&self->host.header, &program->process,
                                                &node->early_lines, end, &base->failure_info);
 
-    base->broken |= base->failure != ERR_NONE;
+    base->has_failed |= base->failure != ERR_NONE;
     return base->failure != ERR_NONE;
 }
 
@@ -208,11 +209,11 @@ static void end_incarnation(struct realtime *self, uint8_t id) {
     }
 
     if (end == RESPONSE_NO_INIT_OK || end == RESPONSE_TIMED_OUT || end == RESPONSE_STDIN_UNREAD)
-        host_set_missed_timeout(host, timeout_ns * self->base.pacer.permille / NS_PER_MS);
+        host_set_missed_timeout(host, timeout_ns * self->base.clock.speed_permille / NS_PER_MS);
 
     /* After an allocation failure, the response may have been lost by the host. */
-    if (end != RESPONSE_COMPLETE && !host->no_memory)
-        host_report_response(host, id, end, timeout_ns);
+    if (end != RESPONSE_COMPLETE && !host->is_out_of_memory)
+        host_report_response_error(host, id, end, timeout_ns);
     host_set_missed_timeout(host, 0);
     host_kill(host, id);
 }
@@ -223,7 +224,7 @@ static void end_incarnation(struct realtime *self, uint8_t id) {
  * pipe. */
 static void read_early(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
-    for (int i = 0; i < CREDIT && !node->ready && !has_failed(node); i++) {
+    for (int i = 0; i < LINE_CREDIT && !node->ready && !has_failed(node); i++) {
         struct parsed_line parsed;
         const char *line;
         size_t length;
@@ -240,13 +241,13 @@ static void read_early(struct realtime *self, uint8_t id) {
                 node->status = RESPONSE_TOO_LONG;
             break;
         case PROCESS_LINE:
-            /* Errors are reported when read_one() handles the line. */
-            (void)program_parse(&self->host.header, line, length, &parsed, NULL);
-            node->ready = parsed.kind == PARSED_READY;
+            /* Errors are reported when read_next_line() handles the line. */
+            (void)program_parse_line(&self->host.header, line, length, &parsed, NULL);
+            node->ready = parsed.kind == PARSED_INIT_OK;
             const enum response_status end = response_add_line(&node->early_lines, line, length);
             if (end == RESPONSE_TOO_LONG)
                 node->status = end;
-            self->host.no_memory |= end == RESPONSE_NO_MEMORY;
+            self->host.is_out_of_memory |= end == RESPONSE_NO_MEMORY;
             break;
         }
     }
@@ -263,7 +264,7 @@ static bool all_ready(const struct realtime *self) {
 
 /* Handles a node's next line (early lines first), or the exit of its program.  Returns false if
  * there is nothing to handle. */
-static bool read_one(struct realtime *self, uint8_t id) {
+static bool read_next_line(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     struct host_node *program = &self->host.node[id];
     enum process_read_result result = PROCESS_LINE;
@@ -272,7 +273,7 @@ static bool read_one(struct realtime *self, uint8_t id) {
     if (!may_read(self, id))
         return false;
     /* A program that has failed is treated as ended, once its early lines are handled. */
-    if (!response_next_line(&node->early_lines, &node->early_at, &line, &length))
+    if (!response_next_line(&node->early_lines, &node->early_offset, &line, &length))
         result = has_failed(node) ? PROCESS_EXITED
                                   : process_read_line(&program->process, &line, &length);
 
@@ -287,7 +288,7 @@ static bool read_one(struct realtime *self, uint8_t id) {
     case PROCESS_LINE_TOO_LONG:
         /* A chunk is as much work as many lines. */
         node->credit = 0;
-        host_report_response(&self->host, id, RESPONSE_LINE_DROPPED, 0);
+        host_report_response_error(&self->host, id, RESPONSE_LINE_DROPPED, 0);
         /* The flag is set until the overlong line ends. */
         node->long_chunks = program->process.is_skipping_line ? node->long_chunks + 1 : 0;
         if (node->long_chunks == LONG_CHUNKS_MAX)
@@ -300,16 +301,17 @@ static bool read_one(struct realtime *self, uint8_t id) {
          * so use the current time. */
         if (!program->uses_wake)
             program->request_local_us = network_local_us(self->base.network, id);
-        if (host_handle_line(&self->host, id, line, length) == PARSED_READY && !node->ready) {
+        if (host_handle_line(&self->host, id, line, length) == PARSED_INIT_OK && !node->ready) {
             node->ready = true;
             node->ready_ns = sys_now_ns();
         }
         /* Only programs that request wakes must terminate their responses, so only their lines are
          * counted. */
-        node->lines = program->is_response_due && program->uses_wake ? node->lines + 1 : 0;
-        if (node->lines > PROGRAM_LINES_MAX)
+        node->response_line_count =
+            program->is_response_due && program->uses_wake ? node->response_line_count + 1 : 0;
+        if (node->response_line_count > PROGRAM_LINES_MAX)
             node->status = RESPONSE_TOO_LONG;
-        if (program->dies_mid_response)
+        if (program->crashes_mid_response)
             end_incarnation(self, id);
         break;
     }
@@ -318,27 +320,27 @@ static bool read_one(struct realtime *self, uint8_t id) {
 }
 
 /* Reads lines round-robin until no node has both a line and credit. */
-static void read_all(struct realtime *self) {
+static void read_available_lines(struct realtime *self) {
     for (bool any = true; any;) {
         any = false;
         for (uint8_t id = 0; id < self->host.header.elect.nodes; id++)
-            any |= read_one(self, id);
+            any |= read_next_line(self, id);
     }
 }
 
 /* Renews a node's credit, and reports a program that repeatedly exhausts it.  Also reaps the
  * process and trims its log. */
-static void refill(struct realtime *self, uint8_t id) {
+static void refill_credit(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     process_reap(&self->host.node[id].process);
     process_trim_log(&self->host.node[id].process);
     if (node->credit == 0)
-        node->flooded++;
-    else if (node->flooded > 0)
-        node->flooded--;
+        node->flood_level++;
+    else if (node->flood_level > 0)
+        node->flood_level--;
 
-    node->credit = CREDIT;
-    if (node->flooded >= FLOOD_REFILLS && network_is_running(self->base.network, id))
+    node->credit = LINE_CREDIT;
+    if (node->flood_level >= FLOOD_REFILLS && network_is_running(self->base.network, id))
         host_report_protocol_error(&self->host, id, PROTOCOL_ERROR_FLOOD,
                                    " writes without a pause: its output is throttled");
 }
@@ -346,10 +348,10 @@ static void refill(struct realtime *self, uint8_t id) {
 /* Registers the pipes to poll.  Returns the real time in nanoseconds until the next timer or
  * message is due, at most TICK_NS. */
 static int64_t plan_wait(struct realtime *self, struct task *task) {
-    const struct pacer *pacer = &self->base.pacer;
-    const int64_t next_us = time_min(sim_next_us(&self->host.sim), pacer->limit_us);
+    const struct cluster_clock *clock = &self->base.clock;
+    const int64_t next_us = time_min(sim_next_us(&self->host.sim), clock->pause_at_us);
     /* The result is -1 if cluster time will not get there by itself, as in a pause. */
-    int64_t wait_ns = pacer_wait_ns(pacer, next_us, pacer->read_ns);
+    int64_t wait_ns = cluster_clock_wait_ns(clock, next_us, clock->last_read_ns);
     if (self->base.has_started && next_us <= self->base.network->now_us)
         wait_ns = 0;
     if (wait_ns < 0 || wait_ns > TICK_NS)
@@ -358,14 +360,14 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
     for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
         struct process *process = &self->host.node[id].process;
         if (self->started ? may_read(self, id) : !self->node[id].ready)
-            task_watch(task, process->out, POLLIN);
+            task_watch(task, process->stdout_fd, POLLIN);
         if (!process_flush(process))
-            task_watch(task, process->in, POLLOUT);
+            task_watch(task, process->stdin_fd, POLLOUT);
         /* Its pipe is not watched without credit, so come back for the refill. */
-        if (self->node[id].credit == 0 && !pacer->paused)
+        if (self->node[id].credit == 0 && !clock->paused)
             wait_ns = time_min(wait_ns, REFILL_NS);
 
-        self->base.broken |= process->no_memory || self->host.no_memory;
+        self->base.has_failed |= process->is_out_of_memory || self->host.is_out_of_memory;
     }
 
     return wait_ns;
@@ -376,10 +378,10 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
 static int64_t housekeeping_step(struct task *task) {
     struct realtime *self = (struct realtime *)task->cluster;
     struct cluster *base = &self->base;
-    const int64_t now_ns = base->pacer.read_ns;
+    const int64_t now_ns = base->clock.last_read_ns;
     /* There is no new credit during a pause, or while the reader of the cluster's events lags. */
     const bool refills = now_ns - self->refilled_ns >= REFILL_NS &&
-                         !(base->has_started && base->pacer.paused) &&
+                         !(base->has_started && base->clock.paused) &&
                          buffer_bytes(&base->queue) <= QUEUE_LAG_MAX * sizeof(struct event);
     const bool checks = self->started && now_ns - self->checked_ns >= SILENCE_CHECK_NS;
     struct node_set own_clock_nodes = SET_EMPTY;
@@ -390,7 +392,7 @@ static int64_t housekeeping_step(struct task *task) {
 
     for (uint8_t id = 0; id < base->network->config.nodes; id++) {
         if (refills)
-            refill(self, id);
+            refill_credit(self, id);
         if (!self->started)
             read_early(self, id);
 
@@ -408,12 +410,12 @@ static int64_t housekeeping_step(struct task *task) {
         continue;
     /* Before the start, wake the cluster's owner, which then calls begin(). */
     if (self->started)
-        read_all(self);
+        read_available_lines(self);
     else if (all_ready(self))
         cluster_wake_owner(base);
 
     /* The user has changed the speed, which programs with their own clocks do not notice. */
-    if (base->has_started && base->pacer.permille != 1000 && !self->speed_noted) {
+    if (base->has_started && base->clock.speed_permille != 1000 && !self->speed_noted) {
         /* The note goes into the trace once, and not for an empty set. */
         self->speed_noted = !set_is_empty(own_clock_nodes);
         cluster_note_own_clocks(base, "speed", own_clock_nodes);
@@ -455,7 +457,7 @@ static bool begin(struct network *network) {
     }
 
     if (self->started)
-        read_all(self);
+        read_available_lines(self);
     cluster_end_step(&self->base);
     return self->started;
 }
@@ -479,9 +481,10 @@ static void kill_nodes(struct realtime *self, struct node_set nodes) {
             (void)kill(-process->pid, SIGKILL);
         killed[id] = *process;
         /* The next incarnation uses the same directory, and so the same files. */
-        *process = (struct process){
-            .launcher = killed[id].launcher, .dir = killed[id].dir, .in = -1, .out = -1
-        };
+        *process = (struct process){ .launcher = killed[id].launcher,
+                                     .node_dir_id = killed[id].node_dir_id,
+                                     .stdin_fd = -1,
+                                     .stdout_fd = -1 };
     }
 
     cluster_end_step(&self->base);
@@ -517,7 +520,8 @@ static void revive(struct realtime *self, uint8_t id) {
     cluster_end_step(&self->base);
 }
 
-/* Executes a command that kills or revives nodes.  A mid-response kill is left to read_one(). */
+/* Executes a command that kills or revives nodes.  A mid-response kill is left to read_next_line().
+ */
 static void kill_or_revive(struct network *network, const struct command *command) {
     if (command_kills(command->kind) && !command->mid_response)
         kill_nodes(realtime_of(network), command->nodes);
@@ -540,15 +544,15 @@ enum err realtime_open(const struct trace_header *header, const char *command,
     struct realtime *self = calloc(1, sizeof *self);
     *out = NULL;
     if (self == NULL)
-        return cluster_no_memory(info);
+        return cluster_out_of_memory_error(info);
 
     host_init(&self->host, header, command, launcher);
     /* Override some callbacks; the others remain those of host.c. */
     self->kind = program_nodes;
-    self->kind.begin = begin;
+    self->kind.start_all = begin;
     self->kind.kill_or_revive = kill_or_revive;
     self->kind.sync_pause_state = update_stopped;
-    self->kind.independent_clocks = own_clocks;
+    self->kind.independent_clocks = nodes_with_own_clock;
     self->kind.close = close_programs;
     self->host.sim.network.kind = &self->kind;
 

@@ -41,29 +41,29 @@ static bool append(const struct text *secret) {
 bool redact_register(const char *secret) {
     struct text plain = text_local(REDACT_LIST_BYTES), in_url = text_local(REDACT_LIST_BYTES),
                 in_json = text_local(REDACT_LIST_BYTES);
-    text_add(&plain, secret);
+    text_append(&plain, secret);
 
     for (const char *at = secret; *at != '\0'; at++) {
         if (isalnum((unsigned char)*at) || strchr("-._~", *at) != NULL)
-            text_add_char(&in_url, *at);
+            text_append_char(&in_url, *at);
         else
-            text_addf(&in_url, "%%%02X", (unsigned)(unsigned char)*at);
+            text_appendf(&in_url, "%%%02X", (unsigned)(unsigned char)*at);
 
         if (*at == '"' || *at == '\\')
-            text_add_char(&in_json, '\\');
-        text_add_char(&in_json, *at);
+            text_append_char(&in_json, '\\');
+        text_append_char(&in_json, *at);
     }
 
     return plain.length == 0 || (append(&plain) && append(&in_url) && append(&in_json));
 }
 
-const char *redact_list(void) {
+const char *redact_secret_list(void) {
     return list;
 }
 
 void redact_inherit(const char *inherited) {
     struct text all = text_init(list, sizeof list);
-    text_add(&all, inherited);
+    text_append(&all, inherited);
     list_length = all.length;
 }
 
@@ -73,7 +73,7 @@ struct byte_range {
     const char *begin, *end;
 };
 
-static bool is_ordinary(const char *secret, size_t length) {
+static bool is_word_or_number(const char *secret, size_t length) {
     size_t letters = 0, digits = 0;
     for (size_t i = 0; i < length; i++) {
         letters += isalpha((unsigned char)secret[i]) != 0;
@@ -103,7 +103,7 @@ static bool follows_label(struct byte_range text, const char *position) {
 static bool is_secret_in_context(struct byte_range text, const char *position, size_t length) {
     const int before = position > text.begin ? (unsigned char)position[-1] : ' ';
     const int after = position + length < text.end ? (unsigned char)position[length] : ' ';
-    if (!is_ordinary(position, length))
+    if (!is_word_or_number(position, length))
         return true;
     if (isalnum(before) || isalnum(after))
         return false;
@@ -138,9 +138,9 @@ static void mask(struct byte_range text, char *copy, size_t count) {
 
 /* ---- texts and files ---- */
 
-void redact_add(struct text *out, const char *bytes, size_t length) {
+void redact_append(struct text *out, const char *bytes, size_t length) {
     const size_t before = out->length;
-    text_add_n(out, bytes, length);
+    text_append_n(out, bytes, length);
     if (out->length > before && list_length > 0)
         mask((struct byte_range){ bytes, bytes + length }, out->data + before,
              out->length - before);

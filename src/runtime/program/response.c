@@ -24,11 +24,11 @@
 enum { BUSY_FACTOR = 6 };
 
 enum response_status response_add_line(struct response *self, const char *line, size_t length) {
-    if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > RESPONSE_BYTES_MAX)
+    if (self->line_count == PROGRAM_LINES_MAX || self->lines.end + length > RESPONSE_BYTES_MAX)
         return RESPONSE_TOO_LONG;
     if (!buffer_add_line(&self->lines, line, length))
         return RESPONSE_NO_MEMORY;
-    self->count++;
+    self->line_count++;
     return RESPONSE_COMPLETE;
 }
 
@@ -56,7 +56,7 @@ size_t response_first_difference(const struct response *self, const struct respo
 
 void response_free(struct response *self) {
     free(self->lines.data);
-    *self = (struct response){ .count = 0 };
+    *self = (struct response){ .line_count = 0 };
 }
 
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
@@ -106,7 +106,7 @@ static enum response_status read_lines(struct response *self, struct process *pr
                 return status;
             if (text_find(line, length, "\"state\"") < 0)
                 continue; /* saves parsing most lines */
-            (void)program_parse(&no_nodes, line, length, &parsed, NULL);
+            (void)program_parse_line(&no_nodes, line, length, &parsed, NULL);
             if (parsed.kind == PARSED_STATE)
                 return *skipped > 0 ? RESPONSE_LINE_DROPPED : RESPONSE_COMPLETE;
         }
@@ -116,18 +116,18 @@ static enum response_status read_lines(struct response *self, struct process *pr
 
         /* No line is there yet.  Wait for one, and also for space in its stdin if
          * process_flush() could not write all that is queued. */
-        struct pollfd fds[2] = { { .fd = process->out, .events = POLLIN },
-                                 { .fd = process->in, .events = POLLOUT } };
+        struct pollfd fds[2] = { { .fd = process->stdout_fd, .events = POLLIN },
+                                 { .fd = process->stdin_fd, .events = POLLOUT } };
         const unsigned count = process_flush(process) ? 1 : 2;
         const int64_t left_ns = until_ns - sys_real_ns();
-        if (process->no_memory)
+        if (process->is_out_of_memory)
             return RESPONSE_NO_MEMORY;
         if (left_ns <= 0 || response_is_cancelled(process))
             return RESPONSE_TIMED_OUT;
 
         (void)sys_poll(
             fds, count,
-            time_min(left_ns, process->out < 0 ? EXIT_POLL_INTERVAL_NS : POLL_INTERVAL_NS));
+            time_min(left_ns, process->stdout_fd < 0 ? EXIT_POLL_INTERVAL_NS : POLL_INTERVAL_NS));
         /* A program that writes only to stderr must not fill the disk. */
         if (fds[0].revents == 0)
             process_trim_log(process);
@@ -145,13 +145,13 @@ struct slow_wait {
 
 /* Returns the real-time limit of a wait, which applies however little CPU time the program got. */
 static int64_t longest_wait_ns(const struct process *process, int64_t timeout_ns) {
-    const int64_t max_ns = process->launcher->wait_max_ns;
+    const int64_t max_ns = process->launcher->response_wait_max_ns;
     return max_ns > 0 ? max_ns : RESPONSE_REAL_TIME_FACTOR * timeout_ns;
 }
 
 /* Starts a timeout of timeout_ns, of which spent_ns have already passed. */
-static void set_timeout(struct slow_wait *self, const struct process *process, int64_t timeout_ns,
-                        int64_t spent_ns) {
+static void restart_timeout(struct slow_wait *self, const struct process *process,
+                            int64_t timeout_ns, int64_t spent_ns) {
     self->timeout_ns = timeout_ns;
     self->spent_ns = spent_ns;
     self->from_ns = sys_real_ns() - spent_ns;
@@ -167,8 +167,8 @@ static void set_timeout(struct slow_wait *self, const struct process *process, i
 static enum response_status read_slow_response(struct response *self, struct process *process,
                                                struct slow_wait *wait, int *skipped) {
     for (;;) {
-        if (self->count > 0 && wait->timeout_ns > RESPONSE_TIMEOUT_NS) /* it has started up */
-            set_timeout(wait, process, RESPONSE_TIMEOUT_NS, 0);
+        if (self->line_count > 0 && wait->timeout_ns > RESPONSE_TIMEOUT_NS) /* it has started up */
+            restart_timeout(wait, process, RESPONSE_TIMEOUT_NS, 0);
 
         const int64_t real_ns = sys_real_ns() - wait->from_ns;
         const int64_t left_ns =
@@ -188,8 +188,8 @@ static enum response_status read_slow_response(struct response *self, struct pro
         if (!is_expired)
             continue;
 
-        return left_ns <= 0 || process->launcher->assumes_idle_machine ? RESPONSE_TIMED_OUT
-                                                                       : RESPONSE_CPU_STARVED;
+        return left_ns <= 0 || process->launcher->assumes_quiet_machine ? RESPONSE_TIMED_OUT
+                                                                        : RESPONSE_CPU_STARVED;
     }
 }
 
@@ -198,13 +198,13 @@ enum response_status response_read(struct response *self, struct process *proces
     /* Nearly all responses arrive within POLL_INTERVAL_NS, and need no time accounting. */
     int skipped = 0;
     self->lines.end = 0;
-    self->count = 0;
+    self->line_count = 0;
     enum response_status status = read_lines(self, process, POLL_INTERVAL_NS, &skipped);
     if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
         return status;
 
     struct slow_wait wait = { .timeout_ns = 0 };
-    set_timeout(&wait, process, timeout_ns, POLL_INTERVAL_NS);
+    restart_timeout(&wait, process, timeout_ns, POLL_INTERVAL_NS);
     status = read_slow_response(self, process, &wait, &skipped);
     waiting_end(&wait.waiting);
     program_clock_close(&wait.clock);

@@ -11,7 +11,7 @@ enum { PATH_BYTES = 60, VALUE_BYTES = 40, CONTEXT_BYTES = 10, NAME_BYTES_MAX = 2
 
 /* The source text of a value, or a whole line. */
 struct span {
-    const char *at; /* NULL if missing */
+    const char *data; /* NULL if missing */
     size_t length;
 };
 
@@ -27,7 +27,7 @@ static struct pair pair_of(const char *first, const char *second) {
 static size_t common_bytes(struct pair pair) {
     size_t count = 0;
     while (count < pair.first.length && count < pair.second.length &&
-           pair.first.at[count] == pair.second.at[count])
+           pair.first.data[count] == pair.second.data[count])
         count++;
 
     return count;
@@ -38,12 +38,12 @@ static bool differs(struct pair pair) {
 }
 
 static bool both_are(struct pair pair, enum json_type type) {
-    return pair.first.at != NULL && pair.second.at != NULL && json_type_of(pair.first.at) == type &&
-           json_type_of(pair.second.at) == type;
+    return pair.first.data != NULL && pair.second.data != NULL &&
+           json_type_of(pair.first.data) == type && json_type_of(pair.second.data) == type;
 }
 
 static struct pair members_of(struct pair objects, const char *name) {
-    return pair_of(json_find(objects.first.at, name), json_find(objects.second.at, name));
+    return pair_of(json_find(objects.first.data, name), json_find(objects.second.data, name));
 }
 
 /* ---- descending: each narrows *pair to a part that differs, or returns false ---- */
@@ -53,7 +53,7 @@ static bool enter_member(struct pair *pair, const char *name, struct text *path)
     if (!differs(members))
         return false;
 
-    text_addf(path, "%s%s", path->length > 0 ? "." : "", name);
+    text_appendf(path, "%s%s", path->length > 0 ? "." : "", name);
     *pair = members;
     return true;
 }
@@ -70,55 +70,55 @@ static bool enter_any_of(struct pair *pair, const char *object, struct text *pat
 }
 
 static bool enter_item(struct pair *pair, struct text *path) {
-    const char *first = pair->first.at, *second = pair->second.at;
+    const char *first = pair->first.data, *second = pair->second.data;
     for (int index = 0;; index++) {
         struct json_member a, b;
         const struct pair items = pair_of(json_next(&first, &a) ? a.value : NULL,
                                           json_next(&second, &b) ? b.value : NULL);
         if (differs(items)) {
-            text_addf(path, "[%d]", index);
+            text_appendf(path, "[%d]", index);
             *pair = items;
             return true;
         }
 
-        if (items.first.at == NULL)
+        if (items.first.data == NULL)
             return false;
     }
 }
 
-static bool enter(struct pair *pair, struct text *path) {
+static bool descend(struct pair *pair, struct text *path) {
     if (both_are(*pair, JSON_OBJECT))
-        return enter_any_of(pair, pair->first.at, path) ||
-               enter_any_of(pair, pair->second.at, path);
+        return enter_any_of(pair, pair->first.data, path) ||
+               enter_any_of(pair, pair->second.data, path);
 
     return both_are(*pair, JSON_ARRAY) && enter_item(pair, path);
 }
 
 /* ---- formatting ---- */
 
-static void add_value(struct span value, size_t differs_at, struct text *out) {
-    if (value.at == NULL) {
-        text_add(out, "missing");
+static void append_value(struct span value, size_t differs_at, struct text *out) {
+    if (value.data == NULL) {
+        text_append(out, "missing");
         return;
     }
 
     const bool differs_late = value.length > VALUE_BYTES && differs_at > VALUE_BYTES / 2;
     size_t from = differs_late ? differs_at - CONTEXT_BYTES : 0;
-    while (from > 0 && text_is_continuation(value.at[from]))
+    while (from > 0 && text_is_continuation(value.data[from]))
         from--;
 
     struct text part = text_local(VALUE_BYTES + 1);
-    text_add_n(&part, value.at + from, value.length - from);
-    text_addf(out, "%s%s%s", from > 0 ? "..." : "", part.data, part.truncated ? "..." : "");
+    text_append_n(&part, value.data + from, value.length - from);
+    text_appendf(out, "%s%s%s", from > 0 ? "..." : "", part.data, part.truncated ? "..." : "");
 }
 
 /* Returns the body of a line that is a message with a type, or NULL. */
 static const char *body_of(struct span line) {
     size_t error_offset;
-    if (line.at == NULL || !json_validate(line.at, line.length, &error_offset))
+    if (line.data == NULL || !json_validate(line.data, line.length, &error_offset))
         return NULL;
 
-    const char *body = json_find(line.at, "body");
+    const char *body = json_find(line.data, "body");
     const bool is_object = body != NULL && json_type_of(body) == JSON_OBJECT;
     return is_object && json_find(body, "type") != NULL ? body : NULL;
 }
@@ -128,13 +128,13 @@ static const char *body_of(struct span line) {
 static struct pair describe_location(struct pair lines, struct text *out) {
     const struct pair bodies = pair_of(body_of(lines.first), body_of(lines.second));
     if (!both_are(bodies, JSON_OBJECT)) {
-        text_add(out, "a line");
+        text_append(out, "a line");
         return lines;
     }
 
     const struct pair types = members_of(bodies, "type");
     if (differs(types)) {
-        text_add(out, "`type` of a message");
+        text_append(out, "`type` of a message");
         return types;
     }
 
@@ -142,21 +142,21 @@ static struct pair describe_location(struct pair lines, struct text *out) {
     struct pair values = lines;
     if (!enter_member(&values, "dest", &path) && differs(bodies))
         values = bodies;
-    while (enter(&values, &path))
+    while (descend(&values, &path))
         continue;
 
     if (both_are(values, JSON_OBJECT))
-        text_add(out, path.length > 0 ? "the order in " : "the order of the fields");
+        text_append(out, path.length > 0 ? "the order in " : "the order of the fields");
     if (path.length > 0)
-        text_addf(out, "`%s%s`", path.data, path.truncated ? "..." : "");
-    text_add(out, " of its ");
-    add_value(types.first, 0, out);
+        text_appendf(out, "`%s%s`", path.data, path.truncated ? "..." : "");
+    text_append(out, " of its ");
+    append_value(types.first, 0, out);
     return values;
 }
 
 static struct span line_at(const struct response *response, size_t at) {
     struct span line = { NULL, 0 };
-    (void)response_next_line(response, &at, &line.at, &line.length);
+    (void)response_next_line(response, &at, &line.data, &line.length);
     return line;
 }
 
@@ -166,8 +166,8 @@ void response_diff_describe(const struct response *first, const struct response 
     const struct pair values =
         describe_location((struct pair){ line_at(first, at), line_at(second, at) }, out);
 
-    text_add(out, " was ");
-    add_value(values.first, common_bytes(values), out);
-    text_add(out, ", and ");
-    add_value(values.second, common_bytes(values), out);
+    text_append(out, " was ");
+    append_value(values.first, common_bytes(values), out);
+    text_append(out, ", and ");
+    append_value(values.second, common_bytes(values), out);
 }

@@ -19,67 +19,68 @@
 enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 };
 
 /* Summary of a program's stdout. */
-struct printed {
+struct stdout_summary {
     bool has_responded;
     struct text parse_error; /* for the first invalid line that looks like JSON */
     struct stderr_tail tail; /* the lines that are not messages */
 };
 
-static void read_printed(const struct trace_header *header, const struct response *response,
-                         struct printed *out) {
+static void summarize_stdout(const struct trace_header *header, const struct response *response,
+                             struct stdout_summary *out) {
     const char *line;
     for (size_t at = 0, length; response_next_line(response, &at, &line, &length);) {
         struct parsed_line parsed;
         struct text error = text_local(EXCERPT_BYTES);
-        const bool is_valid = program_parse(header, line, length, &parsed, &error);
+        const bool is_valid = program_parse_line(header, line, length, &parsed, &error);
 
-        out->has_responded |= parsed.kind == PARSED_READY || parsed.kind == PARSED_STATE;
+        out->has_responded |= parsed.kind == PARSED_INIT_OK || parsed.kind == PARSED_STATE;
         if (parsed.body == NULL)
             stderr_tail_add(&out->tail, line, length);
         if (line[0] == '{' && error.length > 0 && out->parse_error.length == 0)
-            text_addf(&out->parse_error, "%s%s",
-                      is_valid || parsed.body == NULL ? "a line on stdout " : "", error.data);
+            text_appendf(&out->parse_error, "%s%s",
+                         is_valid || parsed.body == NULL ? "a line on stdout " : "", error.data);
     }
 }
 
 /* Appends the program's non-message output.  Returns false if there is none. */
-static bool add_stdout(const struct printed *printed, struct text *out) {
+static bool append_stdout(const struct stdout_summary *printed, struct text *out) {
     struct text excerpt = text_local(EXCERPT_BYTES);
     stderr_tail_describe(&printed->tail, &excerpt);
     if (excerpt.length > 0)
-        text_addf(out, "; on stdout it printed: %s", excerpt.data);
+        text_appendf(out, "; on stdout it printed: %s", excerpt.data);
     return excerpt.length > 0;
 }
 
-static void describe_exit(const struct process *process, const struct printed *printed,
+static void describe_exit(const struct process *process, const struct stdout_summary *printed,
                           struct text *out) {
     struct text exit_status = text_local(EXCERPT_BYTES);
     process_describe_exit(process, &exit_status);
-    text_addf(out, "the program cannot start: it ended with %s", exit_status.data);
-    (void)add_stdout(printed, out);
+    text_appendf(out, "the program cannot start: it ended with %s", exit_status.data);
+    (void)append_stdout(printed, out);
 }
 
-static void describe_timeout(const struct process *process, const struct printed *printed,
+static void describe_timeout(const struct process *process, const struct stdout_summary *printed,
                              struct text *out) {
-    text_add(out, "the program has not answered \"init\" with \"init_ok\"");
+    text_append(out, "the program has not answered \"init\" with \"init_ok\"");
     if (printed->parse_error.length > 0) {
-        text_addf(out, ": %s", printed->parse_error.data);
+        text_appendf(out, ": %s", printed->parse_error.data);
         return;
     }
 
-    if (add_stdout(printed, out))
+    if (append_stdout(printed, out))
         return;
     if (process->is_skipping_line || buffer_bytes(&process->output) > 0) {
-        text_add(out, ": its line does not end with a newline");
+        text_append(out, ": its line does not end with a newline");
         return;
     }
 
     struct text excerpt = text_local(BRIEF_EXCERPT_BYTES);
-    process_stderr_tail(process, &excerpt);
+    process_append_error_line(process, &excerpt);
     if (excerpt.length > 0)
-        text_addf(out, "; its last output: %s", excerpt.data);
-    text_add(out, "\nA node must flush stdout after each line (Python: print(..., flush=True); C: "
-                  "setvbuf(stdout, NULL, _IOLBF, 0)), and not read all of stdin first.");
+        text_appendf(out, "; its last output: %s", excerpt.data);
+    text_append(out,
+                "\nA node must flush stdout after each line (Python: print(..., flush=True); C: "
+                "setvbuf(stdout, NULL, _IOLBF, 0)), and not read all of stdin first.");
 }
 
 enum err startup_check_response(const struct trace_header *header, const struct process *process,
@@ -90,8 +91,8 @@ enum err startup_check_response(const struct trace_header *header, const struct 
     if ((!is_unfinished && status != RESPONSE_EXITED) || response_is_cancelled(process))
         return ERR_NONE;
 
-    struct printed printed = { .parse_error = text_local(EXCERPT_BYTES) };
-    read_printed(header, response, &printed);
+    struct stdout_summary printed = { .parse_error = text_local(EXCERPT_BYTES) };
+    summarize_stdout(header, response, &printed);
     if (is_unfinished && printed.has_responded)
         return ERR_NONE;
 
@@ -102,7 +103,7 @@ enum err startup_check_response(const struct trace_header *header, const struct 
         describe_exit(process, &printed, &reason);
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_add(&text, reason.data);
-    text_add(&text, printed.has_responded ? "" : SERVER_ADVICE);
+    text_append(&text, reason.data);
+    text_append(&text, printed.has_responded ? "" : SERVER_ADVICE);
     return ERR_START_FAILED;
 }

@@ -53,17 +53,17 @@ static bool is_trailer(const char *line) {
 /* ---- processing lines ---- */
 
 /* Adds a line, with an ellipsis if it is longer than bytes_max. */
-static void add_shortened(const char *line, size_t bytes_max, struct text *out) {
+static void append_shortened(const char *line, size_t bytes_max, struct text *out) {
     size_t length = strlen(line);
     if (length <= bytes_max || bytes_max < strlen("...")) {
-        text_add(out, line);
+        text_append(out, line);
         return;
     }
 
     for (length = bytes_max - strlen("..."); length > 0 && text_is_continuation(line[length]);)
         length--;
-    text_add_n(out, line, length);
-    text_add(out, "...");
+    text_append_n(out, line, length);
+    text_append(out, "...");
 }
 
 /* Records the location of a frame such as `  File "/home/me/raft.py", line 12, in step`, unless it
@@ -119,10 +119,10 @@ static void add_line(struct stderr_tail *self, const char *line) {
 
     struct text text = text_init(self->last.text, sizeof self->last.text);
     if (continues && strlen(self->error.text) < text.capacity / 2) {
-        text_add(&text, self->error.text);
-        text_add_char(&text, ' ');
+        text_append(&text, self->error.text);
+        text_append_char(&text, ' ');
     }
-    add_shortened(line, text.capacity - text.length - 1, &text);
+    append_shortened(line, text.capacity - text.length - 1, &text);
 
     if (is_indented)
         add_indented(self, line);
@@ -140,7 +140,7 @@ void stderr_tail_add(struct stderr_tail *self, const char *lines, size_t length)
         const char *begin = text_next_line(&next, lines + length, &bytes);
         done = (size_t)(next - lines);
 
-        text_add_n(&line, begin, bytes);
+        text_append_n(&line, begin, bytes);
         for (bytes = strlen(line.data); bytes > 0 && isspace((unsigned char)line.data[bytes - 1]);)
             line.data[--bytes] = '\0';
 
@@ -157,6 +157,6 @@ void stderr_tail_describe(const struct stderr_tail *self, struct text *out) {
         line = &self->error;
 
     const size_t space = out->capacity - out->length - 1, location_bytes = strlen(line->location);
-    add_shortened(line->text, space > location_bytes ? space - location_bytes : 0, out);
-    text_add(out, line->location);
+    append_shortened(line->text, space > location_bytes ? space - location_bytes : 0, out);
+    text_append(out, line->location);
 }

@@ -42,7 +42,7 @@ void transcript_add_response(struct transcript *self, const struct response *res
 
 static enum replay_result expect_response(struct process *process, const char *expected,
                                           size_t bytes, int64_t timeout_ns) {
-    struct response actual = { .count = 0 };
+    struct response actual = { .line_count = 0 };
     const enum response_status status = response_read(&actual, process, timeout_ns);
     const bool is_same = status == RESPONSE_COMPLETE && actual.lines.end == bytes &&
                          memcmp(actual.lines.data, expected, bytes) == 0;

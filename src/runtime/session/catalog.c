@@ -9,9 +9,10 @@
 #include "runtime/session/subject_session.h"
 
 const struct catalog *catalog_in_use(void) {
-    static const struct builtin no_rows[1];
+    static const struct builtin no_entries[1];
     static const struct catalog_alias no_aliases[1];
-    static const struct catalog empty = { no_rows, no_rows, no_aliases, .reserved_options = "" };
+    static const struct catalog empty = { no_entries, no_entries, no_aliases,
+                                          .reserved_options = "" };
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         if (subject_session_of(*each)->catalog != NULL)
@@ -21,7 +22,7 @@ const struct catalog *catalog_in_use(void) {
     return &empty;
 }
 
-const struct builtin *catalog_entry(int index) {
+const struct builtin *catalog_entry_at(int index) {
     const struct builtin *entry = catalog_in_use()->entries;
     while (entry->name != NULL && index-- > 0)
         entry++;
@@ -29,16 +30,16 @@ const struct builtin *catalog_entry(int index) {
 }
 
 const struct builtin *catalog_find(const char *command) {
-    return builtin_row(catalog_in_use()->entries, command, strcspn(command, " "));
+    return builtin_lookup(catalog_in_use()->entries, command, strcspn(command, " "));
 }
 
-const struct builtin *catalog_scenario(const char *name) {
-    return builtin_row(catalog_in_use()->scenarios, name, strlen(name));
+const struct builtin *catalog_find_scenario(const char *name) {
+    return builtin_lookup(catalog_in_use()->scenarios, name, strlen(name));
 }
 
 const struct catalog_alias *catalog_find_alias(const char *word) {
     const struct catalog_alias *alias = catalog_in_use()->aliases;
-    while (alias->word != NULL && !text_equal(alias->word, word))
+    while (alias->alias != NULL && !text_equal(alias->alias, word))
         alias++;
-    return alias->word != NULL ? alias : NULL;
+    return alias->alias != NULL ? alias : NULL;
 }

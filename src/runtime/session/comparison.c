@@ -42,7 +42,7 @@ enum { EVENTS_PER_CALL = 50000, PROGRAM_EVENTS_PER_CALL = 200 };
 static bool starts_with_setting(const char *argument) {
     const char *known[SETTINGS_MAX];
     struct text word = text_local(NAME_BYTES);
-    text_add_n(&word, argument, strcspn(argument, " =,+"));
+    text_append_n(&word, argument, strcspn(argument, " =,+"));
 
     for (enum setting i = 0; i < settings_count(); i++) {
         known[i] = setting_name(i);
@@ -55,7 +55,7 @@ static bool starts_with_setting(const char *argument) {
         return false;
 
     /* A typo is no path or file name, is no installed program, and is close to a setting. */
-    return strpbrk(word.data, "/.") == NULL && !programs_on_path(word.data) &&
+    return strpbrk(word.data, "/.") == NULL && !programs_is_on_path(word.data) &&
            text_closest_match(word.data, known, settings_count()) != NULL;
 }
 
@@ -79,7 +79,7 @@ bool comparison_parse(struct settings *overrides, const char *argument,
 
     /* A program that is given but empty means the built-in election. */
     if (built_in)
-        overrides->specified |= SETTING_BIT(PROGRAM);
+        overrides->specified_mask |= SETTING_BIT(PROGRAM);
     return true;
 }
 
@@ -92,14 +92,14 @@ static const struct subject *drop_not_inherited(const struct trace_header *first
 
     /* These go first, since they could decide on the subject. */
     if (settings_have(overrides, SETTING_PROGRAM) && !settings_have_command(overrides))
-        all->specified &= overrides->specified | ~SETTINGS_CUSTOM_MASK;
+        all->specified_mask &= overrides->specified_mask | ~SETTINGS_CUSTOM_MASK;
     else if (entry != NULL && entry != catalog_find(first->programs.command))
-        all->specified &= overrides->specified | ~catalog_in_use()->not_inherited;
+        all->specified_mask &= overrides->specified_mask | ~catalog_in_use()->uninherited_settings;
 
     const struct subject *subject = subject_select(all);
-    all->specified &= overrides->specified | settings_supported_by(subject);
+    all->specified_mask &= overrides->specified_mask | settings_supported_by(subject);
     if (subject->has_known_rules && (all->quorum == QUORUM_NONE || all->unsafe))
-        all->specified &= overrides->specified | ~SETTING_BIT(RECOVER);
+        all->specified_mask &= overrides->specified_mask | ~SETTING_BIT(RECOVER);
 
     return subject;
 }
@@ -110,8 +110,8 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
 
     /* `quorum none` next to a program can only mean the built-in election. */
     if (first->subject->speaks_node_protocol &&
-        (overrides->specified & SETTINGS_BUILT_IN_ONLY) != 0)
-        overrides->specified |= SETTING_BIT(PROGRAM);
+        (overrides->specified_mask & SETTINGS_BUILT_IN_ONLY) != 0)
+        overrides->specified_mask |= SETTING_BIT(PROGRAM);
 
     /* A trace of the model checker has no run in virtual time that could be repeated. */
     if (first->engine == ENGINE_CHECK)
@@ -153,7 +153,7 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
                 info, false,
                 "a real system can only be compared with a real one; see ringleader run --with");
 
-        if (!setup_header(&all, NULL, NULL, out, &diagnostics))
+        if (!setup_build_header(&all, NULL, NULL, out, &diagnostics))
             continue;
 
         text_copy(out->scenario, sizeof out->scenario, first->scenario);
@@ -162,13 +162,15 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
         return true;
     }
 
-    *info = diagnostics.first;
+    *info = diagnostics.first_error;
     return false;
 }
 
-void comparison_label(const struct comparison *self, enum comparison_side side, struct text *out) {
+void comparison_append_label(const struct comparison *self, enum comparison_side side,
+                             struct text *out) {
     struct settings all;
-    const struct trace_header *header = side == COMPARISON_SECOND ? &self->header : &self->first;
+    const struct trace_header *header =
+        side == COMPARISON_SECOND ? &self->header : &self->first_header;
     settings_from_header(header, &all);
     /* With this flag an empty set of broken rules is printed, as "break none". */
     all.break_none = all.broken_rules.bits == 0;
@@ -180,13 +182,13 @@ void comparison_label(const struct comparison *self, enum comparison_side side, 
                             (header->subject->has_known_rules ? 0 : SETTINGS_BUILT_IN_ONLY);
     const size_t begin = out->length;
     if (settings_have(&self->overrides, SETTING_PROGRAM))
-        text_addf(out, "%s", program ? all.programs.command : BUILT_IN);
+        text_appendf(out, "%s", program ? all.programs.command : BUILT_IN);
 
     for (enum setting i = 0; i < settings_count(); i++) {
-        if (((self->overrides.specified & ~hidden) >> i & 1) == 0)
+        if (((self->overrides.specified_mask & ~hidden) >> i & 1) == 0)
             continue;
         if (out->length > begin)
-            text_add(out, ", ");
+            text_append(out, ", ");
         setting_print(&all, i, out);
     }
 }
@@ -196,9 +198,9 @@ void comparison_label(const struct comparison *self, enum comparison_side side, 
 /* Starts the second run from time 0, with an empty history and the identity mapping.  Returns false
  * on failure. */
 static bool start(struct comparison *self, struct err_info *info) {
-    self->mapped_us = TIME_PAST;
+    self->mapped_us = TIME_DISTANT_PAST;
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        self->node_map.of[i] = i;
+        self->node_map.counterpart[i] = i;
     if (!history_open(&self->history, &self->header))
         return err_describe(info, false, "out of memory");
 
@@ -219,7 +221,7 @@ struct comparison *comparison_open(const struct trace_header *first,
     if (self == NULL)
         return NULL;
 
-    self->first = *first;
+    self->first_header = *first;
     self->overrides = *overrides;
     if (!comparison_make_header(first, &self->overrides, &self->header, info) ||
         !start(self, info)) {
@@ -246,7 +248,7 @@ void comparison_close(struct comparison *self) {
 static void remap(const struct comparison *self, const struct state *second, uint8_t node,
                   uint8_t counterpart, struct node_map *node_map) {
     const struct node_set healthy = set_minus(state_running(second), self->impaired);
-    const uint8_t old = node_map->of[node];
+    const uint8_t old = node_map->counterpart[node];
     if (!set_has(healthy, old) || !set_has(healthy, counterpart))
         return;
 
@@ -260,13 +262,13 @@ static void remap(const struct comparison *self, const struct state *second, uin
             return;
     }
 
-    /* The node that mapped to `counterpart` gets the old one.  The search terminates because `of`
-     * is a permutation. */
+    /* The node that mapped to `counterpart` gets the old one.  The search terminates because
+     * `counterpart` is a permutation. */
     uint8_t other = 0;
-    while (node_map->of[other] != counterpart)
+    while (node_map->counterpart[other] != counterpart)
         other++;
-    node_map->of[other] = old;
-    node_map->of[node] = counterpart;
+    node_map->counterpart[other] = old;
+    node_map->counterpart[node] = counterpart;
 }
 
 struct node_map comparison_node_map(const struct comparison *self, const struct state *first,
@@ -281,7 +283,7 @@ struct node_map comparison_node_map(const struct comparison *self, const struct 
     for (uint8_t i = 0; i < second->elect.nodes; i++)
         remap(self, second, i, i, &node_map);
     if (leader != NODE_NONE && second_leader != NODE_NONE &&
-        !state_is_leader(second, node_map.of[leader], second_us))
+        !state_is_leader(second, node_map.counterpart[leader], second_us))
         remap(self, second, leader, second_leader, &node_map);
 
     return node_map;
@@ -292,7 +294,7 @@ static struct node_set map_nodes(const struct node_map *self, struct node_set no
     struct node_set mapped = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(nodes, i))
-            mapped = set_with(mapped, self->of[i]);
+            mapped = set_with(mapped, self->counterpart[i]);
     }
     return mapped;
 }
@@ -301,9 +303,9 @@ void node_map_apply(const struct node_map *self, struct command *command) {
     command->nodes = map_nodes(self, command->nodes);
     command->target = map_nodes(self, command->target);
     if (command->from < NODES_MAX)
-        command->from = self->of[command->from];
+        command->from = self->counterpart[command->from];
     if (command->to < NODES_MAX)
-        command->to = self->of[command->to];
+        command->to = self->counterpart[command->to];
     for (uint8_t i = 0; i < command->group_count; i++)
         command->group[i] = map_nodes(self, command->group[i]);
 }
@@ -317,7 +319,7 @@ static void mirror_command(struct comparison *self, const struct history *first,
     struct command *command = &event->command;
     if (event->t_us != self->mapped_us) {
         const struct state *first_state =
-            history_view(first, &self->first_cursor, self->followed)->state;
+            history_view(first, &self->first_cursor, self->events_followed)->state;
         self->node_map =
             comparison_node_map(self, first_state, &self->session.monitor.state, event->t_us);
         self->mapped_us = event->t_us;
@@ -370,11 +372,11 @@ static bool catch_up(struct comparison *self, const struct history *first, int64
     if (is_real_time)
         self->lag_us = to_us - engine_now_us(&self->session.engine);
 
-    for (; !is_real_time || state_is_ready(&self->session.monitor.state); self->followed++) {
+    for (; !is_real_time || state_is_ready(&self->session.monitor.state); self->events_followed++) {
         struct event event;
-        self->followed =
-            history_find(first, HISTORY_CHANGES, self->followed, HISTORY_FORWARD, &event);
-        if (self->followed == first->count || event.t_us > to_us)
+        self->events_followed =
+            history_find(first, HISTORY_CHANGES, self->events_followed, HISTORY_FORWARD, &event);
+        if (self->events_followed == first->count || event.t_us > to_us)
             break;
 
         /* In real time, notes are not repeated.  A simulated run is first brought
@@ -394,7 +396,7 @@ static bool catch_up(struct comparison *self, const struct history *first, int64
 bool comparison_follow(struct comparison *self, const struct history *first, int64_t to_us,
                        struct err_info *info) {
     self->history.bytes_max = first->bytes_max;
-    if (self->followed < first->first)
+    if (self->events_followed < first->first_retained)
         return err_describe(info, false,
                             "the start of the run is no longer in memory (--set memory)");
 
@@ -406,7 +408,7 @@ bool comparison_follow(struct comparison *self, const struct history *first, int
 const struct view *comparison_view(struct comparison *self, int64_t now_us) {
     const int64_t second_us = comparison_time_us(self, now_us);
     if (second_us >= self->session.now_us)
-        return history_newest(&self->history);
+        return history_newest_view(&self->history);
     return history_view(&self->history, &self->cursor,
                         history_count_until(&self->history, second_us));
 }

@@ -20,7 +20,7 @@
 #include "runtime/session/trace_source.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
 #define WAIT_MAX_NS INT64_C(100000000) /* longest sleep before returning to the caller */
@@ -51,11 +51,11 @@ static bool has_failed(struct engine *self) {
 static enum engine_status step_sim(struct engine *self, int64_t until_us) {
     int64_t to_us = until_us;
     if (self->paced)
-        to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
+        to_us = time_min(to_us, cluster_clock_read(&self->clock, sys_now_ns()));
 
     /* The pacer skips any time for which this process was suspended, and reports it in a CLOCK
      * event. */
-    pacer_report_gap(&self->pacer, self->network->now_us, &self->sink);
+    cluster_clock_report_gap(&self->clock, self->network->now_us, &self->sink);
     to_us = time_max(to_us, self->network->now_us);
 
     /* With no limit and nothing scheduled, there is no time to advance to. */
@@ -91,7 +91,7 @@ static enum engine_status next_from_sim(struct engine *self, int64_t until_us,
 
         const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
 
-        int64_t wait_ns = pacer_wait_ns(&self->pacer, due_us, sys_now_ns());
+        int64_t wait_ns = cluster_clock_wait_ns(&self->clock, due_us, sys_now_ns());
         if (wait_ns < 0 || wait_ns > WAIT_MAX_NS)
             wait_ns = WAIT_MAX_NS;
         if (!sys_poll(NULL, 0, wait_ns))
@@ -114,11 +114,11 @@ bool engine_stream_step(struct engine *self, int64_t before_us, struct event_sin
 void engine_jump(struct engine *self, int64_t t_us) {
     REQUIRE(self->paced);
 
-    pacer_pause(&self->pacer, true, sys_now_ns());
+    cluster_clock_pause(&self->clock, true, sys_now_ns());
 
     /* Set the pacer's reading, and forget any suspension that it has not reported yet. */
-    self->pacer.cluster_us = time_max(t_us, self->network->now_us);
-    self->pacer.skipped_ns = 0;
+    self->clock.origin_cluster_us = time_max(t_us, self->network->now_us);
+    self->clock.skipped_ns = 0;
 }
 
 /* ---- opening ---------------------------------------------------------------------------- */
@@ -136,7 +136,7 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
     self->network = &self->sim->network;
     self->paced = clock == CLOCK_PACED;
 
-    pacer_init(&self->pacer, sys_now_ns());
+    cluster_clock_init(&self->clock, sys_now_ns());
     engine_pause(self, false);
     return ERR_NONE;
 }
@@ -151,7 +151,7 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     const enum err err = session->start(header, &self->cluster, &self->info);
     if (self->cluster != NULL)
         self->network = self->cluster->network;
-    if (err != ERR_NONE || programs_assume_idle_machine())
+    if (err != ERR_NONE || programs_assume_quiet_machine())
         return err;
 
     return cluster_monitor_load(self->cluster, &self->info);
@@ -230,7 +230,7 @@ enum engine_status engine_next(struct engine *self, int64_t until_us, enum engin
 
     /* A pipe has no size.  The 1 keeps the divisor from being 0 for a small file. */
     if (file->file_bytes > 0)
-        self->read_permille = (uint32_t)(file->consumed_bytes / (file->file_bytes / 1000 + 1));
+        self->progress_permille = (uint32_t)(file->consumed_bytes / (file->file_bytes / 1000 + 1));
     return trace_source_next(self->trace_source, out, &self->err, &self->info);
 }
 
@@ -239,7 +239,7 @@ int64_t engine_now_us(const struct engine *self) {
         return self->network->now_us;
     if (self->cluster != NULL)
         return cluster_now_us(self->cluster);
-    return self->trace_source->t_us;
+    return self->trace_source->last_t_us;
 }
 
 void engine_submit(struct engine *self, const struct command *commands, int count) {
@@ -258,23 +258,24 @@ void engine_pause(struct engine *self, bool paused) {
     if (self->cluster != NULL)
         cluster_pause(self->cluster, paused);
     if (self->paced)
-        pacer_pause(&self->pacer, paused, sys_now_ns());
+        cluster_clock_pause(&self->clock, paused, sys_now_ns());
 }
 
-void engine_set_speed(struct engine *self, uint32_t permille, int64_t change_us,
-                      uint32_t later_permille) {
-    self->permille = permille;
+void engine_set_speed(struct engine *self, uint32_t speed_permille, int64_t change_us,
+                      uint32_t later_speed_permille) {
+    self->speed_permille = speed_permille;
     if (self->cluster != NULL)
-        cluster_set_speed(self->cluster, permille, change_us, later_permille);
+        cluster_set_speed(self->cluster, speed_permille, change_us, later_speed_permille);
     if (self->paced)
-        pacer_set_speed(&self->pacer, permille, change_us, later_permille, sys_now_ns());
+        cluster_clock_set_speed(&self->clock, speed_permille, change_us, later_speed_permille,
+                                sys_now_ns());
 }
 
 void engine_run_for(struct engine *self, int64_t us) {
     if (self->cluster != NULL)
         cluster_run_for(self->cluster, us);
     if (self->paced)
-        pacer_run_for(&self->pacer, us, sys_now_ns());
+        cluster_clock_run_for(&self->clock, us, sys_now_ns());
 }
 
 void engine_stop(struct engine *self, enum engine_ending ending) {
@@ -292,7 +293,8 @@ void engine_stop(struct engine *self, enum engine_ending ending) {
     cluster_stop(self->cluster);
 }
 
-void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
+void engine_append_stderr(const struct engine *self, uint8_t node, struct text *last,
+                          struct text *path) {
     if (self->network != NULL && self->network->kind->last_stderr != NULL)
         self->network->kind->last_stderr(self->network, node, last, path);
 }

@@ -64,7 +64,7 @@ size_t explanation_find_event(const struct history *history, size_t from, size_t
         [EXPLANATION_FILTER_NOTABLE] = HISTORY_NOTABLE,
         [EXPLANATION_FILTER_ALL] = HISTORY_NOTABLE | HISTORY_ROUTINE,
     };
-    const enum quorum_policy policy = history_newest(history)->header.elect.policy;
+    const enum quorum_policy policy = history_newest_view(history)->header.elect.policy;
 
     /* history_find() excludes `at` backward but includes it forward, so step past the last
      * match. */
@@ -88,7 +88,7 @@ size_t explanation_find_last_change(const struct history *history, size_t end, u
     /* Following nobody or oneself is often part of another change at the same instant, such as a
      * new role.  That change is more informative, so prefer it. */
     struct event event;
-    const enum quorum_policy policy = history_newest(history)->header.elect.policy;
+    const enum quorum_policy policy = history_newest_view(history)->header.elect.policy;
     size_t follow = end;
     int64_t follow_us = 0;
 
@@ -123,7 +123,7 @@ static size_t find_cause(const struct history *history, size_t number, const str
     if ((event_info_of(event)->traits & IS_STEP_OUTPUT) == 0)
         return number;
 
-    for (size_t at = number; at > history->first;) {
+    for (size_t at = number; at > history->first_retained;) {
         history_get(history, --at, cause);
         if (cause->t_us != event->t_us)
             break;
@@ -205,8 +205,8 @@ static bool find_outcome(const struct history *history, size_t number, const str
 static bool find_sent(const struct history *history, size_t before, const struct event *event,
                       struct event *sent) {
     const bool skip = event->kind == EVENT_SKIP;
-    const size_t first =
-        before > history->first + SEND_LOOKBACK ? before - SEND_LOOKBACK : history->first;
+    const size_t first = before > history->first_retained + SEND_LOOKBACK ? before - SEND_LOOKBACK
+                                                                          : history->first_retained;
 
     for (size_t at = before; at > first;) {
         if (history_get(history, --at, sent)->kind != EVENT_SEND)
@@ -229,8 +229,8 @@ static bool find_sent(const struct history *history, size_t before, const struct
  * with two exceptions that include the next event: a leader that stepped down (rule 6) reads the
  * message as a follower, and a node that starts a pre-vote after a resignation was released by
  * it. */
-static size_t state_before(const struct history *history, size_t cause, size_t number,
-                           const struct event *event) {
+static size_t decision_event_count(const struct history *history, size_t cause, size_t number,
+                                   const struct event *event) {
     struct event first;
 
     /* The next event must come before `event`, except for a DELIVER: that begins its own step, and
@@ -265,6 +265,6 @@ void explanation_from_history(const struct history *history, struct history_curs
     if (find_outcome(history, number, &event, &outcome))
         context.response = &outcome;
 
-    const size_t end = state_before(history, at, number, &event);
+    const size_t end = decision_event_count(history, at, number, &event);
     explanation_for_event(history_view(history, cursor, end)->state, &context, out);
 }

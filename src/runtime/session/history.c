@@ -21,67 +21,68 @@
 
 struct history_block {
     unsigned kinds; /* bit set of the event classes in this block */
-    struct history_cursor before;
-    struct event event[HISTORY_BLOCK_EVENTS];
+    struct history_cursor snapshot;
+    struct event events[HISTORY_BLOCK_EVENTS];
 };
 
 struct history_store {
-    struct state state;           /* after all events */
-    struct view newest;           /* likewise */
-    struct buffer full;           /* pointers to the owned full blocks, oldest first */
-    struct history_block filling; /* the newest block */
+    struct state state;              /* after all events */
+    struct view view;                /* likewise */
+    struct buffer full_blocks;       /* pointers to the owned full blocks, oldest first */
+    struct history_block open_block; /* the newest block */
 };
 
 /* Returns the block that has the event with this number, or will have it. */
 static struct history_block *block_of(const struct history *self, size_t number) {
-    const struct buffer *full = &self->store->full;
-    struct history_block *block = &self->store->filling;
-    const size_t at = full->begin + (number - self->first) / HISTORY_BLOCK_EVENTS * sizeof(void *);
+    const struct buffer *full = &self->store->full_blocks;
+    struct history_block *block = &self->store->open_block;
+    const size_t at =
+        full->begin + (number - self->first_retained) / HISTORY_BLOCK_EVENTS * sizeof(void *);
     if (at < full->end)
         memcpy(&block, full->data + at, sizeof(void *));
     return block;
 }
 
 static const struct event *event_of(const struct history *self, size_t number) {
-    return &block_of(self, number)->event[number % HISTORY_BLOCK_EVENTS];
+    return &block_of(self, number)->events[number % HISTORY_BLOCK_EVENTS];
 }
 
 /* Frees the oldest full block.  Returns false if there is none. */
 static bool drop_oldest(struct history *self) {
-    struct history_block *oldest = block_of(self, self->first);
-    if (oldest == &self->store->filling)
+    struct history_block *oldest = block_of(self, self->first_retained);
+    if (oldest == &self->store->open_block)
         return false;
 
     self->bytes -= sizeof *oldest;
     free(oldest);
-    self->store->full.begin += sizeof(void *);
-    self->first += HISTORY_BLOCK_EVENTS;
+    self->store->full_blocks.begin += sizeof(void *);
+    self->first_retained += HISTORY_BLOCK_EVENTS;
     return true;
 }
 
 /* Appends a copy of the newest block to the full ones.  Returns false if memory runs out. */
 static bool store_block(struct history *self) {
     struct history_store *store = self->store;
-    void *copy = malloc(sizeof store->filling);
-    if (copy == NULL || !buffer_add(&store->full, &copy, sizeof copy)) {
+    void *copy = malloc(sizeof store->open_block);
+    if (copy == NULL || !buffer_add(&store->full_blocks, &copy, sizeof copy)) {
         free(copy);
         return false;
     }
 
-    memcpy(copy, &store->filling, sizeof store->filling);
-    self->bytes += sizeof store->filling;
+    memcpy(copy, &store->open_block, sizeof store->open_block);
+    self->bytes += sizeof store->open_block;
     return true;
 }
 
 /* Empties the newest block, and stores the present state and view at its start. */
 static void begin_block(struct history *self) {
-    struct history_block *block = &self->store->filling;
+    struct history_block *block = &self->store->open_block;
     block->kinds = 0;
-    block->before.history_id = self->id;
-    block->before.number = self->count;
-    block->before.state = self->store->state;
-    block->before.view = self->store->newest;
-    block->before.view.state = NULL;
+    block->snapshot.history_id = self->id;
+    block->snapshot.number = self->count;
+    block->snapshot.state = self->store->state;
+    block->snapshot.view = self->store->view;
+    block->snapshot.view.state = NULL;
 }
 
 enum history_kind history_kind(const struct event *event) {
@@ -108,7 +109,7 @@ bool history_open(struct history *self, const struct trace_header *header) {
         return false;
 
     state_init(&store->state, header);
-    view_init(&store->newest, header, &store->state);
+    view_init(&store->view, header, &store->state);
     begin_block(self);
     return true;
 }
@@ -120,7 +121,7 @@ void history_close(struct history *self) {
 
     while (drop_oldest(self))
         continue;
-    free(store->full.data);
+    free(store->full_blocks.data);
     free(store);
     self->store = NULL;
 }
@@ -129,21 +130,22 @@ void history_add(struct history *self, const struct event *event) {
     struct history_store *store = self->store;
     const size_t at = self->count % HISTORY_BLOCK_EVENTS;
     self->count++;
-    store->filling.kinds |= history_kind(event);
-    store->filling.event[at] = *event;
-    view_on_event(&store->newest, event);
+    store->open_block.kinds |= history_kind(event);
+    store->open_block.events[at] = *event;
+    view_handle_event(&store->view, event);
     state_apply_event(&store->state, event);
     if (at < HISTORY_BLOCK_EVENTS - 1)
         return;
 
     /* Drop old blocks until there is memory for this one. */
-    while (self->first < self->count && !store_block(self)) {
+    while (self->first_retained < self->count && !store_block(self)) {
         if (!drop_oldest(self))
-            self->first = self->count; /* no memory even for this block alone */
+            self->first_retained = self->count; /* no memory even for this block alone */
     }
 
     /* Enforce the limit, but never drop the block that was just filled. */
-    while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK_EVENTS < self->count)
+    while (self->bytes > self->bytes_max &&
+           self->first_retained + HISTORY_BLOCK_EVENTS < self->count)
         (void)drop_oldest(self);
     begin_block(self);
 }
@@ -155,7 +157,7 @@ const struct event *history_get(const struct history *self, size_t number, struc
 }
 
 size_t history_count_until(const struct history *self, int64_t t_us) {
-    size_t low = self->first, high = self->count;
+    size_t low = self->first_retained, high = self->count;
     while (low < high) {
         const size_t half = low + (high - low) / 2;
         if (event_of(self, half)->t_us <= t_us)
@@ -168,11 +170,13 @@ size_t history_count_until(const struct history *self, int64_t t_us) {
 }
 
 int64_t history_earliest_us(const struct history *self) {
-    return self->first > 0 && self->first < self->count ? event_of(self, self->first)->t_us : 0;
+    return self->first_retained > 0 && self->first_retained < self->count
+               ? event_of(self, self->first_retained)->t_us
+               : 0;
 }
 
-const struct view *history_newest(const struct history *self) {
-    return &self->store->newest;
+const struct view *history_newest_view(const struct history *self) {
+    return &self->store->view;
 }
 
 const struct view *history_view(const struct history *self, struct history_cursor *cursor,
@@ -180,16 +184,16 @@ const struct view *history_view(const struct history *self, struct history_curso
     /* Resume from the cursor if it is earlier in the same block, otherwise from the block's
      * snapshot. */
     const size_t begin = number - number % HISTORY_BLOCK_EVENTS;
-    REQUIRE(number >= self->first && number <= self->count);
+    REQUIRE(number >= self->first_retained && number <= self->count);
 
     if (cursor->history_id != self->id || cursor->number < begin || cursor->number > number) {
-        *cursor = block_of(self, begin)->before;
+        *cursor = block_of(self, begin)->snapshot;
         cursor->view.state = &cursor->state;
     }
 
     while (cursor->number < number) {
         const struct event *event = event_of(self, cursor->number++);
-        view_on_event(&cursor->view, event);
+        view_handle_event(&cursor->view, event);
         state_apply_event(&cursor->state, event);
     }
 
@@ -199,9 +203,9 @@ const struct view *history_view(const struct history *self, struct history_curso
 size_t history_find(const struct history *self, unsigned kinds, size_t number,
                     enum history_direction direction, struct event *out) {
     const bool forward = direction == HISTORY_FORWARD;
-    if (number < self->first)
-        number = self->first;
-    while (forward ? number < self->count : number > self->first) {
+    if (number < self->first_retained)
+        number = self->first_retained;
+    while (forward ? number < self->count : number > self->first_retained) {
         const size_t at = forward ? number : number - 1;
         if ((block_of(self, at)->kinds & kinds) == 0) {
             number = at - at % HISTORY_BLOCK_EVENTS + (forward ? HISTORY_BLOCK_EVENTS : 0);

@@ -36,7 +36,8 @@ static struct {
     uint64_t seed;
     atomic_bool done; /* the first run has claimed the check */
 } determinism_check;
-static char untrusted[PROGRAM_BYTES], trusted[PROGRAM_BYTES]; /* set before anything runs */
+static char untrusted_command[PROGRAM_BYTES],
+    trusted_command[PROGRAM_BYTES]; /* set before anything runs */
 
 /* ---- finding a program ------------------------------------------------------------------ */
 
@@ -45,7 +46,7 @@ static bool is_executable(const char *path) {
     return stat(path, &file) == 0 && S_ISREG(file.st_mode) && access(path, X_OK) == 0;
 }
 
-bool programs_on_path(const char *word) {
+bool programs_is_on_path(const char *word) {
     /* An empty entry means the current directory. */
     const char *dir = getenv("PATH");
     if (dir == NULL)
@@ -66,13 +67,13 @@ bool programs_on_path(const char *word) {
 
 /* Copies the first word of a shell command to `word`.  Returns true if it is a plain program name,
  * and false if it is empty or shell syntax. */
-static bool program_name(const char *command, char word[PATH_MAX]) {
+static bool parse_program_name(const char *command, char word[PATH_MAX]) {
     static const char *const shell_builtins[] = { "cd",    "exec", "export", "if",   "while",
                                                   "for",   ".",    ":",      "eval", "ulimit",
                                                   "umask", "set",  "trap",   "case" };
     struct text text = text_init(word, PATH_MAX);
     command += strspn(command, " \t\n");
-    text_add_n(&text, command, strcspn(command, " \t\n"));
+    text_append_n(&text, command, strcspn(command, " \t\n"));
 
     for (size_t i = 0; i < COUNT_OF(shell_builtins); i++) {
         if (text_equal(word, shell_builtins[i]))
@@ -145,25 +146,25 @@ static const char *nearest_name(const char *word) {
     size_t count = 1;
     for (int i = 0; i < example_program_count && count < COUNT_OF(names); i++)
         names[count++] = example_programs[i].name;
-    for (int i = 0; catalog_entry(i) != NULL && count < COUNT_OF(names); i++)
-        names[count++] = catalog_entry(i)->name;
+    for (int i = 0; catalog_entry_at(i) != NULL && count < COUNT_OF(names); i++)
+        names[count++] = catalog_entry_at(i)->name;
 
     /* A longer word may be a part of an entry's title. */
     const char *nearest = text_closest_match(word, names, count);
-    for (int i = 0; catalog_entry(i) != NULL && nearest == NULL && strlen(word) > 4; i++) {
-        if (strcasestr(catalog_entry(i)->title, word) != NULL)
-            nearest = catalog_entry(i)->name;
+    for (int i = 0; catalog_entry_at(i) != NULL && nearest == NULL && strlen(word) > 4; i++) {
+        if (strcasestr(catalog_entry_at(i)->title, word) != NULL)
+            nearest = catalog_entry_at(i)->name;
     }
 
     return nearest;
 }
 
-enum err programs_find(const char *command, struct err_info *info) {
+enum err programs_check_command(const char *command, struct err_info *info) {
     const struct builtin *program = example_program_find(command);
     char word[PATH_MAX];
     if (program != NULL) {
         const char *tool = is_c(program) ? "cc" : "python3";
-        if (programs_on_path(tool))
+        if (programs_is_on_path(tool))
             return ERR_NONE;
         return err_describe(info, ERR_USAGE, "`%s` needs %s, which is not installed", program->name,
                             tool);
@@ -171,16 +172,16 @@ enum err programs_find(const char *command, struct err_info *info) {
 
     if (reject_bare_server(command, info) != ERR_NONE)
         return ERR_USAGE;
-    if (!program_name(command, word))
+    if (!parse_program_name(command, word))
         return ERR_NONE;
     if (strchr(word, '/') != NULL)
         return check_file(word, info);
-    if (programs_on_path(word)) { /* in `python3 raft.py` the script may be missing */
+    if (programs_is_on_path(word)) { /* in `python3 raft.py` the script may be missing */
         const char *script = strstr(command, word) + strlen(word);
 
         /* This overwrites `word` with the second word.  If that names a Python file, it must
          * exist. */
-        const bool python = text_starts_with(word, "python") && program_name(script, word);
+        const bool python = text_starts_with(word, "python") && parse_program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
         return err_describe(info, ERR_USAGE, "there is no file `%s`", word);
@@ -204,15 +205,15 @@ enum err programs_find(const char *command, struct err_info *info) {
 /* ---- commands from traces --------------------------------------------------------------- */
 
 void programs_set_trusted(const char *command) {
-    text_copy(trusted, sizeof trusted, command);
+    text_copy(trusted_command, sizeof trusted_command, command);
 }
 
 void programs_set_untrusted(const char *command) {
-    text_copy(untrusted, sizeof untrusted, command);
+    text_copy(untrusted_command, sizeof untrusted_command, command);
 }
 
 enum err programs_reject_untrusted(const char *command, struct err_info *info) {
-    if (!text_equal(command, untrusted) || text_equal(command, trusted))
+    if (!text_equal(command, untrusted_command) || text_equal(command, trusted_command))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE,
                         "a trace does not choose what is run here: ringleader TRACE -- %s",
@@ -221,7 +222,7 @@ enum err programs_reject_untrusted(const char *command, struct err_info *info) {
 
 /* ---- starting --------------------------------------------------------------------------- */
 
-bool programs_assume_idle_machine(void) {
+bool programs_assume_quiet_machine(void) {
     const char *value = getenv("RINGLEADER_ASSUME_QUIET");
     return value != NULL && value[0] != '\0' && !text_equal(value, "0");
 }
@@ -233,7 +234,7 @@ enum err programs_open(struct err_info *info) {
         dir = "/tmp";
     ENSURE(pthread_mutex_lock(&lock) == 0);
     if (programs_launcher.dir[0] == '\0') {
-        programs_launcher.assumes_idle_machine = programs_assume_idle_machine();
+        programs_launcher.assumes_quiet_machine = programs_assume_quiet_machine();
         err = launcher_open(&programs_launcher, dir, info);
     }
 
@@ -249,10 +250,10 @@ void programs_close(void) {
               PROCESS_EXIT_TIMEOUT_S);
 }
 
-enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
-                         struct err_info *info) {
-    text_add(path, programs_launcher.dir);
-    text_addf(path, "/%s%s", file->name, suffix);
+enum err programs_extract_file(const struct builtin *file, const char *suffix, struct text *path,
+                               struct err_info *info) {
+    text_append(path, programs_launcher.dir);
+    text_appendf(path, "/%s%s", file->name, suffix);
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
     if (!written)
@@ -260,7 +261,7 @@ enum err programs_unpack(const struct builtin *file, const char *suffix, struct 
     const int fd = written ? -1 : open(path->data, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
 
     if (fd >= 0) {
-        written = write(fd, file->bytes, file->length) == (ssize_t)file->length;
+        written = write(fd, file->contents, file->length) == (ssize_t)file->length;
         written &= close(fd) == 0;
     }
 
@@ -270,13 +271,13 @@ enum err programs_unpack(const struct builtin *file, const char *suffix, struct 
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
-    const char *effective = text_equal(named, untrusted) ? trusted : named;
+    const char *effective = text_equal(named, untrusted_command) ? trusted_command : named;
 
     /* The command comes from a trace, and the user has given none in its place. */
     if (effective[0] == '\0')
         return programs_reject_untrusted(named, info);
 
-    enum err err = programs_find(effective, info);
+    enum err err = programs_check_command(effective, info);
     if (err == ERR_NONE)
         err = programs_open(info);
     if (err != ERR_NONE)
@@ -286,7 +287,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     if (program == NULL) { /* a simple command replaces the shell that starts it */
         char word[PATH_MAX];
         const bool simple =
-            program_name(effective, word) && strpbrk(effective, ";&|<>()`$\n") == NULL;
+            parse_program_name(effective, word) && strpbrk(effective, ";&|<>()`$\n") == NULL;
         snprintf(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "", effective);
         return ERR_NONE;
     }
@@ -310,7 +311,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     }
 
     struct text path = text_local(300);
-    return programs_unpack(program, is_c(program) ? ".c" : ".py", &path, info);
+    return programs_extract_file(program, is_c(program) ? ".c" : ".py", &path, info);
 }
 
 /* ---- determinism checks ---- */

@@ -56,7 +56,7 @@ static void check_trace(struct session *self) {
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct session *self = (struct session *)sink; /* its first member */
     if (self->trace.file != NULL) {
-        trace_file_event(&self->trace, event);
+        trace_file_write_event(&self->trace, event);
         check_trace(self);
     }
 
@@ -83,30 +83,30 @@ static inline void check_event(struct session *self, const struct event *event) 
     ENSURE(event->t_us >= self->now_us);
     self->now_us = event->t_us;
 
-    if (self->recorded) {
+    if (self->reads_trace) {
         on_event(&self->sink, event);
-        monitor_replay(&self->monitor, event);
+        monitor_replay_event(&self->monitor, event);
     } else {
-        monitor_event(&self->monitor, event);
+        monitor_handle_event(&self->monitor, event);
     }
 
     if (event->kind == EVENT_COMMAND)
         record_command(self, &event->command);
     if (self->observes_last_fault)
-        observation_event(&self->observation, &self->monitor.state, event);
+        observation_handle_event(&self->observation, &self->monitor.state, event);
 }
 
 /* Calls check_event(), and lets the runners see the state before and after. */
 static void process_event(struct session *self, const struct event *event) {
-    runner_on_time(&self->runner, event->t_us);
+    runner_handle_time(&self->runner, event->t_us);
     for (int i = 0; i < self->expect_count; i++)
-        runner_on_time(&self->expect[i].runner, event->t_us);
+        runner_handle_time(&self->expects[i].runner, event->t_us);
 
     check_event(self, event);
 
-    runner_on_event(&self->runner, event);
+    runner_handle_event(&self->runner, event);
     for (int i = 0; i < self->expect_count; i++)
-        runner_on_event(&self->expect[i].runner, event);
+        runner_handle_event(&self->expects[i].runner, event);
 }
 
 /* ---- running a scenario ---- */
@@ -131,7 +131,7 @@ static void report_expectation(struct session *self, const struct runner_action 
     struct event event;
     make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
     event.met = result->is_met;
-    event.is_unexecuted = result->is_unexecuted;
+    event.is_unexecuted = result->is_unexecutable;
     event.scenario_line = result->line;
     memcpy(event.statement, result->text, sizeof event.statement);
 
@@ -149,14 +149,14 @@ static void report_expectation(struct session *self, const struct runner_action 
  * slots are in use. */
 static struct runner *open_expect(struct session *self, const struct scenario_line *line) {
     int slot = 0;
-    while (slot < self->expect_count && self->expect[slot].runner.count > 0)
+    while (slot < self->expect_count && self->expects[slot].runner.line_count > 0)
         slot++;
     if (slot == SESSION_EXPECTS_MAX)
         return NULL;
     if (slot == self->expect_count)
         self->expect_count++;
 
-    struct session_expect *expect = &self->expect[slot];
+    struct session_expect *expect = &self->expects[slot];
     expect->line = *line;
 
     /* Set its time to "+0", so that it is due immediately. */
@@ -180,7 +180,7 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
     for (;;) {
         runner_next(runner, self->now_us, &action);
         if (action.kind == RUNNER_SUBMIT)
-            engine_submit(&self->engine, action.command, action.command_count);
+            engine_submit(&self->engine, action.commands, action.command_count);
         /* Continue after a submission, and after starting a background runner. */
         else if (action.kind != RUNNER_BACKGROUND || open_expect(self, action.background) == NULL)
             break;
@@ -197,9 +197,9 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
     if (action.kind == RUNNER_BACKGROUND) {
         struct text text = text_init(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
-        text_add(&text, " (too many expectations are pending)");
+        text_append(&text, " (too many expectations are pending)");
         action.line = action.background->line;
-        action.is_met = action.is_unexecuted = false;
+        action.is_met = action.is_unexecutable = false;
         action.interval = (struct condition_interval){ 0 };
     }
 
@@ -235,7 +235,7 @@ static bool line_may_time_out(const struct session *self) {
 static bool end_needs_leader(const struct session *self) {
     const struct state *state = &self->monitor.state;
     const struct pending_work unfinished = session_pending_work(self);
-    const bool is_result_missing = unfinished.result != NULL && unfinished.needs_leader;
+    const bool is_result_missing = unfinished.result_description != NULL && unfinished.needs_leader;
     return !set_is_empty(state_running(state)) && (is_result_missing || self->waits_for_leader);
 }
 
@@ -259,12 +259,12 @@ static int64_t leader_deadline_us(const struct session *self) {
 }
 
 int64_t session_deadline_us(const struct session *self) {
-    if (self->interactive || self->recorded || self->has_timed_out)
+    if (self->interactive || self->reads_trace || self->has_timed_out)
         return TIME_NEVER;
     return time_min(leader_deadline_us(self), session_command_deadline_us(self));
 }
 
-int64_t session_end_us(const struct session *self) {
+int64_t session_latest_end_us(const struct session *self) {
     const int64_t deadline_us = session_deadline_us(self);
     return deadline_us != TIME_NEVER
                ? deadline_us
@@ -272,7 +272,7 @@ int64_t session_end_us(const struct session *self) {
 }
 
 /* Abandons the rest of the scenario, and records the reason in a note for the verdict. */
-static void time_out(struct session *self) {
+static void handle_timeout(struct session *self) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     struct text text = text_init(note.note, sizeof note.note);
     session_describe_timeout(self, &text);
@@ -305,7 +305,7 @@ static void submit_last_commands(struct session *self) {
     const struct state *state = &self->monitor.state;
     const struct pending_work unfinished = session_pending_work(self);
     const struct node_set members = set_minus(
-        set_all(state->elect.nodes), condition_in_expected_role(&self->runner.watch, state));
+        set_all(state->elect.nodes), condition_nodes_in_expected_role(&self->runner.watch, state));
 
     if (unfinished.member_check != NULL && !self->skips_member_check && !self->has_timed_out &&
         !set_is_empty(members))
@@ -317,13 +317,13 @@ static void submit_last_commands(struct session *self) {
 /* Performs one step of ending a run whose scenario has ended: submit the subject's last command,
  * let the monitor decide pending properties, report unbounded expectations, and stop the engine.
  * Returns the time until which the engine may run before the next call. */
-static int64_t wind_down(struct session *self) {
+static int64_t advance_shutdown(struct session *self) {
     /* On the first call, record when the scenario ended. */
     if (self->scenario_end_us == TIME_NEVER) {
         self->scenario_end_us = self->now_us;
         self->monitor.verdict.ended_early =
             !self->has_timed_out && self->now_us < session_observation_end_us(self);
-        if (!self->recorded)
+        if (!self->reads_trace)
             submit_last_commands(self);
     }
 
@@ -331,8 +331,8 @@ static int64_t wind_down(struct session *self) {
         return TIME_NEVER; /* that command's event comes next */
 
     if (self->now_us >= session_deadline_us(self))
-        time_out(self);
-    if (self->has_timed_out && self->monitor.gave_up[0] == '\0')
+        handle_timeout(self);
+    if (self->has_timed_out && self->monitor.gave_up_reason[0] == '\0')
         return TIME_NEVER; /* that note's event comes next */
     if (session_deadline_us(self) != TIME_NEVER)
         return session_deadline_us(self);
@@ -346,14 +346,14 @@ static int64_t wind_down(struct session *self) {
 
     /* Expectations that had to hold until the end have passed. */
     for (int i = 0; i < self->expect_count; i++) {
-        struct runner *expect = &self->expect[i].runner;
+        struct runner *expect = &self->expects[i].runner;
         struct runner_action result;
-        if (expect->count == 0)
+        if (expect->line_count == 0)
             continue;
 
         runner_finish(expect, self->scenario_end_us, self->now_us, &result);
-        expect->count = 0;
-        expect->index = 0;
+        expect->line_count = 0;
+        expect->line_index = 0;
         report_expectation(self, &result);
         return self->now_us;
     }
@@ -375,7 +375,7 @@ static int64_t advance_scenario(struct session *self) {
         return TIME_NEVER;
 
     if (self->has_timed_out)
-        return wind_down(self);
+        return advance_shutdown(self);
 
     /* An interactive runner waits for Enter between the pages of a lesson. */
     self->runner.is_interactive = self->interactive;
@@ -383,25 +383,25 @@ static int64_t advance_scenario(struct session *self) {
 
     /* Stop at the first result, so that it is returned before another runner acts. */
     for (int i = 0; i < self->expect_count && self->pending_count == 0; i++) {
-        struct runner *expect = &self->expect[i].runner;
+        struct runner *expect = &self->expects[i].runner;
         if (!advance_runner(self, expect, &until_us)) {
-            expect->count = 0;
-            expect->index = 0;
+            expect->line_count = 0;
+            expect->line_index = 0;
         }
 
         /* The run continues while a result is queued or a bounded expectation is pending. */
         is_running |=
             self->pending_count > 0 ||
-            (expect->count > 0 && !condition_is_endless(&expect->lines->statement.condition));
+            (expect->line_count > 0 && !condition_is_endless(&expect->lines->statement.condition));
     }
 
     /* Commands that nodes are still executing belong to the scenario. */
-    if (!is_running && !self->recorded)
-        is_running = !set_is_empty(session_pending_work(self).busy);
+    if (!is_running && !self->reads_trace)
+        is_running = !set_is_empty(session_pending_work(self).busy_nodes);
 
     if (is_running && self->pending_count == 0 && self->now_us >= session_deadline_us(self)) {
-        time_out(self);
-        return wind_down(self);
+        handle_timeout(self);
+        return advance_shutdown(self);
     }
 
     if (is_running || self->interactive)
@@ -410,25 +410,25 @@ static int64_t advance_scenario(struct session *self) {
     int64_t end_us = self->min_duration_us;
     if (self->scenario_end_us == TIME_NEVER && !has_explicit_end(self))
         end_us = time_max(end_us, session_observation_end_us(self));
-    return self->now_us < end_us ? end_us : wind_down(self);
+    return self->now_us < end_us ? end_us : advance_shutdown(self);
 }
 
 bool session_set_scenario(struct session *self, const struct scenario *scenario,
                           struct err_info *info) {
     struct statement_error error;
-    REQUIRE(scenario == NULL || !self->recorded);
+    REQUIRE(scenario == NULL || !self->reads_trace);
 
     if (scenario != NULL && scenario_validate(scenario, &self->header, &error, 1) > 0)
-        return err_describe(info, false, "%s:%u:%u: %s", scenario->header.name, error.line,
+        return err_describe(info, false, "%s:%u:%u: %s", scenario->settings.name, error.line,
                             error.column, error.message);
 
     start_scenario(self, scenario);
     return true;
 }
 
-bool session_expect(struct session *self, const struct statement *statement,
-                    struct err_info *info) {
-    REQUIRE(statement->kind == STATEMENT_EXPECT && !self->recorded);
+bool session_start_expectation(struct session *self, const struct statement *statement,
+                               struct err_info *info) {
+    REQUIRE(statement->kind == STATEMENT_EXPECT && !self->reads_trace);
 
     struct runner *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
@@ -466,9 +466,9 @@ enum err session_open(struct session *self, const struct session_options *option
     self->skips_member_check = options->skips_member_check;
     self->observes_last_fault = options->observes_last_fault;
     self->interactive = options->interactive;
-    self->recorded = options->trace_path != NULL;
+    self->reads_trace = options->trace_path != NULL;
 
-    if (self->recorded) {
+    if (self->reads_trace) {
         self->err = engine_open_trace(&self->engine, options->trace_path, &self->header);
     } else {
         self->header = *options->header;
@@ -488,7 +488,7 @@ enum err session_open(struct session *self, const struct session_options *option
 }
 
 void session_write_trace(struct session *self, FILE *file) {
-    self->file = file;
+    self->trace_stream = file;
     trace_file_begin(&self->trace, &self->header, file);
     check_trace(self);
 }
@@ -506,7 +506,7 @@ void session_count_unreached(struct session *self) {
     /* If the user ends a run after its scenario, the unbounded expectations have passed. */
     const bool has_scenario_ended = self->interactive && count == 0;
     for (int i = 0; i < self->expect_count; i++) {
-        const struct session_expect *expect = &self->expect[i];
+        const struct session_expect *expect = &self->expects[i];
         if (!has_scenario_ended || !condition_is_endless(&expect->line.statement.condition))
             count += runner_pending_expectations(&expect->runner);
     }
@@ -527,7 +527,7 @@ static enum engine_status finish(struct session *self, enum engine_status status
     }
 
     if (verdict->exit == EXIT_PASS || verdict->exit == EXIT_INCONCLUSIVE)
-        verdict->exit = exit_code_worse(verdict->exit, err_exit_code(self->err));
+        verdict->exit = exit_code_most_severe(verdict->exit, err_exit_code(self->err));
     if (self->now_us > self->monitor.state.now_us)
         verdict->end_us = self->now_us;
 
@@ -544,14 +544,14 @@ static void update_progress(struct session *self) {
         return;
 
     self->waiting_updated_ns = sys_real_ns();
-    const bool waits = session_wait(self, &wait);
+    const bool waits = session_current_wait(self, &wait);
     if (!waits || wait.since_us != self->waiting_since_us)
         waiting_end(&self->waiting);
     if (!waits)
         return;
 
     /* The progress line shows real time, which differs from cluster time with --speed. */
-    const int64_t permille = self->engine.permille != 0 ? self->engine.permille : 1000;
+    const int64_t permille = self->engine.speed_permille != 0 ? self->engine.speed_permille : 1000;
     const int64_t span_us = time_max(wait.until_us, wait.since_us) - wait.since_us;
     const int64_t limit_us = wait.until_us == TIME_NEVER ? TIME_NEVER : span_us / permille * 1000;
     if (self->waiting.slot == 0)
@@ -574,7 +574,7 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
 
         /* Report a missed deadline when it passes, even if no event occurs then. */
         const int64_t due_us =
-            self->recorded ? TIME_NEVER : monitor_check_deadlines(&self->monitor, self->now_us);
+            self->reads_trace ? TIME_NEVER : monitor_check_deadlines(&self->monitor, self->now_us);
         if (self->pending_count > 0)
             continue;
 
@@ -627,14 +627,14 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
 }
 
 /* Receives the events of session_stream_step(). */
-struct stream {
+struct stream_context {
     struct event_sink sink;
     struct session *session;
     struct event_sink *after;
 };
 
-static void on_streamed(struct event_sink *sink, const struct event *event) {
-    const struct stream *stream = (struct stream *)sink; /* its first member */
+static void on_streamed_event(struct event_sink *sink, const struct event *event) {
+    const struct stream_context *stream = (struct stream_context *)sink; /* its first member */
     check_event(stream->session, event);
     stream->after->put(stream->after, event);
 }
@@ -643,7 +643,8 @@ static void on_streamed(struct event_sink *sink, const struct event *event) {
  * min_duration_us. */
 static bool can_stream(const struct session *self) {
     return self->engine.sim != NULL && !self->engine.paced && self->err == ERR_NONE &&
-           self->runner.count == 0 && self->expect_count == 0 && !self->header.subject->has_startup;
+           self->runner.line_count == 0 && self->expect_count == 0 &&
+           !self->header.subject->has_startup;
 }
 
 bool session_stream_step(struct session *self, struct event_sink *after) {
@@ -656,7 +657,7 @@ bool session_stream_step(struct session *self, struct event_sink *after) {
         return false;
 
     const int64_t before_us = time_min(due_us, time_min(self->until_us, self->min_duration_us));
-    struct stream stream = { { on_streamed }, self, after };
+    struct stream_context stream = { { on_streamed_event }, self, after };
     self->is_streaming = true;
     const bool has_stepped = engine_stream_step(&self->engine, before_us, &stream.sink);
     self->is_streaming = false;
@@ -687,18 +688,18 @@ enum err session_close(struct session *self) {
     waiting_end(&self->waiting);
 
     /* After a signal, the results so far are printed only when the nodes have gone. */
-    const bool is_slow = !self->recorded && self->header.subject->runs_in_real_time;
+    const bool is_slow = !self->reads_trace && self->header.subject->runs_in_real_time;
     if (is_slow)
-        signals_renew_grace(true);
+        signals_restart_grace_period(true);
     engine_close(&self->engine);
     if (is_slow)
-        signals_renew_grace(false);
+        signals_restart_grace_period(false);
 
     self->sink.put = NULL;
 
     /* The session owns the trace's file, unless that is stdout. */
-    if (self->file != NULL && self->file != stdout && fclose(self->file) != 0 &&
-        self->err == ERR_NONE)
+    if (self->trace_stream != NULL && self->trace_stream != stdout &&
+        fclose(self->trace_stream) != 0 && self->err == ERR_NONE)
         self->err =
             err_describe(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
 

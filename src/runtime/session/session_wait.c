@@ -48,7 +48,8 @@ int64_t session_command_deadline_us(const struct session *self) {
     const struct runner *runner = &self->runner;
     if (runner->stage == STAGE_EFFECT)
         return time_plus(runner->start_us, command_timeout_us(self));
-    if (runner->index == runner->count && !set_is_empty(session_pending_work(self).busy))
+    if (runner->line_index == runner->line_count &&
+        !set_is_empty(session_pending_work(self).busy_nodes))
         return time_plus(time_max(runner->done_us, self->last_fault_us), command_timeout_us(self));
     return TIME_NEVER;
 }
@@ -62,13 +63,13 @@ static void describe_unstable(const struct session *self, struct text *out) {
                              : short_format("%lld s", (long long)(waited_us / US_PER_S));
 
     if (set_is_empty(leaders))
-        text_addf(out, "no leader within %s", waited.data);
-    else if (self->monitor.state.has_many_leaders)
-        text_addf(out, "the primaries %s were not all connected within %s",
-                  short_names(leaders).data, waited.data);
+        text_appendf(out, "no leader within %s", waited.data);
+    else if (self->monitor.state.is_multi_primary)
+        text_appendf(out, "the primaries %s were not all connected within %s",
+                     short_names(leaders).data, waited.data);
     else
-        text_addf(out, "no single leader within %s: %s claim to lead", waited.data,
-                  short_names(leaders).data);
+        text_appendf(out, "no single leader within %s: %s claim to lead", waited.data,
+                     short_names(leaders).data);
 }
 
 /* Describes the wait after the scenario has ended. */
@@ -76,16 +77,16 @@ static void describe_end(const struct session *self, struct session_wait *out,
                          struct text *description) {
     const struct state *state = &self->monitor.state;
     out->since_us = self->scenario_end_us;
-    out->until_us = session_end_us(self);
+    out->until_us = session_latest_end_us(self);
 
-    const char *result = session_pending_work(self).result;
+    const char *result = session_pending_work(self).result_description;
     if (result != NULL)
-        text_add(description, result);
+        text_append(description, result);
     else if (session_unstable_since_us(self) != TIME_NEVER)
-        text_add(description,
-                 state->has_many_leaders ? "primaries that reach each other" : "a single leader");
+        text_append(description, state->is_multi_primary ? "primaries that reach each other"
+                                                         : "a single leader");
     else
-        text_add(description, "the cluster to settle, so that the run can be checked");
+        text_append(description, "the cluster to settle, so that the run can be checked");
 }
 
 /* Describes the wait as far as the events show it.  Returns false if there is none. */
@@ -93,14 +94,14 @@ static bool describe(const struct session *self, struct session_wait *out,
                      struct text *description) {
     const struct state *state = &self->monitor.state;
     if (!state_is_ready(state)) {
-        text_add(description, "the cluster to start");
+        text_append(description, "the cluster to start");
         /* The dashboard never ends a run by itself. */
         out->until_us = self->interactive ? TIME_NEVER : header_startup_timeout_us(&self->header);
         return true;
     }
 
-    if (state->events == 0) {
-        text_add(description, "the programs to answer \"init\"");
+    if (state->event_count == 0) {
+        text_append(description, "the programs to answer \"init\"");
         return true;
     }
 
@@ -118,41 +119,41 @@ static bool describe(const struct session *self, struct session_wait *out,
 
     const struct pending_work pending = session_pending_work(self);
     if (self->interactive) {
-        if (pending.result == NULL || pending.submitted_us == TIME_NEVER)
+        if (pending.result_description == NULL || pending.submitted_us == TIME_NEVER)
             return false;
 
         out->since_us = pending.submitted_us;
-        text_add(description, pending.result);
+        text_append(description, pending.result_description);
         return true;
     }
 
     out->since_us = self->runner.done_us;
-    if (!set_is_empty(pending.busy)) {
-        text_addf(description, "%s on %s", pending.busy_description,
-                  short_names(pending.busy).data);
+    if (!set_is_empty(pending.busy_nodes)) {
+        text_appendf(description, "%s on %s", pending.busy_description,
+                     short_names(pending.busy_nodes).data);
         out->until_us = out->since_us + state->wait_timeout_us;
         return true;
     }
 
     if (session_observation_end_us(self) > time_max(self->now_us, self->min_duration_us)) {
-        text_add(description, "the effect of the last fault");
+        text_append(description, "the effect of the last fault");
         out->until_us = session_observation_end_us(self);
         return true;
     }
 
     if (self->now_us >= self->min_duration_us) {
-        text_add(description, "the end of an `expect never leader`");
+        text_append(description, "the end of an `expect never leader`");
         return true;
     }
 
     if (self->caller_wait.description != NULL) {
-        text_add(description, self->caller_wait.description);
+        text_append(description, self->caller_wait.description);
         out->since_us = self->caller_wait.since_us;
         out->until_us = self->caller_wait.until_us;
         return true;
     }
 
-    text_add(description, "the time set by --time to pass");
+    text_append(description, "the time set by --time to pass");
     out->until_us = self->min_duration_us;
     return true;
 }
@@ -164,11 +165,12 @@ void session_describe_timeout(const struct session *self, struct text *out) {
     }
 
     struct session_wait unused;
-    text_addf(out, "timed out after %s waiting for ", short_seconds(command_timeout_us(self)).data);
+    text_appendf(out, "timed out after %s waiting for ",
+                 short_seconds(command_timeout_us(self)).data);
     (void)describe(self, &unused, out);
 }
 
-bool session_wait(const struct session *self, struct session_wait *out) {
+bool session_current_wait(const struct session *self, struct session_wait *out) {
     *out = (struct session_wait){ .until_us = TIME_NEVER };
     struct text description = text_init(out->description, sizeof out->description);
     if (self->engine.cluster == NULL || self->engine.stopped || !describe(self, out, &description))
@@ -176,6 +178,6 @@ bool session_wait(const struct session *self, struct session_wait *out) {
 
     const struct pending_work pending = session_pending_work(self);
     out->is_urgent = engine_describe_delay(&self->engine, &description) || pending.is_urgent;
-    text_add(&description, pending.problem);
+    text_append(&description, pending.problem);
     return true;
 }

@@ -60,7 +60,7 @@ int setup_usage_error(const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     fputs("ringleader: ", stderr);
-    print_arguments(stderr, format, arguments);
+    print_va_list(stderr, format, arguments);
     fputs("\n", stderr);
     va_end(arguments);
     return EXIT_USAGE;
@@ -69,7 +69,7 @@ int setup_usage_error(const char *format, ...) {
 /* Empties the diagnostics, and names the file that further ones are about. */
 static void clear(struct diagnostics *self, const char *source) {
     self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
-    self->exit = EXIT_PASS;
+    self->exit_code = EXIT_PASS;
     self->lines[0] = '\0';
 }
 
@@ -80,11 +80,11 @@ void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t
     (void)text_format(self->lines + length, sizeof self->lines - length, "%s%s%s\n",
                       line > 0 ? location : "ringleader: ", exit == EXIT_PASS ? "warning: " : "",
                       message);
-    if (self->exit != EXIT_PASS)
+    if (self->exit_code != EXIT_PASS)
         return;
 
-    err_info_set(&self->first, "%s%s", location, message);
-    self->exit = exit;
+    err_info_set(&self->first_error, "%s%s", location, message);
+    self->exit_code = exit;
 }
 
 /* Adds them as usage errors. */
@@ -95,7 +95,7 @@ static void add_errors(struct diagnostics *self, const struct statement_error *e
 
 int diagnostics_print(const struct diagnostics *self) {
     print_lines(stderr, self->lines);
-    return self->exit;
+    return self->exit_code;
 }
 
 /* ---- loading a scenario ----------------------------------------------------------------- */
@@ -106,7 +106,7 @@ static bool runs_only_builtins(const struct settings *settings) {
     const struct builtin *program = example_program_find(settings->programs.command);
 
     /* These settings include shell commands. */
-    if ((settings->specified & settings_command_line_only()) != 0)
+    if ((settings->specified_mask & settings_command_line_only()) != 0)
         return false;
     if (!settings_have_command(settings))
         return true;
@@ -119,8 +119,8 @@ static void check_only_builtins(const struct scenario *scenario, struct diagnost
     struct settings second;
     struct statement_error error;
     const uint32_t line = scenario->comparison_line, column = scenario->comparison_column;
-    if (!runs_only_builtins(&scenario->header))
-        diagnostics_add(diagnostics, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
+    if (!runs_only_builtins(&scenario->settings))
+        diagnostics_add(diagnostics, EXIT_USAGE, scenario->settings.line[SETTING_PROGRAM],
                         scenario->program_column, SCENARIO_ONLY_EXAMPLES);
     if (line == 0)
         return;
@@ -141,9 +141,9 @@ static void *allocate(size_t bytes, struct diagnostics *diagnostics) {
 }
 
 /* Returns a description of the text if it is a trace or JSON results, otherwise NULL. */
-static const char *find_other_kind(const char *bytes, size_t length) {
+static const char *detect_non_scenario(const char *bytes, size_t length) {
     struct text start = text_local(32);
-    text_add_n(&start, bytes, length);
+    text_append_n(&start, bytes, length);
 
     if (text_starts_with(start.data, TRACE_BEGIN))
         return "a trace";
@@ -151,14 +151,14 @@ static const char *find_other_kind(const char *bytes, size_t length) {
 }
 
 static bool is_empty(const struct scenario *scenario) {
-    return scenario->count == 0 && scenario->header.specified == 0 &&
+    return scenario->count == 0 && scenario->settings.specified_mask == 0 &&
            scenario->comparison_line == 0 && scenario->needs_line == 0;
 }
 
 /* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory
  * from malloc, or NULL after adding the errors. */
 static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *diagnostics) {
-    const char *other = find_other_kind(bytes, length);
+    const char *other = detect_non_scenario(bytes, length);
     if (other != NULL) {
         diagnostics_add(
             diagnostics, EXIT_USAGE, 0, 0,
@@ -185,20 +185,20 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (end == NULL || !text_equal(end, ".ring"))
         end = base + strlen(base);
     if (!text_equal(diagnostics->source, INLINE_SCENARIO_SOURCE))
-        text_add_n(&name, base, (size_t)(end - base));
+        text_append_n(&name, base, (size_t)(end - base));
 
     struct statement_error errors[ERRORS_SHOWN_MAX];
     add_errors(diagnostics, errors,
                scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
     scenario->text_hash = hash_bytes(bytes, length);
-    if (diagnostics->exit == EXIT_PASS)
+    if (diagnostics->exit_code == EXIT_PASS)
         check_only_builtins(scenario, diagnostics);
-    if (diagnostics->exit == EXIT_PASS && is_empty(scenario))
+    if (diagnostics->exit_code == EXIT_PASS && is_empty(scenario))
         diagnostics_add(
             diagnostics, EXIT_USAGE, 0, 0,
             text_temp("%.300s: the scenario is empty; it needs a line such as `expect leader`",
                       diagnostics->source));
-    if (diagnostics->exit == EXIT_PASS)
+    if (diagnostics->exit_code == EXIT_PASS)
         return scenario;
 
     free(scenario);
@@ -223,12 +223,12 @@ static size_t split_one_liner(char *bytes, size_t length) {
     return new_length;
 }
 
-bool setup_is_file(const char *path) {
+bool setup_is_readable_file(const char *path) {
     struct stat status;
     return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) && access(path, R_OK) == 0;
 }
 
-int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
+int setup_read_file(const char *path, char *out, size_t bytes, size_t *length) {
     struct wait_handle waiting = lines_begin_waiting(path);
     FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
     *length = file != NULL ? fread(out, 1, bytes, file) : 0;
@@ -257,13 +257,13 @@ static void add_read_error(const char *path, int code, struct diagnostics *diagn
 }
 
 struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
-    if (builtin_find(path) != NULL && !setup_is_file(path))
+    if (builtin_find(path) != NULL && !setup_is_readable_file(path))
         return setup_load_builtin(path, diagnostics);
 
     clear(diagnostics, path);
-    const struct builtin *listed = catalog_scenario(path);
-    if (listed != NULL && !setup_is_file(path))
-        return parse(listed->bytes, listed->length, diagnostics);
+    const struct builtin *listed = catalog_find_scenario(path);
+    if (listed != NULL && !setup_is_readable_file(path))
+        return parse(listed->contents, listed->length, diagnostics);
 
     char *loaded = allocate(LOADED_BYTES, diagnostics);
     if (loaded == NULL)
@@ -271,7 +271,7 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
 
     struct scenario *scenario = NULL;
     size_t length;
-    const int code = setup_read(path, loaded, LOADED_BYTES, &length);
+    const int code = setup_read_file(path, loaded, LOADED_BYTES, &length);
     if (text_equal(path, "-"))
         length = split_one_liner(loaded, length);
     if (code == EXIT_PASS)
@@ -287,7 +287,7 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
     const struct builtin *builtin = builtin_find(name);
     clear(diagnostics, name);
 
-    struct scenario *scenario = parse(builtin->bytes, builtin->length, diagnostics);
+    struct scenario *scenario = parse(builtin->contents, builtin->length, diagnostics);
     if (scenario != NULL)
         scenario->is_built_in = true;
     return scenario;
@@ -330,19 +330,19 @@ static void check_timers(const struct timers *timers, const struct settings *set
         if (timers_satisfy(timers, i))
             continue;
 
-        timers_explain(timers, i, 0, &text);
+        timers_describe_inequality(timers, i, 0, &text);
         diagnostics_add(diagnostics, settings->unsafe ? EXIT_PASS : EXIT_USAGE, line, 1, text.data);
     }
 
-    if (diagnostics->exit != EXIT_PASS)
+    if (diagnostics->exit_code != EXIT_PASS)
         diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
                         "these timers are rejected; change them, or allow them with --set unsafe");
 }
 
 /* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such clocks
  * can cause two concurrent leases, so there is no warning if the scenario expects that. */
-static void warn_of_drift(const struct scenario *scenario, const struct subject *subject,
-                          uint32_t drift_ppm, struct diagnostics *diagnostics) {
+static void warn_about_drift(const struct scenario *scenario, const struct subject *subject,
+                             uint32_t drift_ppm, struct diagnostics *diagnostics) {
     if ((scenario_expected_violations(scenario, subject) >> PROPERTY_SINGLE_LEADER & 1u) != 0)
         return;
 
@@ -351,7 +351,7 @@ static void warn_of_drift(const struct scenario *scenario, const struct subject 
         struct text warning = text_local(160);
 
         if (line->statement.kind != STATEMENT_COMMAND ||
-            !command_warn(&line->statement.command, drift_ppm, &warning))
+            !command_warn_on_drift(&line->statement.command, drift_ppm, &warning))
             continue;
 
         diagnostics_add(diagnostics, EXIT_PASS, line->line, line->column, warning.data);
@@ -360,7 +360,8 @@ static void warn_of_drift(const struct scenario *scenario, const struct subject 
 }
 
 /* Warns of a last `wipe` that can have no effect, because no node is started after it. */
-static void warn_of_no_start(const struct scenario *scenario, struct diagnostics *diagnostics) {
+static void warn_about_unused_wipe(const struct scenario *scenario,
+                                   struct diagnostics *diagnostics) {
     for (int i = scenario->count - 1; i >= 0; i--) {
         const struct scenario_line *line = &scenario->line[i];
         const enum command_kind kind = line->statement.command.kind;
@@ -385,14 +386,14 @@ static const char *usage_of(const struct subject *subject) {
 }
 
 /* Lists all subjects that accept an option, starting at `first`. */
-static void describe_owners(const struct subject *const *first, enum setting option,
-                            const char *word, struct err_info *info) {
+static void describe_accepting_subjects(const struct subject *const *first, enum setting option,
+                                        const char *word, struct err_info *info) {
     struct text text = text_init(info->text, sizeof info->text);
-    text_addf(&text, "%s is only for %s", word, usage_of(*first));
+    text_appendf(&text, "%s is only for %s", word, usage_of(*first));
 
     for (const struct subject *const *other = first + 1; *other != NULL; other++) {
         if (accepts_setting(*other, option))
-            text_addf(&text, ", and for %s", usage_of(*other));
+            text_appendf(&text, ", and for %s", usage_of(*other));
     }
 }
 
@@ -415,14 +416,14 @@ static void describe_rejection(const struct subject *subject, const char *comman
     else if ((SETTINGS_EXTERNAL_ONLY >> option & 1) != 0)
         err_info_set(info, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
     else
-        describe_owners(owner, option, word, info);
+        describe_accepting_subjects(owner, option, word, info);
 }
 
 /* Returns true if the subject accepts all options.  Otherwise *info describes the first rejected
  * one. */
 static bool accepts_options(const struct subject *subject, const char *command,
                             const struct settings *options, struct err_info *info) {
-    const uint64_t unsupported = options->specified & ~settings_supported_by(subject);
+    const uint64_t unsupported = options->specified_mask & ~settings_supported_by(subject);
     if (unsupported == 0)
         return true;
 
@@ -455,7 +456,7 @@ bool setup_check_limits(const struct settings *limits, const struct trace_header
  * can serve several subjects, as the built-in ones do. */
 static void report_unsupported(const struct run_draft *draft, const struct subject *subject,
                                enum setting setting) {
-    const struct setting_info *row = setting_row(setting);
+    const struct setting_info *row = setting_info_of(setting);
     const uint32_t line = draft->settings.line[setting];
     struct err_info info;
     describe_rejection(subject, draft->settings.programs.command, setting,
@@ -504,11 +505,11 @@ static bool complete_settings(struct run_draft *draft, const struct subject *sub
     drop_unsupported(draft, subject);
     if (subject_session_of(subject)->apply_defaults != NULL)
         subject_session_of(subject)->apply_defaults(draft);
-    if (diagnostics->exit != EXIT_PASS)
+    if (diagnostics->exit_code != EXIT_PASS)
         return false;
 
     struct statement_error error;
-    if (!settings_check(all, &error))
+    if (!settings_check_ring(all, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
                         error.message);
     if (!settings_check_voters(all, &error))
@@ -516,11 +517,11 @@ static bool complete_settings(struct run_draft *draft, const struct subject *sub
                         error.message);
 
     struct err_info info;
-    if (diagnostics->exit == EXIT_PASS &&
+    if (diagnostics->exit_code == EXIT_PASS &&
         !accepts_options(subject, all->programs.command, draft->options, &info))
         diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, info.text);
 
-    return diagnostics->exit == EXIT_PASS;
+    return diagnostics->exit_code == EXIT_PASS;
 }
 
 static uint64_t random_seed(void) {
@@ -541,16 +542,16 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
         .programs = all->programs,
     };
 
-    text_copy(out->program, sizeof out->program, program_version);
+    text_copy(out->tool_version, sizeof out->tool_version, program_version);
     if (draft->scenario != NULL)
-        text_copy(out->scenario, sizeof out->scenario, draft->scenario->header.name);
+        text_copy(out->scenario, sizeof out->scenario, draft->scenario->settings.name);
 
     for (uint8_t i = 0; i < all->nodes; i++)
         out->ring[i] = all->ring.count > 0 ? all->ring.node[i] : i;
 
     elect_set_ring(&out->elect, out->ring, all->nodes);
     out->elect.policy = all->quorum;
-    out->elect.broken = all->broken_rules;
+    out->elect.broken_rules = all->broken_rules;
     out->elect.timers = timers_derive(all->nodes, all->quorum, &all->timers);
 }
 
@@ -565,12 +566,12 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
         add_errors(diagnostics, errors, scenario_validate(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_session_of(subject)->check_machine != NULL)
         subject_session_of(subject)->check_machine(draft);
-    if (diagnostics->exit != EXIT_PASS)
+    if (diagnostics->exit_code != EXIT_PASS)
         return;
 
     if (subject->has_known_rules) {
         if (scenario != NULL)
-            warn_of_drift(scenario, subject, draft->settings.timers.drift_ppm, diagnostics);
+            warn_about_drift(scenario, subject, draft->settings.timers.drift_ppm, diagnostics);
         check_timers(&run->elect.timers, &draft->settings, diagnostics);
 
         struct err_info info;
@@ -578,18 +579,19 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
             diagnostics_add(diagnostics, EXIT_USAGE, draft->settings.line[SETTING_RECOVER], 1,
                             info.text);
     } else if (scenario != NULL) {
-        warn_of_no_start(scenario, diagnostics);
+        warn_about_unused_wipe(scenario, diagnostics);
     }
 }
 
-bool setup_header(const struct settings *overrides, const struct scenario *scenario,
-                  const char *source, struct trace_header *out, struct diagnostics *diagnostics) {
+bool setup_build_header(const struct settings *overrides, const struct scenario *scenario,
+                        const char *source, struct trace_header *out,
+                        struct diagnostics *diagnostics) {
     struct run_draft draft = { .options = overrides,
                                .scenario = scenario,
                                .diagnostics = diagnostics };
     clear(diagnostics, source != NULL ? source : "");
     if (scenario != NULL)
-        draft.settings = scenario->header;
+        draft.settings = scenario->settings;
     else
         settings_init(&draft.settings);
     settings_override(&draft.settings, overrides);
@@ -600,5 +602,5 @@ bool setup_header(const struct settings *overrides, const struct scenario *scena
 
     fill_header(&draft, subject, out);
     check_run(&draft, out);
-    return diagnostics->exit == EXIT_PASS;
+    return diagnostics->exit_code == EXIT_PASS;
 }

@@ -34,13 +34,13 @@ static const struct subject_session session = {
 /* Its links cannot hold messages, so long delays are used to deliver stale ones. */
 static const struct fault_template faults[] = {
     { "pause-before-write", "pause {target} before-write", "resume all", .family = FAMILY_PAUSE,
-      .turn_weight = { 2, 6 } },
+      .stage_weight = { 2, 6 } },
     { "kill-any", "kill {from}", "revive all", .family = FAMILY_RESTART,
       .traits = TRAIT_FIXED_TARGET | TRAIT_MILD },
     { "pause-any", "pause {from}", "resume all", .family = FAMILY_PAUSE,
       .traits = TRAIT_FIXED_TARGET },
     { "late-outbound", "delay 1P {target} > all", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_NOT_ALL, .turn_weight = { 6, 6 } },
+      .traits = TRAIT_TARGET_NOT_ALL, .stage_weight = { 6, 6 } },
     { "late-link", "delay 1P {from} > {to}", "delay 0ms", .family = FAMILY_NETWORK,
       .traits = TRAIT_FIXED_TARGET, .companion_weight = { 8, 8 } },
     { "slight-delay", "delay {slack}", "delay 0ms", .family = FAMILY_NETWORK,

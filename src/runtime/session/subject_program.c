@@ -22,7 +22,7 @@
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/cluster.h"
 
-static void complete(struct run_draft *draft) {
+static void apply_defaults(struct run_draft *draft) {
     if (draft->settings.timers.hop_us == 0)
         draft->settings.timers.hop_us = PROGRAM_HOP_US;
 }
@@ -30,7 +30,7 @@ static void complete(struct run_draft *draft) {
 static void check_machine(const struct run_draft *draft) {
     const struct settings *all = &draft->settings;
     struct err_info info;
-    if (programs_find(all->programs.command, &info) != ERR_NONE)
+    if (programs_check_command(all->programs.command, &info) != ERR_NONE)
         diagnostics_add(draft->diagnostics, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
 }
 
@@ -60,7 +60,7 @@ static enum err simulate(const struct trace_header *header, struct event_sink *s
 
 static const struct subject_session session = {
     .matches = settings_have_command,
-    .apply_defaults = complete,
+    .apply_defaults = apply_defaults,
     .check_machine = check_machine,
     .start = start,
     .simulate = simulate,
@@ -104,7 +104,7 @@ const struct subject subject_program = {
                          PROPERTY_BIT(FENCING) | PROPERTY_BIT(FIRST_ELECTION),
     .commits_by_majority = true,
     .reports_roles = true,
-    .names_messages = true,
+    .has_message_types = true,
     .runs_command = true,
     .speaks_node_protocol = true,
 };

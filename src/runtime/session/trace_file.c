@@ -36,7 +36,7 @@ void trace_file_begin(struct trace_file *self, const struct trace_header *header
     write_line(self, &line);
 }
 
-void trace_file_event(struct trace_file *self, const struct event *event) {
+void trace_file_write_event(struct trace_file *self, const struct event *event) {
     char buffer[TRACE_LINE_BYTES]; /* not text_local(), which would zero it for each event */
     if (self->file == NULL)
         return;

@@ -117,14 +117,14 @@ static bool is_in_order(const struct trace_source *self, const struct trace_line
         return !self->has_verdict || err_describe(info, false, "a second verdict");
     if (self->has_verdict)
         return err_describe(info, false, "an event after the verdict");
-    if (event->t_us < self->t_us)
+    if (event->t_us < self->last_t_us)
         return err_describe(info, false,
                             "time falls: t_us %" PRId64 " after %" PRId64
                             "; events must be in time order",
-                            event->t_us, self->t_us);
-    if (event->seq <= self->seq)
+                            event->t_us, self->last_t_us);
+    if (event->seq <= self->last_seq)
         return err_describe(info, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
-                            event->seq, self->seq);
+                            event->seq, self->last_seq);
 
     return true;
 }
@@ -142,8 +142,8 @@ enum engine_status trace_source_next(struct trace_source *self, struct event *ou
 
         if (record.kind == LINE_EVENT) {
             *out = record.event;
-            self->t_us = out->t_us;
-            self->seq = out->seq;
+            self->last_t_us = out->t_us;
+            self->last_seq = out->seq;
             return ENGINE_EVENT;
         }
 

@@ -22,7 +22,7 @@
 #include "core/trace/event.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/load_monitor.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
 /* A signal that comes just before the poll is noticed this much later. */
@@ -30,13 +30,13 @@
 /* A channel and a wake pipe for each node, and the wake pipes of the housekeeper and the owner. */
 enum { FDS_MAX = 4 * NODES_MAX + 4 };
 
-enum err cluster_no_memory(struct err_info *info) {
+enum err cluster_out_of_memory_error(struct err_info *info) {
     return err_describe(
         info, ERR_NO_MEMORY,
         "out of memory for the cluster: close other programs or raise the limit (`ulimit -v`)");
 }
 
-enum err cluster_no_descriptor(struct err_info *info, const char *name) {
+enum err cluster_descriptor_error(struct err_info *info, const char *name) {
     const char *reason = strerror(errno);
     struct rlimit limit = { 0 };
     (void)getrlimit(RLIMIT_NOFILE, &limit);
@@ -46,7 +46,7 @@ enum err cluster_no_descriptor(struct err_info *info, const char *name) {
                         name, reason, FDS_MAX, (unsigned long)limit.rlim_cur);
 }
 
-enum err cluster_no_thread(struct err_info *info, const char *name) {
+enum err cluster_thread_error(struct err_info *info, const char *name) {
     return err_describe(info, ERR_NO_THREAD,
                         "cannot start the thread of %s: %s: use fewer nodes (-n) or raise the "
                         "limits (`ulimit -u`, `ulimit -v`)",
@@ -71,7 +71,7 @@ static void drain(int fd) {
 }
 
 void cluster_wake_owner(struct cluster *self) {
-    (void)!write(self->owner_wake[1], "", 1); /* a full pipe is readable already */
+    (void)!write(self->owner_wake_pipe[1], "", 1); /* a full pipe is readable already */
 }
 
 void cluster_request_owner(struct cluster *self) {
@@ -82,28 +82,28 @@ void cluster_request_owner(struct cluster *self) {
 /* The network's sink: queues an event for the owner.  An allocation failure breaks the cluster. */
 static void queue_event(struct event_sink *sink, const struct event *event) {
     struct cluster *self = (struct cluster *)sink; /* its first member */
-    self->broken = self->broken || !buffer_add(&self->queue, event, sizeof *event);
+    self->has_failed = self->has_failed || !buffer_add(&self->queue, event, sizeof *event);
     self->step_events++;
 }
 
 bool cluster_begin_step(struct cluster *self) {
     lock(self);
-    if (self->broken || self->stopping) {
+    if (self->has_failed || self->stopping) {
         unlock(self);
         return false;
     }
 
-    self->network->now_us = pacer_read(&self->pacer, sys_now_ns());
+    self->network->now_us = cluster_clock_read(&self->clock, sys_now_ns());
     self->step_events = 0;
     /* Emits an event if the pacer skipped time for which the process was suspended. */
-    pacer_report_gap(&self->pacer, self->network->now_us, &self->sink);
+    cluster_clock_report_gap(&self->clock, self->network->now_us, &self->sink);
     return true;
 }
 
 void cluster_end_step(struct cluster *self) {
-    const bool should_wake = self->broken || (self->idle && self->step_events > 0);
+    const bool should_wake = self->has_failed || (self->is_owner_waiting && self->step_events > 0);
     if (should_wake)
-        self->idle = false;
+        self->is_owner_waiting = false;
     unlock(self);
     if (should_wake)
         cluster_wake_owner(self);
@@ -124,9 +124,9 @@ static void *run_task(void *argument) {
     (void)pthread_setname_np(pthread_self(), self->name);
 #endif
     while (cluster_begin_step(self->cluster)) {
-        const bool quit = self->quit;
+        const bool quit = self->must_quit;
         self->fd_count = 0;
-        task_watch(self, self->wake[0], POLLIN);
+        task_watch(self, self->wake_pipe[0], POLLIN);
         const int64_t timeout_ns = quit ? 0 : self->work(self);
         cluster_end_step(self->cluster);
 
@@ -139,7 +139,7 @@ static void *run_task(void *argument) {
 
         (void)sys_poll(self->fds, self->fd_count, timeout_ns);
         if (self->fds[0].revents != 0)
-            drain(self->wake[0]);
+            drain(self->wake_pipe[0]);
     }
     return NULL;
 }
@@ -149,19 +149,19 @@ enum err task_start(struct task *self, int64_t (*work)(struct task *), const cha
     REQUIRE(!self->running);
 
     /* The wake pipe is created once, and reused after a restart. */
-    if (self->wake[0] < 0 && !sys_pipe(self->wake))
-        return cluster_no_descriptor(info, name);
+    if (self->wake_pipe[0] < 0 && !sys_pipe(self->wake_pipe))
+        return cluster_descriptor_error(info, name);
 
     self->work = work;
-    self->quit = false;
+    self->must_quit = false;
     text_copy(self->name, sizeof self->name, name);
-    self->running = sys_thread(&self->thread, run_task, self);
-    return self->running ? ERR_NONE : cluster_no_thread(info, name);
+    self->running = sys_start_thread(&self->thread, run_task, self);
+    return self->running ? ERR_NONE : cluster_thread_error(info, name);
 }
 
 void task_wake(struct task *self) {
-    if (self->wake[1] >= 0)
-        (void)!write(self->wake[1], "", 1);
+    if (self->wake_pipe[1] >= 0)
+        (void)!write(self->wake_pipe[1], "", 1);
 }
 
 void task_join(struct task *self) {
@@ -181,7 +181,7 @@ static void end_step_and_wake_all(struct cluster *self) {
         self->network->kind->sync_pause_state(self->network);
     cluster_end_step(self);
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        task_wake(&self->node[i]);
+        task_wake(&self->node_tasks[i]);
 
     task_wake(&self->housekeeper);
 }
@@ -191,37 +191,38 @@ void cluster_pause(struct cluster *self, bool paused) {
     self->paused = paused;
     if (!self->has_started || !cluster_begin_step(self))
         return;
-    pacer_pause(&self->pacer, paused, self->pacer.read_ns);
+    cluster_clock_pause(&self->clock, paused, self->clock.last_read_ns);
     end_step_and_wake_all(self);
 }
 
-void cluster_set_speed(struct cluster *self, uint32_t permille, int64_t change_us,
-                       uint32_t later_permille) {
+void cluster_set_speed(struct cluster *self, uint32_t speed_permille, int64_t change_us,
+                       uint32_t later_speed_permille) {
     if (self->has_fixed_speed)
         return;
     if (!cluster_begin_step(self))
         return;
-    pacer_set_speed(&self->pacer, permille, change_us, later_permille, self->pacer.read_ns);
+    cluster_clock_set_speed(&self->clock, speed_permille, change_us, later_speed_permille,
+                            self->clock.last_read_ns);
     end_step_and_wake_all(self);
 }
 
 void cluster_run_for(struct cluster *self, int64_t us) {
     if (!self->has_started || !cluster_begin_step(self))
         return;
-    pacer_run_for(&self->pacer, us, self->pacer.read_ns);
+    cluster_clock_run_for(&self->clock, us, self->clock.last_read_ns);
     end_step_and_wake_all(self);
 }
 
 int64_t cluster_now_us(struct cluster *self) {
     lock(self);
-    const int64_t now_us = pacer_read(&self->pacer, sys_now_ns());
+    const int64_t now_us = cluster_clock_read(&self->clock, sys_now_ns());
     unlock(self);
     return now_us;
 }
 
 /* Returns those nodes of `among` that read the machine's clock, which speed and drift cannot
  * change. */
-static struct node_set own_clocks(const struct cluster *self, struct node_set among) {
+static struct node_set nodes_with_own_clock(const struct cluster *self, struct node_set among) {
     const struct node_kind *kind = self->network->kind;
     return kind->independent_clocks != NULL ? kind->independent_clocks(self->network, among)
                                             : SET_EMPTY;
@@ -229,7 +230,8 @@ static struct node_set own_clocks(const struct cluster *self, struct node_set am
 
 bool cluster_has_own_clocks(struct cluster *self) {
     lock(self);
-    const struct node_set own_clock_nodes = own_clocks(self, set_all(self->network->config.nodes));
+    const struct node_set own_clock_nodes =
+        nodes_with_own_clock(self, set_all(self->network->config.nodes));
     unlock(self);
     return !set_is_empty(own_clock_nodes);
 }
@@ -238,8 +240,8 @@ void cluster_note_own_clocks(struct cluster *self, const char *name, struct node
     const char *reason = "a node that never asks for a \"wake\" has its own clock";
     if (set_is_empty(nodes))
         return;
-    network_note(self->network, NOTE_PLAIN,
-                 text_temp("%s does not reach %s: %s", name, short_set(nodes).data, reason));
+    network_emit_note(self->network, NOTE_PLAIN,
+                      text_temp("%s does not reach %s: %s", name, short_set(nodes).data, reason));
 }
 
 /* ---- commands ----------------------------------------------------------------------- */
@@ -255,8 +257,9 @@ static void run_commands(struct cluster *self, const struct command *commands, i
             command = commands[done++];
 
             /* We cannot change the rate of a clock that we do not drive. */
-            const struct node_set own_clock_nodes =
-                command.kind == COMMAND_DRIFT ? own_clocks(self, command.nodes) : SET_EMPTY;
+            const struct node_set own_clock_nodes = command.kind == COMMAND_DRIFT
+                                                        ? nodes_with_own_clock(self, command.nodes)
+                                                        : SET_EMPTY;
             command.nodes = set_minus(command.nodes, own_clock_nodes);
             /* Skip a `drift` that has no nodes left. */
             if (set_is_empty(own_clock_nodes) || !set_is_empty(command.nodes))
@@ -278,15 +281,15 @@ void cluster_submit(struct cluster *self, const struct command *commands, int co
     if (self->has_started || count == 0) {
         run_commands(self, commands, count);
     } else if (!buffer_add(&self->early_commands, commands, (size_t)count * sizeof *commands)) {
-        self->network->err = cluster_no_memory(&self->network->info);
+        self->network->err = cluster_out_of_memory_error(&self->network->info);
         cluster_stop(self);
     }
 }
 
 void cluster_notify_idle(struct cluster *self) {
-    if (self->network->kind->idle == NULL || !cluster_begin_step(self))
+    if (self->network->kind->notify_idle == NULL || !cluster_begin_step(self))
         return;
-    self->network->kind->idle(self->network);
+    self->network->kind->notify_idle(self->network);
     cluster_end_step(self);
 }
 
@@ -297,7 +300,7 @@ static void serve_nodes(struct cluster *self) {
     self->is_owner_needed = false;
     unlock(self);
 
-    self->network->kind->serve_nodes(self->network);
+    self->network->kind->handle_node_requests(self->network);
     task_wake(&self->housekeeper);
     if (self->network->err != ERR_NONE)
         cluster_stop(self);
@@ -308,14 +311,15 @@ static void serve_nodes(struct cluster *self) {
 enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, struct event *out) {
     if (!self->has_started && !self->stopping) {
         /* Drain the pipe before checking, so that a later wakeup ends the owner's next wait. */
-        drain(self->owner_wake[0]);
-        if (!self->network->kind->begin(self->network))
+        drain(self->owner_wake_pipe[0]);
+        if (!self->network->kind->start_all(self->network))
             return ENGINE_IDLE;
         cluster_start_clock(self);
     }
 
     /* The queue is in time order, so a first event after until_us shows that until_us was reached.
-     * Events are queued only under the lock, so none can arrive before `idle` is set. */
+     * Events are queued only under the lock, so none can arrive before `is_owner_waiting` is set.
+     */
     enum engine_status status = ENGINE_TIME;
     lock(self);
     if (self->is_owner_needed)
@@ -324,12 +328,12 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
     if (buffer_bytes(&self->queue) > 0) {
         if (buffer_pop_event(&self->queue, until_us, out))
             status = ENGINE_EVENT;
-    } else if (self->stopping || self->broken) {
+    } else if (self->stopping || self->has_failed) {
         status = ENGINE_END;
-    } else if (pacer_read(&self->pacer, sys_now_ns()) < until_us) {
+    } else if (cluster_clock_read(&self->clock, sys_now_ns()) < until_us) {
         if (!self->is_owner_needed)
-            drain(self->owner_wake[0]);
-        self->idle = true;
+            drain(self->owner_wake_pipe[0]);
+        self->is_owner_waiting = true;
         status = ENGINE_IDLE;
     }
 
@@ -338,8 +342,9 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
     /* An unrequested end without a recorded failure means that memory ran out. */
     if (status == ENGINE_END && !self->stopping) {
         self->network->info = self->failure_info;
-        self->network->err =
-            self->failure != ERR_NONE ? self->failure : cluster_no_memory(&self->network->info);
+        self->network->err = self->failure != ERR_NONE
+                                 ? self->failure
+                                 : cluster_out_of_memory_error(&self->network->info);
         cluster_stop(self);
     }
 
@@ -348,28 +353,30 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
 
 bool cluster_wait(struct cluster *self, int64_t until_us) {
     lock(self);
-    int64_t timeout_ns = pacer_wait_ns(&self->pacer, until_us, sys_now_ns());
+    int64_t timeout_ns = cluster_clock_wait_ns(&self->clock, until_us, sys_now_ns());
     unlock(self);
     if (timeout_ns < 0 || timeout_ns > WAIT_NS_MAX)
         timeout_ns = WAIT_NS_MAX;
-    return sys_poll(&(struct pollfd){ .fd = self->owner_wake[0], .events = POLLIN }, 1, timeout_ns);
+    return sys_poll(&(struct pollfd){ .fd = self->owner_wake_pipe[0], .events = POLLIN }, 1,
+                    timeout_ns);
 }
 
 /* ---- startup and shutdown ---- */
 
 enum err cluster_init(struct cluster *self, struct network *network, struct err_info *info) {
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
-    pacer_init(&self->pacer, sys_now_ns());
+    cluster_clock_init(&self->clock, sys_now_ns());
     self->network = network;
-    self->idle = true;
+    self->is_owner_waiting = true;
     self->sink.put = queue_event;
     network->sink = &self->sink;
     /* All tasks start without a thread or a wake pipe. */
-    self->housekeeper = (struct task){ .cluster = self, .wake = { -1, -1 } };
+    self->housekeeper = (struct task){ .cluster = self, .wake_pipe = { -1, -1 } };
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        self->node[i] = self->housekeeper;
+        self->node_tasks[i] = self->housekeeper;
 
-    return sys_pipe(self->owner_wake) ? ERR_NONE : cluster_no_descriptor(info, "the cluster");
+    return sys_pipe(self->owner_wake_pipe) ? ERR_NONE
+                                           : cluster_descriptor_error(info, "the cluster");
 }
 
 enum err cluster_monitor_load(struct cluster *self, struct err_info *info) {
@@ -396,10 +403,10 @@ void cluster_stop(struct cluster *self) {
 
     lock(self);
     self->stopping = true;
-    pacer_pause(&self->pacer, true, sys_now_ns());
+    cluster_clock_pause(&self->clock, true, sys_now_ns());
     unlock(self);
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        task_join(&self->node[i]);
+        task_join(&self->node_tasks[i]);
 
     task_join(&self->housekeeper);
     /* Wake a waiting owner, so that it sees the end. */
@@ -411,9 +418,9 @@ void cluster_close(struct cluster *self) {
     self->network->kind->close(self->network);
     for (int end = 0; end < 2; end++) {
         for (uint8_t i = 0; i < NODES_MAX; i++)
-            sys_close(&self->node[i].wake[end]);
-        sys_close(&self->housekeeper.wake[end]);
-        sys_close(&self->owner_wake[end]);
+            sys_close(&self->node_tasks[i].wake_pipe[end]);
+        sys_close(&self->housekeeper.wake_pipe[end]);
+        sys_close(&self->owner_wake_pipe[end]);
     }
 
     (void)pthread_mutex_destroy(&self->lock);

@@ -40,7 +40,7 @@ enum {
     DEPTH_MAX = 64,         /* of the tree of processes */
 };
 
-static bool expects_neighbours; /* set before any thread starts */
+static bool expects_shared_cores; /* set before any thread starts */
 
 /* Fields of /proc/PID/stat. */
 struct process_stat {
@@ -140,18 +140,18 @@ static int64_t read_throttled_ns(const char *path) {
 static void find_quota(struct cpu_meter *self, const char *list, const char *key,
                        const char *root) {
     const char *group = strstr(list, key);
-    if (group == NULL || self->cgroup_stat[0] != '\0')
+    if (group == NULL || self->cgroup_stat_path[0] != '\0')
         return;
 
     group += strlen(key);
     for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
-        char path[sizeof self->cgroup_stat], stat[1024];
+        char path[sizeof self->cgroup_stat_path], stat[1024];
         if (group[length] != '/' && group[length] != '\n')
             continue;
 
         text_format(path, sizeof path, "%s%.*s/cpu.stat", root, length, group);
         if (sys_read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
-            text_copy(self->cgroup_stat, sizeof self->cgroup_stat, path);
+            text_copy(self->cgroup_stat_path, sizeof self->cgroup_stat_path, path);
             return;
         }
     }
@@ -199,7 +199,7 @@ static size_t find_process(const struct buffer *threads, long process) {
 }
 
 /* The result of a reading for one process. */
-struct visit {
+struct process_reading {
     long process;
     size_t first;               /* index of its first thread in the meter */
     bool has_changed;           /* a thread has run or exited */
@@ -214,7 +214,7 @@ struct visit {
  * and has not run since has waited for the whole interval.
  */
 static void read_thread(struct cpu_meter *self, struct metered_thread *before, int64_t elapsed_ns,
-                        struct visit *out) {
+                        struct process_reading *out) {
     struct metered_thread now = { .files = before->files, .is_parent = before->is_parent };
     char text[512], *rest;
     const bool exists = thread_files_read(&now.files, THREAD_SCHEDSTAT, text, sizeof text);
@@ -247,7 +247,8 @@ static void read_thread(struct cpu_meter *self, struct metered_thread *before, i
 }
 
 /* Reads the threads of a process that are not in the visit yet. */
-static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct visit *out) {
+static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns,
+                             struct process_reading *out) {
     char path[40];
     snprintf(path, sizeof path, "/proc/%ld/task", out->process);
     DIR *dir = opendir(path);
@@ -256,7 +257,7 @@ static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct 
 
     /* Caching descriptors pays off for this process's many descendants.  Other meters are seldom
      * read. */
-    const bool keeps_open = self->process == getpid() && out->process != self->process;
+    const bool keeps_open = self->root_pid == getpid() && out->process != self->root_pid;
     const size_t known = thread_count(&self->threads) - out->first;
     for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
         const long id = strtol(entry->d_name, NULL, 10);
@@ -287,7 +288,7 @@ static struct process_stat read_process_stat(struct metered_thread *thread) {
 /* Reads all threads of a process, and returns its `stat`, which is reread only if a thread has run.
  * Its thread count reveals new threads. */
 static struct process_stat read_threads(struct cpu_meter *self, int64_t elapsed_ns,
-                                        struct visit *out) {
+                                        struct process_reading *out) {
     const size_t from = find_process(&self->previous_threads, out->process),
                  until = find_process(&self->previous_threads, out->process + 1);
     for (size_t i = from; i < until; i++)
@@ -342,7 +343,7 @@ static void read_children(struct cpu_meter *self, struct metered_thread *thread,
 
 /* Adds a process and its descendants to a reading. */
 static void read_process(struct cpu_meter *self, long process, int depth, struct reading *out) {
-    struct visit visit = { .process = process, .first = thread_count(&self->threads) };
+    struct process_reading visit = { .process = process, .first = thread_count(&self->threads) };
     const struct process_stat stat = read_threads(self, out->elapsed_ns, &visit);
     out->totals.tree_cpu_ns += stat.cpu_ns;
     out->totals.resident_bytes += stat.resident_bytes;
@@ -364,13 +365,13 @@ static void read_process(struct cpu_meter *self, long process, int depth, struct
 static struct reading read_all(struct cpu_meter *self) {
     struct reading reading = { .totals.real_ns = sys_real_ns() };
     reading.elapsed_ns = reading.totals.real_ns - self->totals.real_ns;
-    reading.totals.throttled_ns = read_throttled_ns(self->cgroup_stat);
+    reading.totals.throttled_ns = read_throttled_ns(self->cgroup_stat_path);
     read_cores(&reading.totals);
 
     const struct buffer spare = self->previous_threads;
     self->previous_threads = self->threads;
     self->threads = spare;
-    read_process(self, self->process, 0, &reading);
+    read_process(self, self->root_pid, 0, &reading);
     clear_threads(&self->previous_threads);
     if (thread_count(&self->threads) > 0)
         qsort(self->threads.data, thread_count(&self->threads), sizeof(struct metered_thread),
@@ -413,8 +414,8 @@ static bool is_saturated(const struct cpu_meter *self, const struct reading *rea
            now->throttled_ns > before->throttled_ns;
 }
 
-void cpu_meter_expect_neighbours(void) {
-    expects_neighbours = true;
+void cpu_meter_expect_shared_cores(void) {
+    expects_shared_cores = true;
 }
 
 struct cpu_totals cpu_meter_read_cores(void) {
@@ -425,7 +426,7 @@ struct cpu_totals cpu_meter_read_cores(void) {
 
 void cpu_meter_open_process(struct cpu_meter *self, long process) {
     char text[2048];
-    *self = (struct cpu_meter){ .process = process, .was_contended = true };
+    *self = (struct cpu_meter){ .root_pid = process, .was_contended = true };
 
     /* A kernel that keeps no such sums has no file, or one of zeroes. */
     self->has_schedstat = sys_read_file("/proc/self/schedstat", text, sizeof text) &&
@@ -453,14 +454,14 @@ void cpu_meter_add_lateness(struct cpu_meter *self, int64_t late_ns) {
         self->late_ns += late_ns;
 }
 
-int64_t cpu_meter_read(struct cpu_meter *self) {
+int64_t cpu_meter_read_contention_ns(struct cpu_meter *self) {
     const int64_t late_ns = self->late_ns;
     self->late_ns = 0;
     if (!self->has_schedstat)
         return late_ns;
 
     const struct reading reading = read_all(self);
-    const int64_t waited_ns = (expects_neighbours ? reading.longest_ns : reading.waited_ns) +
+    const int64_t waited_ns = (expects_shared_cores ? reading.longest_ns : reading.waited_ns) +
                               stolen_ns(self, &reading.totals);
     const bool is_starved = 2 * reading.longest_ns >= reading.elapsed_ns;
     self->starved_ns = is_starved ? self->starved_ns + reading.elapsed_ns : 0;
@@ -468,13 +469,13 @@ int64_t cpu_meter_read(struct cpu_meter *self) {
     self->was_contended = is_contended(self, &reading);
     self->totals = reading.totals;
 
-    const bool is_brief =
-        expects_neighbours && self->saturated_ns < BACKLOG_NS && 2 * waited_ns < reading.elapsed_ns;
+    const bool is_brief = expects_shared_cores && self->saturated_ns < BACKLOG_NS &&
+                          2 * waited_ns < reading.elapsed_ns;
     const bool counts = (self->was_contended && !is_brief) || self->starved_ns >= STARVED_NS;
     return counts ? time_min(waited_ns, reading.elapsed_ns) : 0;
 }
 
-int64_t cpu_meter_read_process(struct cpu_meter *self) {
+int64_t cpu_meter_read_wait_ns(struct cpu_meter *self) {
     if (!self->has_schedstat)
         return 0;
 

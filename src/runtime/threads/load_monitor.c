@@ -26,15 +26,15 @@
 struct load_monitor {
     struct cluster *cluster;
     pthread_t thread;
-    int quit[2]; /* a pipe that becomes readable to stop the thread */
+    int quit_pipe[2]; /* a pipe that becomes readable to stop the thread */
     struct cpu_meter meter;
-    int64_t read_us; /* the cluster time of the last reading */
+    int64_t last_read_us; /* the cluster time of the last reading */
 };
 
 /* Sleeps until the next reading is due.  Returns false if the thread must stop after it. */
 static bool sleep_until_due(struct load_monitor *self) {
     const int64_t sleep_ns = self->meter.has_schedstat ? READ_EVERY_NS : TIMER_NS;
-    struct pollfd quit = { .fd = self->quit[0], .events = POLLIN };
+    struct pollfd quit = { .fd = self->quit_pipe[0], .events = POLLIN };
 
     for (int64_t slept_ns = 0; slept_ns < READ_EVERY_NS && quit.revents == 0;) {
         const int64_t from_ns = sys_real_ns();
@@ -50,21 +50,21 @@ static bool sleep_until_due(struct load_monitor *self) {
 /* Takes a reading, and emits an event if the wait was significant. */
 static void report_waiting(struct load_monitor *self) {
     struct cluster *cluster = self->cluster;
-    const int64_t waited_ns = cpu_meter_read(&self->meter);
+    const int64_t waited_ns = cpu_meter_read_contention_ns(&self->meter);
     if (!cluster_begin_step(cluster))
         return;
 
     const int64_t now_us = cluster->network->now_us;
-    if (waited_ns >= NOTABLE_NS && (now_us > self->read_us || !cluster->has_started)) {
+    if (waited_ns >= NOTABLE_NS && (now_us > self->last_read_us || !cluster->has_started)) {
         struct event event;
         make_event(&event, now_us, EVENT_BUSY, NODE_NONE);
-        event.span_from_us = self->read_us;
+        event.span_from_us = self->last_read_us;
         /* In slow motion a wait costs less cluster time. */
-        event.cpu_wait_us = waited_ns * cluster->pacer.permille / NS_PER_MS;
+        event.cpu_wait_us = waited_ns * cluster->clock.speed_permille / NS_PER_MS;
         cluster->sink.put(&cluster->sink, &event);
     }
 
-    self->read_us = now_us;
+    self->last_read_us = now_us;
     cluster_end_step(cluster);
 }
 
@@ -83,8 +83,8 @@ static void *run_monitor(void *argument) {
 
 static void free_monitor(struct load_monitor *self) {
     cpu_meter_close(&self->meter);
-    sys_close(&self->quit[0]);
-    sys_close(&self->quit[1]);
+    sys_close(&self->quit_pipe[0]);
+    sys_close(&self->quit_pipe[1]);
     free(self);
 }
 
@@ -93,15 +93,15 @@ enum err load_monitor_open(struct cluster *cluster, struct load_monitor **out,
     struct load_monitor *self = calloc(1, sizeof *self);
     *out = NULL;
     if (self == NULL)
-        return cluster_no_memory(info);
+        return cluster_out_of_memory_error(info);
 
     enum err err = ERR_NONE;
     self->cluster = cluster;
     cpu_meter_open_process(&self->meter, getpid());
-    if (!sys_pipe(self->quit))
-        err = cluster_no_descriptor(info, "measuring the load");
-    else if (!sys_thread(&self->thread, run_monitor, self))
-        err = cluster_no_thread(info, "measuring the load");
+    if (!sys_pipe(self->quit_pipe))
+        err = cluster_descriptor_error(info, "measuring the load");
+    else if (!sys_start_thread(&self->thread, run_monitor, self))
+        err = cluster_thread_error(info, "measuring the load");
 
     if (err == ERR_NONE)
         *out = self;
@@ -114,7 +114,7 @@ void load_monitor_close(struct load_monitor *self) {
     if (self == NULL)
         return;
 
-    (void)!write(self->quit[1], "", 1);
+    (void)!write(self->quit_pipe[1], "", 1);
     ENSURE(pthread_join(self->thread, NULL) == 0);
     free_monitor(self);
 }

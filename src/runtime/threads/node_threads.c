@@ -30,10 +30,10 @@
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "runtime/threads/cluster.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
-#define TICK_NS (100 * NS_PER_MS) /* well below PACER_GAP_NS */
+#define TICK_NS (100 * NS_PER_MS) /* well below CLUSTER_CLOCK_GAP_NS */
 enum {
     INBOX_MAX = 1024, /* frames that can wait for one node */
     READ_FRAMES = 56, /* frames in one read() */
@@ -125,10 +125,10 @@ static int64_t next_frame_us(const struct channel *self) {
 /* Runs one step of a node's thread, which handles the earliest due frame or timer.  Returns how
  * long to sleep in nanoseconds: 0 after an input, since more may be due, and -1 to sleep until
  * woken. */
-static int64_t node_work(struct task *task) {
+static int64_t node_step(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     struct network *network = &self->network;
-    const uint8_t node = (uint8_t)(task - self->base.node);
+    const uint8_t node = (uint8_t)(task - self->base.node_tasks);
     struct channel *channel = &self->channel[node];
 
     /* Before time begins, or while the node is paused, its frames stay in the pipe. */
@@ -145,7 +145,7 @@ static int64_t node_work(struct task *task) {
 
     if (next_us > network->now_us) {
         task_watch(task, channel->pipe[0], POLLIN);
-        return pacer_wait_ns(&self->base.pacer, next_us, self->base.pacer.read_ns);
+        return cluster_clock_wait_ns(&self->base.clock, next_us, self->base.clock.last_read_ns);
     }
 
     const int writes_before = network->write_count;
@@ -156,7 +156,7 @@ static int64_t node_work(struct task *task) {
 
     /* This sends a write only if the node leads and one is due.  The housekeeper delivers it to
      * the shared resource, and must be woken to learn when it arrives. */
-    network_leader_write(network, node);
+    network_run_leader_write(network, node);
     if (network->write_count != writes_before)
         task_wake(&self->base.housekeeper);
     return 0;
@@ -166,9 +166,9 @@ static int64_t node_work(struct task *task) {
  * shared resource, and drops the frames for nodes that are down.  Returns how long to sleep in
  * nanoseconds.  Unless time is paused that is at most TICK_NS, because the pacer treats a long gap
  * between clock readings as a suspension. */
-static int64_t housekeeper_work(struct task *task) {
+static int64_t housekeeper_step(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
-    const struct pacer *pacer = &self->base.pacer;
+    const struct cluster_clock *clock = &self->base.clock;
     struct network *network = &self->network;
 
     network_update_membership(network);
@@ -189,10 +189,10 @@ static int64_t housekeeper_work(struct task *task) {
         task_watch(task, channel->pipe[0], POLLIN);
     }
 
-    if (pacer->paused)
+    if (clock->paused)
         return -1;
 
-    const int64_t wait_ns = pacer_wait_ns(pacer, next_us, pacer->read_ns);
+    const int64_t wait_ns = cluster_clock_wait_ns(clock, next_us, clock->last_read_ns);
     return wait_ns < 0 || wait_ns > TICK_NS ? TICK_NS : wait_ns;
 }
 
@@ -201,8 +201,8 @@ static int64_t housekeeper_work(struct task *task) {
 /* Starts a node's thread, and then the node.  The thread sleeps until the node is alive.  If the
  * cluster is stopping, the node stays dead, which is no error. */
 static enum err start_node(struct threads *self, uint8_t node, struct err_info *info) {
-    struct task *task = &self->base.node[node];
-    const enum err err = task_start(task, node_work, text_temp("node %c", node_letter(node)), info);
+    struct task *task = &self->base.node_tasks[node];
+    const enum err err = task_start(task, node_step, text_temp("node %c", node_letter(node)), info);
     if (err != ERR_NONE || !cluster_begin_step(&self->base))
         return err;
 
@@ -216,15 +216,15 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
  * node does nothing after the command; end_node() completes the kill. */
 static void on_command(struct network *network, uint8_t node, const struct command *command) {
     if (command_kills(command->kind))
-        threads_of(network)->base.node[node].quit = true;
-    elect_node_kind.command(network, node, command);
+        threads_of(network)->base.node_tasks[node].must_quit = true;
+    elect_node_kind.handle_command(network, node, command);
 }
 
 /* Joins the thread of a killed node, which only then counts as down.  Frames that are due by then
  * are dropped; later ones may reach its next incarnation. */
 static void end_node(struct threads *self, uint8_t node) {
     struct channel *channel = &self->channel[node];
-    task_join(&self->base.node[node]);
+    task_join(&self->base.node_tasks[node]);
     if (!cluster_begin_step(&self->base))
         return;
 
@@ -242,7 +242,7 @@ static void kill_or_revive(struct network *network, const struct command *comman
     for (uint8_t node = 0; node < network->config.nodes && network->err == ERR_NONE; node++) {
         /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a dead
          * node or reviving a live one does nothing. */
-        const bool running = self->base.node[node].running;
+        const bool running = self->base.node_tasks[node].running;
         if (!set_has(command->nodes, node))
             continue;
         if (command_kills(command->kind) && running)
@@ -265,7 +265,7 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     struct threads *self = calloc(1, sizeof *self);
     *out = NULL;
     if (self == NULL)
-        return cluster_no_memory(info);
+        return cluster_out_of_memory_error(info);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         self->channel[node].pipe[0] = -1;
@@ -275,7 +275,7 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     /* The nodes of the built-in election, with threads for nodes and pipes for links. */
     rng_init(&self->rng, header->seed);
     self->kind = elect_node_kind;
-    self->kind.command = on_command;
+    self->kind.handle_command = on_command;
     self->kind.kill_or_revive = kill_or_revive;
     self->kind.close = close_pipes;
     network_init(&self->network, &header->elect);
@@ -288,11 +288,11 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
         if (sys_pipe(self->channel[node].pipe))
             err = start_node(self, node, info);
         else
-            err = cluster_no_descriptor(info, text_temp("node %c", node_letter(node)));
+            err = cluster_descriptor_error(info, text_temp("node %c", node_letter(node)));
     }
 
     if (err == ERR_NONE)
-        err = task_start(&self->base.housekeeper, housekeeper_work, "the housekeeper", info);
+        err = task_start(&self->base.housekeeper, housekeeper_step, "the housekeeper", info);
     if (err != ERR_NONE) {
         cluster_close(&self->base);
         return err;

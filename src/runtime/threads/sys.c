@@ -102,7 +102,7 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     return false;
 }
 
-bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
+bool sys_start_thread(pthread_t *out, void *(*run)(void *), void *argument) {
     /* A crash of the thread must still reach the handler that restores the terminal. */
     static const int crashes[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGTRAP };
     pthread_attr_t attributes;

@@ -10,8 +10,8 @@
 
 enum { RESERVED_FDS = 512 }; /* left free for other uses */
 
-struct thread_files thread_files_init(long process, long thread, bool keeps_open) {
-    struct thread_files files = { .process = process, .thread = thread, .keeps_open = keeps_open };
+struct thread_files thread_files_init(long process, long thread, bool caches_fds) {
+    struct thread_files files = { .process = process, .thread = thread, .caches_fds = caches_fds };
     for (int i = 0; i < THREAD_FILE_COUNT; i++)
         files.fd[i] = -1;
     return files;
@@ -47,7 +47,7 @@ bool thread_files_read(struct thread_files *self, enum thread_file which, char *
         *fd = open_file(self, which);
 
     const ssize_t length = *fd >= 0 ? pread(*fd, out, bytes - 1, 0) : -1;
-    if (length < 0 || (is_new && !(self->keeps_open && can_cache(*fd))))
+    if (length < 0 || (is_new && !(self->caches_fds && can_cache(*fd))))
         sys_close(fd);
 
     out[length > 0 ? length : 0] = '\0';

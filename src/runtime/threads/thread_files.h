@@ -15,12 +15,12 @@ enum thread_file {
 
 struct thread_files {
     long process, thread;
-    bool keeps_open;           /* cache descriptors while enough are free */
+    bool caches_fds;           /* cache descriptors while enough are free */
     int fd[THREAD_FILE_COUNT]; /* owned; -1: not open */
 };
 
 /* Returns a struct with no files open. */
-struct thread_files thread_files_init(long process, long thread, bool keeps_open);
+struct thread_files thread_files_init(long process, long thread, bool caches_fds);
 void thread_files_close(struct thread_files *self);
 
 /* Reads the beginning of a file as a string.  Returns false if it is empty, or the thread is gone.

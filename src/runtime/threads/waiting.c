@@ -71,10 +71,10 @@ static struct short_text whole_seconds(int64_t us) {
 
 void waiting_describe(const char *description, int64_t waited_us, int64_t limit_us,
                       struct text *out) {
-    text_addf(out, "still waiting after %s", whole_seconds(waited_us).data);
+    text_appendf(out, "still waiting after %s", whole_seconds(waited_us).data);
     if (limit_us != TIME_NEVER)
-        text_addf(out, " (at most %s)", whole_seconds(limit_us).data);
-    text_addf(out, " for %s", description);
+        text_appendf(out, " (at most %s)", whole_seconds(limit_us).data);
+    text_appendf(out, " for %s", description);
 }
 
 struct terminal_extent {
@@ -92,25 +92,25 @@ static struct terminal_extent terminal_size(void) {
 
 /* Appends a line truncated to the width, and returns the number of extra rows.  So as not to lose
  * an error at its end, an overlong line may continue on a second row after a "; ". */
-static int add_fitted(const char *line, int columns, bool may_continue, struct text *out) {
-    const char *end = line + text_fit(line, columns - 1);
+static int append_fitted(const char *line, int columns, bool may_continue, struct text *out) {
+    const char *end = line + text_fitting_length(line, columns - 1);
     const char *rest = may_continue && *end != '\0' ? strstr(line, "; ") : NULL;
     for (const char *next; rest != NULL && (next = strstr(rest + 1, "; ")) != NULL && next <= end;)
         rest = next;
 
-    text_add_n(out, line, (size_t)((rest != NULL && rest < end ? rest : end) - line));
+    text_append_n(out, line, (size_t)((rest != NULL && rest < end ? rest : end) - line));
     if (rest == NULL)
         return 0;
 
     const char *row = text_temp("   %s", rest + 1);
-    text_add(out, ERASE_RIGHT "\r\n");
-    text_add_n(out, row, text_fit(row, columns - 1));
+    text_append(out, ERASE_RIGHT "\r\n");
+    text_append_n(out, row, text_fitting_length(row, columns - 1));
     return 1;
 }
 
 /* Appends a row for each task, and returns the number of rows.  They take at most half of the
  * screen, so that the results above stay visible. */
-static int add_task_rows(struct terminal_extent size, struct text *out) {
+static int append_task_rows(struct terminal_extent size, struct text *out) {
     int rows = 0, hidden = 0;
     for (const char *at = task_lines, *end = at + strlen(at); at < end;) {
         size_t bytes;
@@ -123,8 +123,8 @@ static int add_task_rows(struct terminal_extent size, struct text *out) {
 
         const char *row =
             hidden > 0 ? text_temp("  and %d more", hidden) : text_temp("  %.*s", (int)bytes, task);
-        text_add(out, ERASE_RIGHT "\r\n");
-        rows += 1 + add_fitted(row, size.columns, rows + 3 < size.rows / 2, out);
+        text_append(out, ERASE_RIGHT "\r\n");
+        rows += 1 + append_fitted(row, size.columns, rows + 3 < size.rows / 2, out);
     }
 
     return rows;
@@ -135,36 +135,36 @@ static int add_task_rows(struct terminal_extent size, struct text *out) {
 static void draw(const char *message) {
     const struct terminal_extent size = terminal_size();
     struct text screen = text_local(LINE_BYTES + 2 * WAITING_TASKS_BYTES);
-    text_add(&screen, "\r");
-    int rows = add_fitted(message, size.columns, true, &screen);
+    text_append(&screen, "\r");
+    int rows = append_fitted(message, size.columns, true, &screen);
 
-    rows += add_task_rows(size, &screen);
-    text_add(&screen, ERASE_BELOW);
+    rows += append_task_rows(size, &screen);
+    text_append(&screen, ERASE_BELOW);
     for (int i = 0; i < rows; i++)
-        text_add(&screen, "\r" CURSOR_UP);
+        text_append(&screen, "\r" CURSOR_UP);
 
     is_drawn = true;
     put(screen.data);
 }
 
 /* Appends the first task to a line of a log, without the blanks that align it. */
-static void add_first_task(struct text *out) {
-    text_add(out, task_lines[0] != '\0' ? "; " : "");
+static void append_first_task(struct text *out) {
+    text_append(out, task_lines[0] != '\0' ? "; " : "");
     for (const char *at = task_lines; *at != '\0' && *at != '\n'; at++) {
         if (at[0] != ' ' || at[1] != ' ')
-            text_add_char(out, *at);
+            text_append_char(out, *at);
     }
 }
 
 static void put_message(const char *prefix, const char *message) {
     struct text line = text_local(LINE_BYTES + 40);
-    text_addf(&line, "ringleader: %s%s", prefix, message);
-    text_add(&line, "\n");
+    text_appendf(&line, "ringleader: %s%s", prefix, message);
+    text_append(&line, "\n");
     put(line.data);
 }
 
 /* Returns the newest wait that began by before_us, or NULL. */
-static const struct wait_entry *newest(int64_t before_us) {
+static const struct wait_entry *newest_wait(int64_t before_us) {
     const struct wait_entry *found = NULL;
     for (const struct wait_entry *entry = entries; entry < entries + WAITS_MAX; entry++) {
         if (entry->since_us <= before_us && entry->number > (found != NULL ? found->number : 0))
@@ -181,12 +181,12 @@ static void refresh(void) {
         return;
 
     struct text line = text_local(LINE_BYTES);
-    const struct wait_entry *wait = newest(now_us - notice_us);
-    text_add(&line, headline);
+    const struct wait_entry *wait = newest_wait(now_us - notice_us);
+    text_append(&line, headline);
     if (!is_terminal)
-        add_first_task(&line);
+        append_first_task(&line);
     if (wait != NULL) {
-        text_add(&line, line.length > 0 ? "; " : "");
+        text_append(&line, line.length > 0 ? "; " : "");
         waiting_describe(wait->description, now_us - wait->since_us, wait->limit_us, &line);
     }
     if (line.length == 0)
@@ -202,9 +202,9 @@ static void refresh(void) {
 void waiting_set_headline(const char *message, int64_t left_us, const char *tasks) {
     pthread_mutex_lock(&lock);
     struct text text = text_init(headline, sizeof headline);
-    text_addf(&text, "%s", message);
+    text_appendf(&text, "%s", message);
     if (left_us != TIME_NEVER && left_us >= US_PER_S)
-        text_addf(&text, ", about %s left", compact_duration(left_us).data);
+        text_appendf(&text, ", about %s left", compact_duration(left_us).data);
     text_copy(task_lines, sizeof task_lines, tasks);
 
     refresh();
@@ -258,7 +258,7 @@ static void ensure_thread(void) {
     if (has_thread || !sys_pipe(wake))
         return;
 
-    has_thread = sys_thread(&thread, run_refresh_thread, NULL);
+    has_thread = sys_start_thread(&thread, run_refresh_thread, NULL);
     if (!has_thread) {
         sys_close(&wake[0]);
         sys_close(&wake[1]);
@@ -307,7 +307,7 @@ void waiting_redirect(void (*callback)(const char *description, bool is_urgent))
     is_drawn = false;
 }
 
-int64_t waiting_notice_us(void) {
+int64_t waiting_display_delay_us(void) {
     return notice_us;
 }
 

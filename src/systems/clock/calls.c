@@ -62,9 +62,9 @@ enum call_kind {
 static const struct timed_call {
     int number;
     enum call_kind kind;
-    int time;            /* the argument that points to the time */
-    int clock;           /* the argument that must be a wall clock, or NONE */
-    int flags;           /* the flags argument, or NONE */
+    int time_argument;   /* the argument that points to the time */
+    int clock_argument;  /* the argument that must be a wall clock, or NONE */
+    int flags_argument;  /* the flags argument, or NONE */
     uint32_t mask, bits; /* (flags & mask) must equal bits */
 } timed_calls[] = {
 #define FUTEX(op) SYS_futex, WAITS, 3, NONE, 1, ~(uint32_t)FUTEX_PRIVATE_FLAG, op
@@ -87,14 +87,14 @@ static const struct timed_call {
 
 /* ---- the filter ------------------------------------------------------------------------- */
 
-/* The filter passes FIRST_ROW plus the row of timed_calls to the tracer.  A program's own filter
- * may pass other values. */
-enum { FIRST_ROW = 0x7200 };
-enum { ROW_INSTRUCTIONS_MAX = 20 };
+/* The filter passes FIRST_CALL_ID plus the row of timed_calls to the tracer.  A program's own
+ * filter may pass other values. */
+enum { FIRST_CALL_ID = 0x7200 };
+enum { CALL_INSTRUCTIONS_MAX = 20 };
 
 struct filter {
     unsigned short length;
-    struct sock_filter code[ROW_INSTRUCTIONS_MAX * (COUNT_OF(timed_calls) + 1)];
+    struct sock_filter code[CALL_INSTRUCTIONS_MAX * (COUNT_OF(timed_calls) + 1)];
 };
 
 static void emit(struct filter *self, uint16_t operation, uint32_t operand) {
@@ -107,30 +107,30 @@ static void emit_load(struct filter *self, int argument, int half) {
          (uint32_t)offsetof(struct seccomp_data, args) + (uint32_t)(8 * argument + 4 * half));
 }
 
-/* Emits a comparison whose result must be `expected`.  emit_row() fills in the jump for the other
- * case. */
+/* Emits a comparison whose result must be `expected`.  emit_call_filter() fills in the jump for the
+ * other case. */
 static void emit_test(struct filter *self, uint16_t comparison, uint32_t operand, bool expected) {
     self->code[self->length++] =
         (struct sock_filter){ BPF_JMP | BPF_K | comparison, !expected, expected, operand };
 }
 
 /* Emits the instructions that stop the call of this row, and otherwise fall through. */
-static void emit_row(struct filter *self, uint32_t row) {
-    const struct timed_call *call = &timed_calls[row];
+static void emit_call_filter(struct filter *self, uint32_t index) {
+    const struct timed_call *call = &timed_calls[index];
     const int first = self->length;
     emit(self, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch));
     emit_test(self, BPF_JEQ, AUDIT_ARCH_X86_64, true);
     emit(self, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
     emit_test(self, BPF_JEQ, (uint32_t)call->number, true);
 
-    if (call->flags != NONE) {
-        emit_load(self, call->flags, 0);
+    if (call->flags_argument != NONE) {
+        emit_load(self, call->flags_argument, 0);
         emit(self, BPF_ALU | BPF_AND | BPF_K, call->mask);
         emit_test(self, BPF_JEQ, call->bits, true);
     }
 
-    if (call->clock != NONE) {
-        emit_load(self, call->clock, 0);
+    if (call->clock_argument != NONE) {
+        emit_load(self, call->clock_argument, 0);
         emit_test(self, BPF_JGT, WALL_CLOCK_LAST, false);
         emit(self, BPF_MISC | BPF_TAX, 0);
         emit(self, BPF_LD | BPF_IMM, WALL_CLOCKS);
@@ -140,14 +140,14 @@ static void emit_row(struct filter *self, uint32_t row) {
 
     /* Most waits have no deadline, and need not be slowed down. */
     if (call->kind == WAITS) {
-        emit_load(self, call->time, 0);
+        emit_load(self, call->time_argument, 0);
         emit(self, BPF_MISC | BPF_TAX, 0);
-        emit_load(self, call->time, 1);
+        emit_load(self, call->time_argument, 1);
         emit(self, BPF_ALU | BPF_OR | BPF_X, 0);
         emit_test(self, BPF_JEQ, 0, false);
     }
 
-    emit(self, BPF_RET | BPF_K, SECCOMP_RET_TRACE | (FIRST_ROW + row));
+    emit(self, BPF_RET | BPF_K, SECCOMP_RET_TRACE | (FIRST_CALL_ID + index));
     for (int i = first; i < self->length; i++) {
         const uint8_t to_end = (uint8_t)(self->length - i - 1);
         self->code[i].jt = self->code[i].jt != 0 ? to_end : 0;
@@ -157,8 +157,8 @@ static void emit_row(struct filter *self, uint32_t row) {
 
 bool clock_calls_intercept(void) {
     struct filter filter = { 0 };
-    for (uint32_t row = 0; row < COUNT_OF(timed_calls); row++)
-        emit_row(&filter, row);
+    for (uint32_t index = 0; index < COUNT_OF(timed_calls); index++)
+        emit_call_filter(&filter, index);
     emit(&filter, BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
 
     const struct sock_fprog program = { filter.length, filter.code };
@@ -191,7 +191,7 @@ static long read_field(const struct clock_calls *self, const char *path, const c
                        const char *label) {
     char text[1 << 16]; /* some hundred timers */
     size_t length = 0;
-    const int fd = openat(self->proc, path, O_RDONLY | O_CLOEXEC);
+    const int fd = openat(self->proc_fd, path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return -1;
 
@@ -235,14 +235,14 @@ static bool track_timerfd(struct clock_calls *self, struct clock_timer timer, bo
     close(fd);
     int i = 0;
     while (i < self->timer_count &&
-           (self->timer[i].process != timer.process || self->timer[i].fd != timer.fd))
+           (self->timers[i].process != timer.process || self->timers[i].fd != timer.fd))
         i++;
     if (!*is_wall || i < self->timer_count)
         return true;
 
     errno = EMFILE;
     if (i < CLOCK_TIMERS_MAX)
-        self->timer[self->timer_count++] = timer;
+        self->timers[self->timer_count++] = timer;
     return i < CLOCK_TIMERS_MAX;
 }
 
@@ -258,7 +258,7 @@ static bool has_wall_deadline(struct clock_calls *self, const struct clock_task 
 
     const struct short_text path = short_format("%ld/timers", (long)task->id);
     *out = is_wall_clock(read_field(self, path.data, text_temp("ID: %d\n", timer), "ClockID:"));
-    return faccessat(self->proc, path.data, R_OK, 0) == 0;
+    return faccessat(self->proc_fd, path.data, R_OK, 0) == 0;
 }
 
 /* Computes the new setting of a timerfd after a step, and returns its flags.  Returns 0 if it has
@@ -278,17 +278,17 @@ static int plan_timerfd(const struct clock_calls *self, struct clock_timer timer
     return is_armed ? (int)flags : 0;
 }
 
-void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns) {
+void clock_calls_adjust_timers(const struct clock_calls *self, int64_t step_ns) {
     struct itimerspec times[CLOCK_TIMERS_MAX];
     int flags[CLOCK_TIMERS_MAX];
     const int count = self->timer_count;
 
     /* Read all timers before setting any, since two descriptors may be the same timer. */
     for (int i = 0; i < count; i++)
-        flags[i] = plan_timerfd(self, self->timer[i], step_ns, &times[i]);
+        flags[i] = plan_timerfd(self, self->timers[i], step_ns, &times[i]);
 
     for (int i = 0; i < count; i++) {
-        int fd = flags[i] != 0 ? copy_timer_fd(self->timer[i]) : -1;
+        int fd = flags[i] != 0 ? copy_timer_fd(self->timers[i]) : -1;
         if (fd >= 0)
             (void)timerfd_settime(fd, flags[i], &times[i], NULL);
         sys_close(&fd);
@@ -297,8 +297,8 @@ void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns) {
 
 void clock_calls_remove_process(struct clock_calls *self, pid_t process) {
     for (int i = self->timer_count - 1; i >= 0; i--) {
-        if (self->timer[i].process == process)
-            self->timer[i] = self->timer[--self->timer_count];
+        if (self->timers[i].process == process)
+            self->timers[i] = self->timers[--self->timer_count];
     }
 }
 
@@ -322,7 +322,7 @@ static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
     const size_t count = call->kind == WAITS ? 1 : 2, bytes = count * sizeof times[0];
     struct timespec *deadline = &times[count - 1];
     bool is_wall;
-    if (!tracee_read(task->id, task->argument, times, bytes))
+    if (!tracee_read(task->id, task->time_argument, times, bytes))
         return errno == EFAULT;
     if (!is_deadline(*deadline))
         return true;
@@ -337,12 +337,12 @@ static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
 
     const uint64_t copy_at = (registers->rsp - RED_ZONE_BYTES - bytes) & ~UINT64_C(15);
     *deadline = deadline_at(ns_of(*deadline) - self->offset_ns);
-    *argument_of(registers, call->time) = copy_at;
+    *argument_of(registers, call->time_argument) = copy_at;
     return tracee_write(task->id, copy_at, times, bytes) &&
            tracee_exchange(PTRACE_SETREGS, task->id, registers);
 }
 
-bool clock_calls_begin(struct clock_calls *self, struct clock_task *task) {
+bool clock_calls_handle_entry(struct clock_calls *self, struct clock_task *task) {
     struct user_regs_struct registers = { 0 };
     unsigned long event_message = 0;
     if (task->addresses.offset_address == 0)
@@ -350,11 +350,11 @@ bool clock_calls_begin(struct clock_calls *self, struct clock_task *task) {
     if (!tracee_exchange(PTRACE_GETEVENTMSG, task->id, &event_message) ||
         !tracee_exchange(PTRACE_GETREGS, task->id, &registers))
         return false;
-    if (event_message - FIRST_ROW >= COUNT_OF(timed_calls) || registers.rip >= VSYSCALL_AT)
+    if (event_message - FIRST_CALL_ID >= COUNT_OF(timed_calls) || registers.rip >= VSYSCALL_AT)
         return true;
 
-    const struct timed_call *call = &timed_calls[event_message - FIRST_ROW];
-    task->argument = *argument_of(&registers, call->time);
+    const struct timed_call *call = &timed_calls[event_message - FIRST_CALL_ID];
+    task->time_argument = *argument_of(&registers, call->time_argument);
     task->call_offset_ns = self->offset_ns;
     if (!reads_time(call))
         return convert_deadline(self, task, call, &registers);
@@ -371,23 +371,23 @@ static void convert_result(const struct clock_calls *self, const struct clock_ta
     if (task->call->kind == READS_SECONDS) {
         const int64_t seconds = (1000 * sys_wall_clock_us() + self->offset_ns) / NS_PER_SECOND;
         registers->rax = (uint64_t)seconds;
-        if (task->argument != 0)
-            (void)tracee_write(task->id, task->argument, &seconds, sizeof seconds);
+        if (task->time_argument != 0)
+            (void)tracee_write(task->id, task->time_argument, &seconds, sizeof seconds);
         return;
     }
 
     const int64_t unit_ns = task->call->kind == READS_US ? 1000 : 1;
     int64_t time[2] = { 0 }; /* seconds, and the rest */
-    if (!tracee_read(task->id, task->argument, time, sizeof time))
+    if (!tracee_read(task->id, task->time_argument, time, sizeof time))
         return;
 
     const int64_t ns = time[0] * NS_PER_SECOND + time[1] * unit_ns + self->offset_ns;
     time[0] = ns / NS_PER_SECOND;
     time[1] = ns % NS_PER_SECOND / unit_ns;
-    (void)tracee_write(task->id, task->argument, time, sizeof time);
+    (void)tracee_write(task->id, task->time_argument, time, sizeof time);
 }
 
-void clock_calls_end(const struct clock_calls *self, struct clock_task *task) {
+void clock_calls_handle_exit(const struct clock_calls *self, struct clock_task *task) {
     struct user_regs_struct registers = { 0 };
     const struct timed_call *call = task->call;
     if (call == NULL || !tracee_exchange(PTRACE_GETREGS, task->id, &registers)) {
@@ -396,7 +396,7 @@ void clock_calls_end(const struct clock_calls *self, struct clock_task *task) {
     }
 
     const int64_t result = (int64_t)registers.rax;
-    *argument_of(&registers, call->time) = task->argument;
+    *argument_of(&registers, call->time_argument) = task->time_argument;
     if (reads_time(call)) {
         if (result >= 0)
             convert_result(self, task, &registers);

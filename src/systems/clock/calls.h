@@ -19,21 +19,21 @@ enum { CLOCK_TIMERS_MAX = 1024 };
 
 /* State shared by all tasks. */
 struct clock_calls {
-    int proc; /* borrowed descriptor of the /proc that has the tracer's view of task IDs */
+    int proc_fd; /* borrowed descriptor of the /proc that has the tracer's view of task IDs */
     int64_t offset_ns;
     struct clock_vdso vdso;
     int timer_count;
     struct clock_timer { /* a timerfd with an absolute wall-clock deadline */
         pid_t process;
         int fd;
-    } timer[CLOCK_TIMERS_MAX];
+    } timers[CLOCK_TIMERS_MAX];
 };
 
 struct clock_task {
     pid_t id, process; /* thread ID and thread group ID */
     struct clock_addresses addresses;
     const struct timed_call *call; /* call in progress whose exit must be intercepted, or NULL */
-    uint64_t argument;             /* the call's original time pointer */
+    uint64_t time_argument;        /* the call's original time pointer */
     int64_t call_offset_ns;        /* offset when the call began */
 };
 
@@ -44,15 +44,15 @@ bool clock_calls_intercept(void);
 /* Handles a task that the filter has stopped.  If task->call is then set, the task must be stopped
  * again at the call's exit.  On error, returns false and sets errno; the call then uses the true
  * time. */
-bool clock_calls_begin(struct clock_calls *self, struct clock_task *task);
+bool clock_calls_handle_entry(struct clock_calls *self, struct clock_task *task);
 /* Handles a task that is stopped at the exit of task->call. */
-void clock_calls_end(const struct clock_calls *self, struct clock_task *task);
+void clock_calls_handle_exit(const struct clock_calls *self, struct clock_task *task);
 /* Returns true if the task is waiting for a wall-clock deadline.  Interrupting it restarts the
  * wait. */
 bool clock_calls_is_waiting(const struct clock_task *task);
 
 /* Adjusts the armed timerfds after the clock has jumped by step_ns. */
-void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns);
+void clock_calls_adjust_timers(const struct clock_calls *self, int64_t step_ns);
 /* Removes the timers of a process that has exited. */
 void clock_calls_remove_process(struct clock_calls *self, pid_t process);
 #endif

@@ -28,9 +28,9 @@
 
 enum { TASKS_MAX = 32768, STOPS_PER_POLL = 64 };
 enum { SYSCALL_STOP = SIGTRAP | 0x80 }; /* as reported with PTRACE_O_TRACESYSGOOD */
-#define ORPHAN_NS (5000 * NS_PER_MS)
+#define ORPHAN_TIMEOUT_NS (5000 * NS_PER_MS)
 
-struct traced {
+struct traced_task {
     struct clock_task task;
     /* A new task that stops before its creator's event has arrived is held until then. */
     int held_status;       /* status of that stop; 0: not held */
@@ -40,9 +40,9 @@ struct traced {
 struct clock_tracer {
     struct clock_calls calls;
     bool has_warned;
-    int signals; /* a signalfd */
-    int count;
-    struct traced traced[TASKS_MAX];
+    int signal_fd; /* a signalfd */
+    int task_count;
+    struct traced_task traced[TASKS_MAX];
 };
 
 /* Warns, once, that something does not follow the clock, with the reason from errno.  Exiting tasks
@@ -59,8 +59,8 @@ static void warn(struct clock_tracer *self, const char *description) {
 
 /* ---- the table of tasks ----------------------------------------------------------------- */
 
-static struct traced *find(struct clock_tracer *self, pid_t id) {
-    for (int i = 0; i < self->count; i++) {
+static struct traced_task *find_task(struct clock_tracer *self, pid_t id) {
+    for (int i = 0; i < self->task_count; i++) {
         if (self->traced[i].task.id == id)
             return &self->traced[i];
     }
@@ -69,22 +69,22 @@ static struct traced *find(struct clock_tracer *self, pid_t id) {
 }
 
 /* Adds a task.  If the table is full, kills the task and returns NULL. */
-static struct traced *add(struct clock_tracer *self, pid_t id) {
-    if (self->count == TASKS_MAX) {
+static struct traced_task *add_task(struct clock_tracer *self, pid_t id) {
+    if (self->task_count == TASKS_MAX) {
         sandbox_io_report("error ", "has too many threads for a clock of its own");
         (void)kill(id, SIGKILL);
         return NULL;
     }
 
-    self->traced[self->count] = (struct traced){ .task = { .id = id, .process = id } };
-    return &self->traced[self->count++];
+    self->traced[self->task_count] = (struct traced_task){ .task = { .id = id, .process = id } };
+    return &self->traced[self->task_count++];
 }
 
 /* Removes a task, moving the last entry into its slot. */
 static void remove_task(struct clock_tracer *self, pid_t id) {
-    struct traced *traced = find(self, id);
+    struct traced_task *traced = find_task(self, id);
     if (traced != NULL)
-        *traced = self->traced[--self->count];
+        *traced = self->traced[--self->task_count];
 }
 
 /* ---- stops ------------------------------------------------------------------------------ */
@@ -100,7 +100,7 @@ static void resume(const struct clock_task *task, int status) {
                              is_signal ? (uint64_t)number : 0);
 }
 
-static void release(struct traced *traced) {
+static void release_task(struct traced_task *traced) {
     if (traced->held_status != 0)
         resume(&traced->task, traced->held_status);
     traced->held_status = 0;
@@ -123,8 +123,8 @@ static void on_creation(struct clock_tracer *self, const struct clock_task *crea
     if (waitid(P_PID, (id_t)id, &unused, WEXITED | WNOHANG | WNOWAIT | __WALL) != 0)
         return;
 
-    struct traced *traced = find(self, id);
-    if (traced == NULL && (traced = add(self, id)) == NULL)
+    struct traced_task *traced = find_task(self, id);
+    if (traced == NULL && (traced = add_task(self, id)) == NULL)
         return;
 
     /* Signal 0 only asks whether there is such a thread in that process. */
@@ -135,7 +135,7 @@ static void on_creation(struct clock_tracer *self, const struct clock_task *crea
     /* The clock may have jumped since the memory was copied. */
     if (!is_thread && creator->addresses.offset_address != 0 && !write_offset(self, &traced->task))
         warn(self, "a process");
-    release(traced);
+    release_task(traced);
 }
 
 /* Gives a new program the clock.  Whichever thread has started it now has the process's id. */
@@ -144,7 +144,7 @@ static void on_exec(struct clock_tracer *self, pid_t id) {
     if (tracee_exchange(PTRACE_GETEVENTMSG, id, &former) && (pid_t)former != id)
         remove_task(self, (pid_t)former);
 
-    struct clock_task *task = &find(self, id)->task;
+    struct clock_task *task = &find_task(self, id)->task;
     *task = (struct clock_task){ .id = id, .process = id };
     if (!clock_vdso_install(&self->calls.vdso, id, &task->addresses) || !write_offset(self, task))
         warn(self, "a program");
@@ -152,9 +152,9 @@ static void on_exec(struct clock_tracer *self, pid_t id) {
 
 static void on_stop(struct clock_tracer *self, pid_t id, int status) {
     const int event = status >> 16;
-    struct traced *traced = find(self, id);
+    struct traced_task *traced = find_task(self, id);
     if (traced == NULL) {
-        traced = add(self, id);
+        traced = add_task(self, id);
         if (traced != NULL) {
             traced->held_status = status;
             traced->held_since_ns = sys_real_ns();
@@ -164,15 +164,15 @@ static void on_stop(struct clock_tracer *self, pid_t id, int status) {
 
     if (event == PTRACE_EVENT_EXEC) {
         on_exec(self, id);
-        traced = find(self, id);
+        traced = find_task(self, id);
     } else if (event == PTRACE_EVENT_FORK || event == PTRACE_EVENT_VFORK ||
                event == PTRACE_EVENT_CLONE) {
         on_creation(self, &traced->task);
     } else if (event == PTRACE_EVENT_SECCOMP) {
-        if (!clock_calls_begin(&self->calls, &traced->task))
+        if (!clock_calls_handle_entry(&self->calls, &traced->task))
             warn(self, "a wait or a timer");
     } else if (WSTOPSIG(status) == SYSCALL_STOP) {
-        clock_calls_end(&self->calls, &traced->task);
+        clock_calls_handle_exit(&self->calls, &traced->task);
     }
 
     resume(&traced->task, status);
@@ -181,13 +181,14 @@ static void on_stop(struct clock_tracer *self, pid_t id, int status) {
 /* Releases the tasks whose creator's event never arrived.  Their clocks cannot jump until they
  * start a program. */
 static void release_orphans(struct clock_tracer *self) {
-    for (struct traced *traced = self->traced; traced < self->traced + self->count; traced++) {
-        if (traced->held_status == 0 || sys_real_ns() - traced->held_since_ns < ORPHAN_NS)
+    for (struct traced_task *traced = self->traced; traced < self->traced + self->task_count;
+         traced++) {
+        if (traced->held_status == 0 || sys_real_ns() - traced->held_since_ns < ORPHAN_TIMEOUT_NS)
             continue;
 
         errno = EOWNERDEAD;
         warn(self, "a process");
-        release(traced);
+        release_task(traced);
     }
 }
 
@@ -195,7 +196,7 @@ static void release_orphans(struct clock_tracer *self) {
 
 /* Writes the new offset to a task, unless that was already done for another thread of its process.
  * Returns false if the task has no clock, as after an exec that has not been reported yet. */
-static bool move_clock(struct clock_tracer *self, const struct clock_task *task, int64_t old_ns) {
+static bool step_clock(struct clock_tracer *self, const struct clock_task *task, int64_t old_ns) {
     int64_t found_ns = 0;
     if (task->addresses.offset_address == 0)
         return false;
@@ -216,24 +217,24 @@ static bool move_clock(struct clock_tracer *self, const struct clock_task *task,
 static int64_t set_offset(struct clock_tracer *self, int64_t offset_ns) {
     const int64_t old_ns = self->calls.offset_ns;
     struct clock_calls *calls = &self->calls;
-    int64_t moved = 0;
+    int64_t stepped = 0;
     if (offset_ns == old_ns)
         return 0;
 
     /* Tasks woken by the step must read the new time, so update the offsets first. */
     calls->offset_ns = offset_ns;
-    for (int i = 0; i < self->count; i++) {
+    for (int i = 0; i < self->task_count; i++) {
         const struct clock_task *task = &self->traced[i].task;
-        moved += move_clock(self, task, old_ns) && task->id == task->process;
+        stepped += step_clock(self, task, old_ns) && task->id == task->process;
     }
 
-    clock_calls_move_timers(calls, offset_ns - old_ns);
-    for (int i = 0; i < self->count; i++) {
+    clock_calls_adjust_timers(calls, offset_ns - old_ns);
+    for (int i = 0; i < self->task_count; i++) {
         if (clock_calls_is_waiting(&self->traced[i].task))
             (void)tracee_request(PTRACE_INTERRUPT, self->traced[i].task.id, 0, 0);
     }
 
-    return moved;
+    return stepped;
 }
 
 /* Handles one request.  Returns false if the socket is closed. */
@@ -242,14 +243,14 @@ static bool serve_request(struct clock_tracer *self, int requests) {
     if (recv(requests, &offset_us, sizeof offset_us, 0) != (ssize_t)sizeof offset_us)
         return false;
 
-    const int64_t moved = set_offset(self, 1000 * offset_us);
-    return send(requests, &moved, sizeof moved, MSG_NOSIGNAL) > 0;
+    const int64_t stepped = set_offset(self, 1000 * offset_us);
+    return send(requests, &stepped, sizeof stepped, MSG_NOSIGNAL) > 0;
 }
 
 /* Handles the next signal.  SIGCHLD only wakes the tracer. */
 static void serve_signal(struct clock_tracer *self) {
     struct signalfd_siginfo got;
-    if (read(self->signals, &got, sizeof got) != (ssize_t)sizeof got ||
+    if (read(self->signal_fd, &got, sizeof got) != (ssize_t)sizeof got ||
         (int)got.ssi_signo != CLOCK_TRACER_SIGNAL)
         return;
 
@@ -277,9 +278,9 @@ struct clock_tracer *clock_tracer_new(void) {
         return NULL;
     }
 
-    self->calls.proc = open("/proc", O_PATH | O_CLOEXEC);
-    self->signals = signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC);
-    if (self->calls.proc >= 0 && self->signals >= 0 && sigprocmask(SIG_BLOCK, &set, NULL) == 0)
+    self->calls.proc_fd = open("/proc", O_PATH | O_CLOEXEC);
+    self->signal_fd = signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC);
+    if (self->calls.proc_fd >= 0 && self->signal_fd >= 0 && sigprocmask(SIG_BLOCK, &set, NULL) == 0)
         return self;
 
     const int error = errno;
@@ -291,8 +292,8 @@ struct clock_tracer *clock_tracer_new(void) {
 void clock_tracer_free(struct clock_tracer *self) {
     const sigset_t set = awaited_signals();
     (void)sigprocmask(SIG_UNBLOCK, &set, NULL);
-    sys_close(&self->calls.proc);
-    sys_close(&self->signals);
+    sys_close(&self->calls.proc_fd);
+    sys_close(&self->signal_fd);
     free(self);
 }
 
@@ -300,13 +301,13 @@ bool clock_tracer_attach(struct clock_tracer *self, pid_t process) {
     const uint64_t options = PTRACE_O_TRACEEXEC | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
                              PTRACE_O_TRACECLONE | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACESYSGOOD |
                              PTRACE_O_EXITKILL;
-    return tracee_request(PTRACE_SEIZE, process, 0, options) && add(self, process) != NULL;
+    return tracee_request(PTRACE_SEIZE, process, 0, options) && add_task(self, process) != NULL;
 }
 
 int clock_tracer_serve(struct clock_tracer *self, pid_t first, int requests) {
-    struct pollfd fds[] = { { requests, POLLIN, 0 }, { self->signals, POLLIN, 0 } };
+    struct pollfd fds[] = { { requests, POLLIN, 0 }, { self->signal_fd, POLLIN, 0 } };
     for (bool has_more = true;;) {
-        (void)sys_poll(fds, 2, has_more ? 0 : ORPHAN_NS);
+        (void)sys_poll(fds, 2, has_more ? 0 : ORPHAN_TIMEOUT_NS);
         if (fds[0].revents != 0 && !serve_request(self, requests))
             fds[0].fd = -1;
         if (fds[1].revents != 0)

@@ -92,10 +92,10 @@ static const char *stub_for(const struct stubs *stubs, const char *name) {
 }
 
 static bool add_change(struct clock_vdso *self, uint64_t at, uint64_t word) {
-    if (self->count == VDSO_CHANGES_MAX)
+    if (self->change_count == VDSO_CHANGES_MAX)
         return false;
 
-    self->change[self->count++] = (struct vdso_change){ at, word };
+    self->changes[self->change_count++] = (struct vdso_change){ at, word };
     return true;
 }
 
@@ -112,13 +112,13 @@ static bool redirect_symbols(struct clock_vdso *self, const struct stubs *stubs,
             continue;
 
         if (stub == stubs->clock_gettime)
-            self->change[1].word = symbol.st_value - self->stubs_offset;
+            self->changes[1].word = symbol.st_value - self->stubs_offset;
         if (!add_change(self, at + offsetof(Elf64_Sym, st_value),
                         self->stubs_offset + (uint64_t)(stub - stubs->begin)))
             return false;
     }
 
-    return self->change[1].word != 0;
+    return self->changes[1].word != 0;
 }
 
 bool clock_vdso_init(struct clock_vdso *self) {
@@ -188,9 +188,9 @@ bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_
         return false;
 
     /* The symbols come last, so that none points at an incomplete stub. */
-    for (int i = 0; i < self->count; i++) {
-        const uint64_t word = i == 0 ? addresses.offset_address : self->change[i].word;
-        if (!tracee_request(PTRACE_POKEDATA, task, addresses.vdso_address + self->change[i].offset,
+    for (int i = 0; i < self->change_count; i++) {
+        const uint64_t word = i == 0 ? addresses.offset_address : self->changes[i].word;
+        if (!tracee_request(PTRACE_POKEDATA, task, addresses.vdso_address + self->changes[i].offset,
                             word))
             return false;
     }

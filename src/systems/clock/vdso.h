@@ -22,10 +22,10 @@ enum { VDSO_CHANGES_MAX = 64 };
 /* The patch for the vDSO, which is the same for all 64-bit programs. */
 struct clock_vdso {
     uint64_t stubs_offset; /* from the start of the vDSO; follows the kernel's code */
-    int count;
+    int change_count;
     struct vdso_change {
         uint64_t offset, word;
-    } change[VDSO_CHANGES_MAX];
+    } changes[VDSO_CHANGES_MAX];
 };
 
 /* Addresses in a process, shared by its threads and children until they call execve(). */

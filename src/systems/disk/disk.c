@@ -31,26 +31,26 @@ enum { WAIT_KILLABLE = 1 << 5 };
 #define SET_FLAGS SECCOMP_IOW(4, uint64_t)
 enum { SYNC_WAKE_UP = 1 };
 
-enum { WRITE_CALLS = 5 }; /* the first ones */
-static const int calls[] = {
+enum { WRITE_SYSCALL_COUNT = 5 }; /* the first ones */
+static const int intercepted_syscalls[] = {
     SYS_write,           SYS_writev,    SYS_pwrite64, SYS_pwritev, SYS_pwritev2,
     SYS_fsync,           SYS_fdatasync, SYS_msync,    SYS_syncfs,  SYS_sync,
 #ifdef SYS_sync_file_range
     SYS_sync_file_range,
 #endif
 };
-enum { CALLS = COUNT_OF(calls) };
+enum { SYSCALL_COUNT = COUNT_OF(intercepted_syscalls) };
 
 int disk_intercept(void) {
-    struct sock_filter code[1 + FULL_DISK_FILTER_MAX + CALLS + 2] = {
+    struct sock_filter code[1 + FULL_DISK_FILTER_MAX + SYSCALL_COUNT + 2] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
     };
     size_t count = 1 + full_disk_filter(code + 1);
 
     /* On a match, each comparison jumps to the last instruction, which notifies the listener. */
-    for (int i = 0; i < CALLS; i++)
-        code[count++] =
-            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, calls[i], CALLS - i, 0);
+    for (int i = 0; i < SYSCALL_COUNT; i++)
+        code[count++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K,
+                                                     intercepted_syscalls[i], SYSCALL_COUNT - i, 0);
     code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
     code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
 
@@ -81,11 +81,11 @@ static void reply(struct disk *self, uint64_t id, int error) {
     /* While we are traced, even a signal that we ignore can interrupt this. */
     int result;
     do
-        result = ioctl(self->listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
+        result = ioctl(self->listener_fd, SECCOMP_IOCTL_NOTIF_SEND, &response);
     while (result < 0 && errno == EINTR);
 
     if (result == 0 && error > 0)
-        self->failed++;
+        self->failed_count++;
 }
 
 /* Returns true if the fault applies to this system call.  All faults apply to fsync() and the like.
@@ -94,10 +94,10 @@ static void reply(struct disk *self, uint64_t id, int error) {
 static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
     char link[64];
     int index = 0;
-    while (index < CALLS && call->data.nr != calls[index])
+    while (index < SYSCALL_COUNT && call->data.nr != intercepted_syscalls[index])
         index++;
-    if (index >= WRITE_CALLS)
-        return index < CALLS && self->delay_us != 0;
+    if (index >= WRITE_SYSCALL_COUNT)
+        return index < SYSCALL_COUNT && self->delay_us != 0;
     if (self->delay_us != TIME_NEVER)
         return false;
 
@@ -124,34 +124,34 @@ void disk_handle_call(struct disk *self, const struct seccomp_notif *call, int64
     if (self->delay_us == DISK_FULL) {
         reply_when_full(self, call);
     } else if (is_affected(self, call)) {
-        self->call[self->count++] = (struct disk_call){ call->id, now_us };
-        self->held += self->delay_us > 0;
+        self->queued[self->queued_count++] = (struct disk_call){ call->id, now_us };
+        self->delayed_count += self->delay_us > 0;
     } else {
         reply(self, call->id, CONTINUE_CALL);
     }
 }
 
 void disk_report_calls(struct disk *self, int64_t now_us) {
-    sandbox_io_report_impact(IMPACT_CALLS_HELD, self->held);
-    sandbox_io_report_impact(IMPACT_CALLS_FAILED, self->failed);
+    sandbox_io_report_impact(IMPACT_DISK_OPS_DELAYED, self->delayed_count);
+    sandbox_io_report_impact(IMPACT_DISK_OPS_FAILED, self->failed_count);
 
-    self->held = 0;
-    self->failed = 0;
+    self->delayed_count = 0;
+    self->failed_count = 0;
     self->reported_us = now_us;
 }
 
-int64_t disk_serve(struct disk *self, int64_t now_us) {
+int64_t disk_complete_due_calls(struct disk *self, int64_t now_us) {
     int waiting = 0;
     /* Report, once per hang, that the service is blocked. */
-    if (self->delay_us == TIME_NEVER && self->count > 0 && !self->is_hang_reported) {
+    if (self->delay_us == TIME_NEVER && self->queued_count > 0 && !self->is_hang_reported) {
         self->is_hang_reported = true;
         sandbox_io_report("note ", "waits for its disk");
     }
 
-    for (int i = 0; i < self->count; i++) {
-        const struct disk_call call = self->call[i];
+    for (int i = 0; i < self->queued_count; i++) {
+        const struct disk_call call = self->queued[i];
         if (now_us < time_plus(call.since_us, self->delay_us))
-            self->call[waiting++] = call;
+            self->queued[waiting++] = call;
         else
             reply(self, call.id, self->delay_us == DISK_FAILS ? EIO : CONTINUE_CALL);
     }
@@ -159,8 +159,8 @@ int64_t disk_serve(struct disk *self, int64_t now_us) {
     if (now_us >= self->reported_us + REPORT_EVERY_US)
         disk_report_calls(self, now_us);
 
-    self->count = waiting;
-    return waiting > 0 ? time_plus(self->call[0].since_us, self->delay_us) : TIME_NEVER;
+    self->queued_count = waiting;
+    return waiting > 0 ? time_plus(self->queued[0].since_us, self->delay_us) : TIME_NEVER;
 }
 
 void disk_set_fault(struct disk *self, const char *arguments) {

@@ -9,21 +9,21 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { DISK_CALLS_MAX = 1024 };
+enum { DISK_QUEUE_MAX = 1024 };
 
-/* Set `listener` and `directory`, and zero the rest. */
+/* Set `listener_fd` and `directory`, and zero the rest. */
 struct disk {
-    int listener;                   /* -1: none */
+    int listener_fd;                /* -1: none */
     int64_t delay_us;               /* per call, or TIME_NEVER (hangs), DISK_FAILS or DISK_FULL */
     const char *dir;                /* the node's directory, from realpath(); borrowed */
     char volume[SEARCH_TEXT_BYTES]; /* DISK_FULL: as for full_disk_decide() */
-    int count;                      /* calls being delayed; further ones wait in the kernel */
+    int queued_count;               /* calls being delayed; further ones wait in the kernel */
     struct disk_call {
         uint64_t id;
         int64_t since_us;
-    } call[DISK_CALLS_MAX];
-    uint64_t held, failed;   /* calls affected since the last report */
-    int64_t reported_us;     /* time of the last report */
+    } queued[DISK_QUEUE_MAX];
+    uint64_t delayed_count, failed_count; /* calls affected since the last report */
+    int64_t reported_us;                  /* time of the last report */
     bool is_denial_reported; /* a caller could not be inspected since the last `disk` request */
     bool is_hang_reported;   /* since the last `disk` request */
 };
@@ -33,7 +33,7 @@ struct disk {
  * replies, or -1. */
 int disk_intercept(void);
 
-/* Replies to an intercepted system call, or queues it.  Fewer than DISK_CALLS_MAX must be
+/* Replies to an intercepted system call, or queues it.  Fewer than DISK_QUEUE_MAX must be
  * queued. */
 void disk_handle_call(struct disk *self, const struct seccomp_notif *call, int64_t now_us);
 
@@ -42,7 +42,7 @@ void disk_report_calls(struct disk *self, int64_t now_us);
 
 /* Replies to the queued system calls whose delay is over.  Returns when the next one is due, or
  * TIME_NEVER. */
-int64_t disk_serve(struct disk *self, int64_t now_us);
+int64_t disk_complete_due_calls(struct disk *self, int64_t now_us);
 
 /* Applies the arguments of a `disk` request: a value for delay_us, and a volume.  Reports to
  * ringleader if /proc does not allow that fault. */

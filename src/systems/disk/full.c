@@ -86,25 +86,26 @@ size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]) {
     enum { LOW_HALF = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? 4 : 0, OPEN_CALLS = 2 };
     _Static_assert(2 * COUNT_OF(syscalls) + 3 * (size_t)OPEN_CALLS <= FULL_DISK_FILTER_MAX,
                    "the filter fits");
-    const struct sock_filter hold = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
+    const struct sock_filter notify = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
     size_t count = 0;
 
-    for (const struct disk_syscall *row = syscalls; row < syscalls + COUNT_OF(syscalls); row++) {
-        const bool opens = row->action == OPENS;
-        code[count++] =
-            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, row->number, 0, opens ? 4 : 1);
+    for (const struct disk_syscall *entry = syscalls; entry < syscalls + COUNT_OF(syscalls);
+         entry++) {
+        const bool opens = entry->action == OPENS;
+        code[count++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, entry->number, 0,
+                                                     opens ? 4 : 1);
         if (!opens) {
-            code[count++] = hold;
+            code[count++] = notify;
             continue;
         }
 
         /* Most files are opened only to be read, and that must stay fast. */
-        const size_t flags =
-            offsetof(struct seccomp_data, args) + sizeof(uint64_t) * (row->detail - 1u) + LOW_HALF;
+        const size_t flags = offsetof(struct seccomp_data, args) +
+                             sizeof(uint64_t) * (entry->detail - 1u) + LOW_HALF;
         code[count++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)flags);
         code[count++] =
             (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_CREAT | OPEN_UNNAMED, 0, 1);
-        code[count++] = hold;
+        code[count++] = notify;
         code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
     }
 
@@ -135,15 +136,15 @@ static bool read_memory(struct intercepted_call *self, uint64_t address, void *o
 
 /* Writes the path in /proc of the file that the call names, by a descriptor, a path or both. */
 static bool locate(struct intercepted_call *self, char out[static PATH_MAX]) {
-    const struct disk_syscall *row = self->syscall;
-    const int fd = row->fd != 0 ? (int)argument(self, row->fd) : AT_FDCWD;
+    const struct disk_syscall *entry = self->syscall;
+    const int fd = entry->fd != 0 ? (int)argument(self, entry->fd) : AT_FDCWD;
     const unsigned pid = self->call->pid;
     char path[PATH_MAX] = "";
-    if (row->path == 0)
+    if (entry->path == 0)
         return snprintf(out, PATH_MAX, "/proc/%u/fd/%d", pid, fd) > 0;
 
     const struct iovec local = { path, sizeof path - 1 };
-    if (copy_memory(self, SYS_process_vm_readv, local, argument(self, row->path)) <= 0 ||
+    if (copy_memory(self, SYS_process_vm_readv, local, argument(self, entry->path)) <= 0 ||
         path[0] == '\0')
         return false;
 
@@ -208,15 +209,15 @@ static bool read_descriptor(const struct intercepted_call *self, uint64_t *posit
 
 /* Returns how many bytes the call wants to write or to allocate. */
 static uint64_t requested_bytes(struct intercepted_call *self) {
-    const struct disk_syscall *row = self->syscall;
-    const uint64_t size = argument(self, row->size);
-    if (row->action != WRITES_VECTOR)
+    const struct disk_syscall *entry = self->syscall;
+    const uint64_t size = argument(self, entry->size);
+    if (entry->action != WRITES_VECTOR)
         return size;
 
     struct iovec buffers[IOV_MAX];
     uint64_t sum = 0;
     if (size > IOV_MAX ||
-        !read_memory(self, argument(self, row->size - 1), buffers, size * sizeof buffers[0]))
+        !read_memory(self, argument(self, entry->size - 1), buffers, size * sizeof buffers[0]))
         return 0;
 
     for (uint64_t i = 0; i < size; i++)
@@ -226,13 +227,13 @@ static uint64_t requested_bytes(struct intercepted_call *self) {
 
 /* Returns the offset at which the call writes, unless it appends. */
 static uint64_t requested_offset(struct intercepted_call *self, uint64_t position) {
-    const struct disk_syscall *row = self->syscall;
+    const struct disk_syscall *entry = self->syscall;
     uint64_t offset = position;
-    if (row->detail == 0)
+    if (entry->detail == 0)
         return position;
 
-    const uint64_t detail = argument(self, row->detail);
-    if (row->action != COPIES)
+    const uint64_t detail = argument(self, entry->detail);
+    if (entry->action != COPIES)
         return detail == UINT64_MAX ? position : detail; /* -1 is for pwritev2() */
     return detail != 0 && read_memory(self, detail, &offset, sizeof offset) ? offset : position;
 }
@@ -256,7 +257,7 @@ static bool has_hole(const char *path, const struct stat *file, uint64_t offset,
 
 /* Returns true if a write or allocation in the file at `path` needs a new block. */
 static bool write_needs_space(struct intercepted_call *self, const char *path) {
-    const struct disk_syscall *row = self->syscall;
+    const struct disk_syscall *entry = self->syscall;
     const uint64_t frees = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE;
     struct stat file;
     uint64_t position;
@@ -264,12 +265,12 @@ static bool write_needs_space(struct intercepted_call *self, const char *path) {
     if (!is_on_disk(self, path) || stat(path, &file) != 0 || !S_ISREG(file.st_mode) ||
         !read_descriptor(self, &position, &flags) || (flags & O_ACCMODE) == O_RDONLY)
         return false;
-    if (row->action == ALLOCATES && (argument(self, row->detail - 1) & frees) != 0)
+    if (entry->action == ALLOCATES && (argument(self, entry->detail - 1) & frees) != 0)
         return false;
 
     const uint64_t bytes = requested_bytes(self), offset = requested_offset(self, position);
     const uint64_t size = (uint64_t)file.st_size;
-    const bool appends = row->action != ALLOCATES && (flags & O_APPEND) != 0;
+    const bool appends = entry->action != ALLOCATES && (flags & O_APPEND) != 0;
     if (bytes == 0)
         return false;
 

@@ -25,7 +25,7 @@ static int64_t last_data_us(const struct app_flow *flow) {
 
 static struct app_flow *find(struct app_flows *self, const struct tcp_endpoint *client,
                              uint8_t server) {
-    for (struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+    for (struct app_flow *flow = self->flows; flow < self->flows + self->count; flow++) {
         if (flow->client_port == client->port && flow->client == client->node &&
             flow->server == server)
             return flow;
@@ -36,10 +36,10 @@ static struct app_flow *find(struct app_flows *self, const struct tcp_endpoint *
 
 static struct app_flow *add(struct app_flows *self) {
     if (self->count < APP_FLOWS_MAX)
-        return &self->flow[self->count++];
+        return &self->flows[self->count++];
 
-    struct app_flow *oldest = self->flow;
-    for (struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+    struct app_flow *oldest = self->flows;
+    for (struct app_flow *flow = self->flows; flow < self->flows + self->count; flow++) {
         if (last_data_us(flow) < last_data_us(oldest))
             oldest = flow;
     }
@@ -59,7 +59,7 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
     struct segment segment;
     const bool is_app = client == SANDBOX_APP;
     if (self->port == 0 || (!is_app && !set_has(self->proxies, client)) || length <= SENDER_AT ||
-        !segment_read((uint8_t)(frame[SENDER_AT] - 1), frame, length, &segment))
+        !segment_parse((uint8_t)(frame[SENDER_AT] - 1), frame, length, &segment))
         return;
 
     const bool is_sent = segment.from.node == client, is_syn = (segment.flags & FLAG_SYN) != 0;
@@ -72,7 +72,7 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
         return;
 
     if (is_app && is_sent && is_syn)
-        self->connected_us[server->node] = now_us;
+        self->connect_attempt_us[server->node] = now_us;
     if (is_app && !is_sent && segment.has_data)
         self->received_us[server->node] = now_us;
 
@@ -81,7 +81,7 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
         *(flow != NULL ? flow : add(self)) =
             (struct app_flow){ client, server->node, client_end->port, .opened_us = now_us };
     } else if (flow != NULL && (segment.flags & (FLAG_FIN | FLAG_RST)) != 0) {
-        *flow = self->flow[--self->count];
+        *flow = self->flows[--self->count];
     } else if (flow != NULL) {
         flow->awaits_ack = is_sent && (flow->awaits_ack || segment.has_data);
         if (segment.has_data)
@@ -89,17 +89,17 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
     }
 }
 
-void app_flows_forget(struct app_flows *self, uint8_t node) {
+void app_flows_handle_node_down(struct app_flows *self, uint8_t node) {
     for (size_t i = self->count; i-- > 0;) {
-        if (self->flow[i].client == node)
-            self->flow[i] = self->flow[--self->count];
+        if (self->flows[i].client == node)
+            self->flows[i] = self->flows[--self->count];
     }
 }
 
 /* Returns true if the proxy opened `upstream` for a connection that the application still holds.
  * The proxy also serves ringleader's client and runs health checks. */
 static bool is_for_app(const struct app_flows *self, const struct app_flow *upstream) {
-    for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+    for (const struct app_flow *flow = self->flows; flow < self->flows + self->count; flow++) {
         const int64_t delay_us = upstream->opened_us - flow->opened_us;
         if (flow->client == SANDBOX_APP && flow->server == upstream->client && delay_us >= 0 &&
             delay_us <= PROXY_DELAY_US)
@@ -114,19 +114,19 @@ static void add_if(bool condition, struct node_set *set, uint8_t node) {
         *set = set_with(*set, node);
 }
 
-void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t usual_gap_us,
+void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t max_normal_gap_us,
                          struct app_connections *out) {
-    const int64_t from_us = time_max(now_us - time_max(usual_gap_us, WINDOW_MIN_US), 0);
+    const int64_t from_us = time_max(now_us - time_max(max_normal_gap_us, WINDOW_MIN_US), 0);
     out->open = out->idle = out->in_use = out->connecting = out->responding = SET_EMPTY;
     out->kept_by_proxy = SET_EMPTY;
     out->has_one_address = self->first_address != 0 && !self->has_other_address;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        add_if(self->connected_us[node] > from_us, &out->connecting, node);
+        add_if(self->connect_attempt_us[node] > from_us, &out->connecting, node);
         add_if(self->received_us[node] > from_us, &out->responding, node);
     }
 
-    for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+    for (const struct app_flow *flow = self->flows; flow < self->flows + self->count; flow++) {
         if (flow->opened_us > from_us)
             continue;
         if (flow->client != SANDBOX_APP) {

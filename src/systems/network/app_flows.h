@@ -29,11 +29,11 @@ struct app_flow {
 struct app_flows {
     uint16_t port, proxy_port;
     struct node_set proxies;
-    struct app_flow flow[APP_FLOWS_MAX];
+    struct app_flow flows[APP_FLOWS_MAX];
     size_t count;
 
     /* Per node: when the application last tried to connect, and last received data; 0: never. */
-    int64_t connected_us[NODES_MAX], received_us[NODES_MAX];
+    int64_t connect_attempt_us[NODES_MAX], received_us[NODES_MAX];
     /* The first IP address and port that the application contacted, on any port. */
     uint64_t first_address;
     bool has_other_address;
@@ -48,9 +48,9 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
                        int64_t now_us);
 
 /* Drops the connections opened by `node`, which has gone down. */
-void app_flows_forget(struct app_flows *self, uint8_t node);
+void app_flows_handle_node_down(struct app_flows *self, uint8_t node);
 
-/* Sets the node sets and has_one_address in *out.  usual_gap_us is the application's longest normal
- * pause.  A connection counts as idle only after a longer silence. */
-void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t usual_gap_us,
+/* Sets the node sets and has_one_address in *out.  max_normal_gap_us is the application's longest
+ * normal pause.  A connection counts as idle only after a longer silence. */
+void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t max_normal_gap_us,
                          struct app_connections *out);

@@ -23,11 +23,11 @@ enum { ESTABLISHED = 1, SYN_SENT = 2 }; /* TCP states */
 
 struct socket_search {
     int64_t now_us, sent_after_us;
-    uint64_t known; /* the socket that was blocked at the last poll */
+    uint64_t known_inode; /* the socket that was blocked at the last poll */
 
     /* The best candidate so far. */
     int rank; /* 0: none is blocked */
-    uint64_t socket;
+    uint64_t inode;
     struct in_addr peer;
 };
 
@@ -61,10 +61,10 @@ static void rank_socket(struct socket_search *self, const struct inet_diag_msg *
 
     /* Retransmission is the stronger evidence.  On a tie, prefer the known socket, which has been
      * blocked longer. */
-    const int rank = (is_retransmitting ? 3 : 1) + (socket->idiag_inode == self->known);
+    const int rank = (is_retransmitting ? 3 : 1) + (socket->idiag_inode == self->known_inode);
     if (rank > self->rank) {
         self->rank = rank;
-        self->socket = socket->idiag_inode;
+        self->inode = socket->idiag_inode;
         self->peer.s_addr = peer;
     }
 }
@@ -133,19 +133,19 @@ enum blocked_socket_change blocked_socket_poll(struct blocked_socket *self, int6
     if (now_us - self->polled_us < POLL_INTERVAL_US)
         return BLOCKED_SOCKET_UNCHANGED;
 
-    struct socket_search found = { now_us, sent_after_us, .known = self->socket };
+    struct socket_search found = { now_us, sent_after_us, .known_inode = self->inode };
     search_family(&found, AF_INET);
     search_family(&found, AF_INET6);
 
     const bool was_reported = self->is_reported;
     self->polled_us = now_us;
-    if (found.socket != self->socket) {
-        *self = (struct blocked_socket){ now_us, found.socket, .since_us = now_us };
+    if (found.inode != self->inode) {
+        *self = (struct blocked_socket){ now_us, found.inode, .since_us = now_us };
         (void)inet_ntop(AF_INET, &found.peer, self->peer, sizeof self->peer);
         return was_reported ? BLOCKED_SOCKET_CLEARED : BLOCKED_SOCKET_UNCHANGED;
     }
 
-    self->is_reported = found.socket != 0 && now_us - self->since_us >= REPORT_AFTER_US;
+    self->is_reported = found.inode != 0 && now_us - self->since_us >= REPORT_AFTER_US;
     return self->is_reported && !was_reported ? BLOCKED_SOCKET_DETECTED : BLOCKED_SOCKET_UNCHANGED;
 }
 #endif

@@ -12,7 +12,7 @@
 /* Initialize to zero. */
 struct blocked_socket {
     int64_t polled_us;
-    uint64_t socket; /* inode of the blocked socket; 0: none */
+    uint64_t inode; /* inode of the blocked socket; 0: none */
     int64_t since_us;
     char peer[16]; /* the remote address, such as "10.77.0.1" */
     bool is_reported;

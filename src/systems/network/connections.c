@@ -46,7 +46,7 @@ static void put_number(uint8_t *at, int bytes, uint32_t number) {
         at[i] = (uint8_t)number;
 }
 
-bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
+bool segment_parse(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
     if (length < ETHERNET_BYTES + IP_BYTES || get_number(frame + ETHERNET_TYPE, 2) != TYPE_IPV4)
         return false;
 
@@ -77,8 +77,9 @@ bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segm
     return true;
 }
 
-static bool read_for_node(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
-    return segment_read(from, frame, length, out) && out->to.node < NODES_MAX;
+static bool parse_segment_for_node(uint8_t from, const uint8_t *frame, size_t length,
+                                   struct segment *out) {
+    return segment_parse(from, frame, length, out) && out->to.node < NODES_MAX;
 }
 
 /* Returns the Internet checksum of an even number of bytes, starting from the partial `sum`. */
@@ -130,7 +131,7 @@ static void send_reset(struct connections *self, const struct tcp_endpoint *from
 /* ---- connection table ---- */
 
 static struct link_connections *link_of(struct connections *self, uint8_t one, uint8_t other) {
-    return one < other ? &self->link[one][other] : &self->link[other][one];
+    return one < other ? &self->links[one][other] : &self->links[other][one];
 }
 
 static bool is_same_end(const struct tcp_endpoint *a, const struct tcp_endpoint *b) {
@@ -139,10 +140,10 @@ static bool is_same_end(const struct tcp_endpoint *a, const struct tcp_endpoint 
 
 static struct connection *find(const struct link_connections *link, const struct segment *segment) {
     for (size_t i = link->count; i-- > 0;) {
-        const struct tcp_endpoint *end = link->connection[i].end;
+        const struct tcp_endpoint *end = link->connections[i].end;
         if ((is_same_end(&end[0], &segment->from) && is_same_end(&end[1], &segment->to)) ||
             (is_same_end(&end[1], &segment->from) && is_same_end(&end[0], &segment->to)))
-            return &link->connection[i];
+            return &link->connections[i];
     }
 
     return NULL;
@@ -152,25 +153,26 @@ static struct connection *find(const struct link_connections *link, const struct
 static struct connection *add(struct link_connections *link) {
     if (link->count == link->capacity) {
         const size_t capacity = 2 * link->capacity + 8;
-        struct connection *grown = realloc(link->connection, capacity * sizeof *grown);
+        struct connection *grown = realloc(link->connections, capacity * sizeof *grown);
         if (grown == NULL)
             return NULL;
 
-        link->connection = grown;
+        link->connections = grown;
         link->capacity = capacity;
     }
 
-    return &link->connection[link->count++];
+    return &link->connections[link->count++];
 }
 
 /* Removes `connection` by moving the last one into its slot. */
 static void drop(struct link_connections *link, struct connection *connection) {
-    *connection = link->connection[--link->count];
+    *connection = link->connections[--link->count];
 }
 
 static bool is_fully_closed(const struct connection *connection) {
     const struct tcp_endpoint *end = connection->end;
-    return (end[0].has_closed || end[0].is_gone) && (end[1].has_closed || end[1].is_gone);
+    return (end[0].has_sent_fin || end[0].is_node_down) &&
+           (end[1].has_sent_fin || end[1].is_node_down);
 }
 
 /* Adds a connection at the server's SYN-ACK, which gives both sequence numbers.  Replaces the
@@ -191,7 +193,7 @@ static void open_connection(struct connections *self, const struct segment *syn_
 bool connections_track(struct connections *self, uint8_t from, const uint8_t *frame,
                        size_t length) {
     struct segment segment;
-    if (!read_for_node(from, frame, length, &segment))
+    if (!parse_segment_for_node(from, frame, length, &segment))
         return true;
 
     struct link_connections *link = link_of(self, from, segment.to.node);
@@ -209,19 +211,19 @@ bool connections_track(struct connections *self, uint8_t from, const uint8_t *fr
 
     struct tcp_endpoint *sender = &connection->end[connection->end[1].node == from];
     sender->expected_sequence = segment.from.expected_sequence;
-    sender->has_closed |= (segment.flags & FLAG_FIN) != 0;
+    sender->has_sent_fin |= (segment.flags & FLAG_FIN) != 0;
     if ((segment.flags & FLAG_RST) != 0 || is_fully_closed(connection))
         drop(link, connection);
 
     return true;
 }
 
-void connections_forget(struct connections *self, uint8_t node) {
+void connections_handle_node_down(struct connections *self, uint8_t node) {
     for (uint8_t other = 0; other < NODES_MAX; other++) {
         struct link_connections *link = link_of(self, node, other);
         for (size_t i = link->count; i-- > 0;) {
-            struct connection *connection = &link->connection[i];
-            connection->end[connection->end[1].node == node].is_gone = true;
+            struct connection *connection = &link->connections[i];
+            connection->end[connection->end[1].node == node].is_node_down = true;
             if (is_fully_closed(connection))
                 drop(link, connection);
         }
@@ -231,7 +233,7 @@ void connections_forget(struct connections *self, uint8_t node) {
 void connections_free(struct connections *self) {
     for (uint8_t one = 0; one < NODES_MAX; one++) {
         for (uint8_t other = 0; other < NODES_MAX; other++)
-            free(self->link[one][other].connection);
+            free(self->links[one][other].connections);
     }
 }
 
@@ -240,7 +242,7 @@ void connections_free(struct connections *self) {
 void connections_reject(struct connections *self, uint8_t from, const uint8_t *frame,
                         size_t length) {
     struct segment segment;
-    if (!read_for_node(from, frame, length, &segment) || (segment.flags & FLAG_RST) != 0)
+    if (!parse_segment_for_node(from, frame, length, &segment) || (segment.flags & FLAG_RST) != 0)
         return;
 
     segment.to.expected_sequence = segment.sequence + ((segment.flags & FLAG_SYN) != 0);
@@ -254,14 +256,14 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
     link->was_reset = true;
 
     for (size_t i = 0; i < link->count; i++) {
-        struct connection *connection = &link->connection[i];
+        struct connection *connection = &link->connections[i];
         const struct tcp_endpoint *end = connection->end;
         if (connection->is_reset)
             continue;
 
         /* A closing connection is reset too, but not counted, since it may no longer exist. */
         connection->is_reset = true;
-        link->reset_count += !end[0].has_closed && !end[1].has_closed;
+        link->reset_count += !end[0].has_sent_fin && !end[1].has_sent_fin;
         send_reset(self, &end[0], &end[1]);
         send_reset(self, &end[1], &end[0]);
     }
@@ -269,21 +271,21 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
     return link->reset_count - earlier_count;
 }
 
-struct command connections_report_resets(struct connections *self) {
+struct command connections_consume_reset_note(struct connections *self) {
     struct text counts = text_local(NOTE_BYTES), links = text_local(NOTE_BYTES);
     size_t total = 0;
     self->has_unreported_resets = false;
 
     for (uint8_t one = 0; one < NODES_MAX; one++) {
         for (uint8_t other = 0; other < NODES_MAX; other++) {
-            struct link_connections *link = &self->link[one][other];
+            struct link_connections *link = &self->links[one][other];
             if (!link->was_reset)
                 continue;
 
             const char *comma = links.length > 0 ? ", " : "";
-            text_addf(&links, "%s%s-%s", comma, node_name(one), node_name(other));
-            text_addf(&counts, "%s%zu on %s-%s", comma, link->reset_count, node_name(one),
-                      node_name(other));
+            text_appendf(&links, "%s%s-%s", comma, node_name(one), node_name(other));
+            text_appendf(&counts, "%s%zu on %s-%s", comma, link->reset_count, node_name(one),
+                         node_name(other));
             total += link->reset_count;
             link->was_reset = false;
             link->reset_count = 0;

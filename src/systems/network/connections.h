@@ -16,8 +16,8 @@ struct tcp_endpoint {
     uint32_t address;
     uint16_t port;
     uint32_t expected_sequence;
-    bool has_closed; /* has sent FIN */
-    bool is_gone;    /* its node has gone down */
+    bool has_sent_fin; /* has sent FIN */
+    bool is_node_down; /* its node has gone down */
 };
 
 struct segment {
@@ -28,7 +28,7 @@ struct segment {
 };
 
 /* Parses a frame sent by `from`.  Returns false unless it is a TCP segment for another sandbox. */
-bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segment *out);
+bool segment_parse(uint8_t from, const uint8_t *frame, size_t length, struct segment *out);
 
 struct connection;
 
@@ -41,11 +41,11 @@ struct connections {
 
     /* Indexed by [lower node][higher node]. */
     struct link_connections {
-        struct connection *connection; /* owned */
+        struct connection *connections; /* owned */
         size_t count, capacity;
         bool was_reset;     /* since the last report */
         size_t reset_count; /* open connections reset since the last report */
-    } link[NODES_MAX][NODES_MAX];
+    } links[NODES_MAX][NODES_MAX];
 };
 
 /* Tracks a frame sent by a member.  Returns false if the frame belongs to a reset connection and
@@ -63,9 +63,9 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other);
 
 /* Returns a note with the number of open connections reset since the last call, or a warning if
  * there were none. */
-struct command connections_report_resets(struct connections *self);
+struct command connections_consume_reset_note(struct connections *self);
 
 /* Marks the endpoints of `node`, which has gone down, as gone.  Its peers may still have theirs. */
-void connections_forget(struct connections *self, uint8_t node);
+void connections_handle_node_down(struct connections *self, uint8_t node);
 
 void connections_free(struct connections *self);

@@ -9,14 +9,14 @@ static struct node_set client_side(const struct cuts *cuts,
                                    struct external_client_placement placement) {
     struct node_set side[NODES_MAX], chosen = SET_EMPTY;
     const struct node_set excluded = set_union(placement.isolated, cuts->unplugged);
-    const uint8_t count = cuts_sides(cuts, side);
+    const uint8_t count = cuts_split_into_groups(cuts, side);
 
     for (uint8_t i = 0; i < count; i++) {
         if (set_count(side[i]) == 1 && set_has(excluded, set_first(side[i])))
             continue;
 
-        const int more = set_count(side[i]) - set_count(chosen);
-        if (more > 0 || (more == 0 && set_has(chosen, placement.leader)))
+        const int size_difference = set_count(side[i]) - set_count(chosen);
+        if (size_difference > 0 || (size_difference == 0 && set_has(chosen, placement.leader)))
             chosen = side[i];
     }
 
@@ -26,16 +26,16 @@ static struct node_set client_side(const struct cuts *cuts,
 /* Returns the members that the client can reach.  The client is on the largest side, ignoring
  * single nodes that were isolated or unplugged.  Ties go to a side without the leader, then to the
  * first.  In each direction, it reaches whatever any node on its side reaches. */
-static struct external_client_reach compute_reach(const struct cuts *cuts,
-                                                  struct external_client_placement placement) {
+static struct external_client_reachability
+compute_reachability(const struct cuts *cuts, struct external_client_placement placement) {
     const struct node_set chosen = client_side(cuts, placement);
-    struct external_client_reach reach = { SET_EMPTY, SET_EMPTY };
+    struct external_client_reachability reach = { SET_EMPTY, SET_EMPTY };
 
-    for (uint8_t node = 0; node < cuts->nodes; node++) {
-        for (uint8_t local = 0; local < cuts->nodes; local++) {
-            if (set_has(chosen, local) && cuts_reach(cuts, local, node))
+    for (uint8_t node = 0; node < cuts->node_count; node++) {
+        for (uint8_t local = 0; local < cuts->node_count; local++) {
+            if (set_has(chosen, local) && cuts_can_reach(cuts, local, node))
                 reach.to = set_with(reach.to, node);
-            if (set_has(chosen, local) && cuts_reach(cuts, node, local))
+            if (set_has(chosen, local) && cuts_can_reach(cuts, node, local))
                 reach.from = set_with(reach.from, node);
         }
     }
@@ -57,5 +57,5 @@ void external_client_update(struct external_client *self, const struct cuts *cut
         self->placement.isolated = set_union(self->placement.isolated, command->nodes);
 
     self->had_cuts = cuts_any(cuts);
-    self->reach = compute_reach(cuts, self->placement);
+    self->reach = compute_reachability(cuts, self->placement);
 }

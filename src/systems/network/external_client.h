@@ -25,14 +25,14 @@ struct external_client_placement {
     uint8_t leader;           /* the leader when the current cuts began, or NODE_NONE */
 };
 
-struct external_client_reach {
+struct external_client_reachability {
     struct node_set to, from; /* members that the client can send to, and receive from */
 };
 
 struct external_client {
     bool had_cuts; /* before the latest command */
     struct external_client_placement placement;
-    struct external_client_reach reach;
+    struct external_client_reachability reach;
 };
 
 /* Initializes the client with all `nodes` members reachable. */

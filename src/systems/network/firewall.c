@@ -20,25 +20,26 @@ struct headers {
 
 static struct headers read_headers(struct ethernet_frame frame) {
     const struct payload ethernet = { .data = frame.data, .length = frame.length };
-    const uint64_t type = payload_number(ethernet, ETHERNET_TYPE_AT, 2);
+    const uint64_t type = payload_read_number(ethernet, ETHERNET_TYPE_AT, 2);
     if (type != TYPE_IPV4)
         return (struct headers){ .is_arp = type == TYPE_ARP };
 
     const struct payload ip = payload_from(ethernet, ETHERNET_PAYLOAD_AT);
     struct headers headers = {
-        .is_multicast = payload_number(ip, IP_DESTINATION_AT, 1) >> 4 == MULTICAST_PREFIX,
-        .protocol = payload_number(ip, IP_PROTOCOL_AT, 1),
-        .id = payload_number(ip, IP_ID_AT, 2),
-        .fragment = payload_number(ip, IP_FRAGMENT_AT, 2),
+        .is_multicast = payload_read_number(ip, IP_DESTINATION_AT, 1) >> 4 == MULTICAST_PREFIX,
+        .protocol = payload_read_number(ip, IP_PROTOCOL_AT, 1),
+        .id = payload_read_number(ip, IP_ID_AT, 2),
+        .fragment = payload_read_number(ip, IP_FRAGMENT_AT, 2),
     };
     if ((headers.protocol != PROTOCOL_TCP && headers.protocol != PROTOCOL_UDP) ||
         (headers.fragment & FRAGMENT_OFFSET) != 0)
         return headers;
 
     /* The IP header gives its length in words of 4 bytes.  TCP and UDP begin with the two ports. */
-    const struct payload ports = payload_from(ip, 4 * (size_t)(payload_number(ip, 0, 1) & 0x0f));
-    headers.source_port = payload_number(ports, 0, 2);
-    headers.destination_port = payload_number(ports, 2, 2);
+    const struct payload ports =
+        payload_from(ip, 4 * (size_t)(payload_read_number(ip, 0, 1) & 0x0f));
+    headers.source_port = payload_read_number(ports, 0, 2);
+    headers.destination_port = payload_read_number(ports, 2, 2);
     return headers;
 }
 
@@ -69,11 +70,11 @@ static bool is_on_path(const struct packet_rule *rule, uint8_t from, uint8_t to)
 enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8_t to,
                                       struct ethernet_frame frame) {
     const struct headers headers = read_headers(frame);
-    enum firewall_verdict verdict = FIREWALL_PASSES;
-    for (int i = 0; i < self->rules.count && verdict != FIREWALL_REJECTS; i++) {
+    enum firewall_verdict verdict = FIREWALL_ACCEPT;
+    for (int i = 0; i < self->rules.count && verdict != FIREWALL_REJECT; i++) {
         const struct packet_rule *rule = &self->rules.rule[i];
         if (is_on_path(rule, from, to) && matches(&rule->filter, &headers))
-            verdict = rule->filter.rejects ? FIREWALL_REJECTS : FIREWALL_DROPS;
+            verdict = rule->filter.sends_reset ? FIREWALL_REJECT : FIREWALL_DROP;
     }
 
     /* If the fragments of two datagrams interleave, some may pass.  That is harmless: they are
@@ -81,9 +82,9 @@ enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8
     const uint32_t datagram = (uint32_t)(headers.protocol << 16 | headers.id);
     uint32_t *dropped = &self->dropped_datagram[from][to];
     if ((headers.fragment & FRAGMENT_OFFSET) != 0)
-        return datagram == *dropped ? FIREWALL_DROPS : verdict;
+        return datagram == *dropped ? FIREWALL_DROP : verdict;
     if ((headers.fragment & MORE_FRAGMENTS) != 0)
-        *dropped = verdict != FIREWALL_PASSES ? datagram : 0;
+        *dropped = verdict != FIREWALL_ACCEPT ? datagram : 0;
 
     return verdict;
 }

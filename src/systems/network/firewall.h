@@ -14,7 +14,7 @@ struct firewall {
     uint32_t dropped_datagram[CLIENTS_MAX][CLIENTS_MAX];
 };
 
-enum firewall_verdict { FIREWALL_PASSES, FIREWALL_DROPS, FIREWALL_REJECTS };
+enum firewall_verdict { FIREWALL_ACCEPT, FIREWALL_DROP, FIREWALL_REJECT };
 
 /* Returns the verdict for a frame from one member to another.  Either may be CLIENT_EXTERNAL.  A
  * reject rule takes precedence over a drop rule.  Later fragments of a datagram carry no ports, and

@@ -131,7 +131,7 @@ static bool is_intermediary(const struct process_info *process, const struct soc
     return reaches_node && accepts;
 }
 
-bool intermediary_poll(struct intermediary *self, int64_t now_us, bool has_request) {
+bool intermediary_poll(struct intermediary *self, int64_t now_us, bool uses_request_option) {
     if (self->name[0] != '\0' || now_us - self->polled_us < POLL_INTERVAL_US)
         return false;
 
@@ -145,8 +145,8 @@ bool intermediary_poll(struct intermediary *self, int64_t now_us, bool has_reque
     if (proc == NULL)
         return false;
 
-    for (struct process_info process; self->name[0] == '\0' && process_next(proc, &process);) {
-        if (is_intermediary(&process, &sockets, sockets.used_port_count > has_request))
+    for (struct process_info process; self->name[0] == '\0' && process_next_info(proc, &process);) {
+        if (is_intermediary(&process, &sockets, sockets.used_port_count > uses_request_option))
             text_format(self->name, sizeof self->name, "%s", process.name);
     }
 

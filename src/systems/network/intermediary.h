@@ -15,6 +15,6 @@ struct intermediary {
 
 /* Scans /proc at most once a second.  Returns true the first time it finds a well-known pooler, or
  * any process that is connected to a node and also accepts TCP connections from inside the sandbox.
- * `has_request` means that --request is in use, which explains local connections to one port.
- * now_us is real time. */
-bool intermediary_poll(struct intermediary *self, int64_t now_us, bool has_request);
+ * `uses_request_option` means that --request is in use, which explains local connections to one
+ * port. now_us is real time. */
+bool intermediary_poll(struct intermediary *self, int64_t now_us, bool uses_request_option);

@@ -15,7 +15,7 @@
 
 /* A token bucket. */
 struct rate {
-    int64_t every_ms, burst;
+    int64_t interval_ms, burst;
 };
 static const struct rate new_rate = { 2000, 8 }, routine_rate = { 950, 1 };
 enum { NEW_AFTER_S = 90 }; /* a kind of packet is new if the link has not carried it for so long */
@@ -28,7 +28,7 @@ struct packet {
     size_t bytes;  /* without the headers */
 };
 
-uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
+uint64_t payload_read_number(struct payload self, size_t offset, size_t bytes) {
     uint64_t number = 0;
     if (offset + bytes > self.length)
         return 0;
@@ -96,7 +96,8 @@ static struct traffic_recent *cache_touch(struct traffic_recent *table, uint32_t
  * server has the port that is listed, or else the lower one. */
 static void read_ports(const struct traffic_sampler *self, struct payload segment,
                        struct packet *out) {
-    const uint64_t from = payload_number(segment, 0, 2), to = payload_number(segment, 2, 2);
+    const uint64_t from = payload_read_number(segment, 0, 2),
+                   to = payload_read_number(segment, 2, 2);
     out->port = (uint16_t)(from < to ? from : to);
 
     for (size_t i = 0; i < self->port_count; i++) {
@@ -116,23 +117,25 @@ static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *li
     enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
     /* A TCP header has the two ports at byte 0, the sequence number at 4, its own length in
      * words of four bytes in the upper half of byte 12, and the flags at 13. */
-    const uint64_t flags = payload_number(segment, 13, 1);
-    const uint32_t sequence = (uint32_t)payload_number(segment, 4, 4);
-    const struct payload data = payload_from(segment, (payload_number(segment, 12, 1) >> 4) * 4);
+    const uint64_t flags = payload_read_number(segment, 13, 1);
+    const uint32_t sequence = (uint32_t)payload_read_number(segment, 4, 4);
+    const struct payload data =
+        payload_from(segment, (payload_read_number(segment, 12, 1) >> 4) * 4);
     if (data.length == 0 && (flags & (FIN | SYN | RST)) == 0)
         return false;
 
     int64_t ago_us;
     /* The two ports together are the key of the connection. */
-    uint32_t *next =
-        &cache_touch(link->connections, (uint32_t)payload_number(segment, 0, 4), now_us, &ago_us)
-             ->value;
+    uint32_t *next = &cache_touch(link->connections, (uint32_t)payload_read_number(segment, 0, 4),
+                                  now_us, &ago_us)
+                          ->value;
     /* `behind` is the number of bytes seen before, unless the connection is unknown or restarts
      * (SYN).  Sequence numbers wrap around, so a difference of up to 2^31 counts as behind. */
     const uint32_t behind = *next - sequence;
-    const bool repeats = ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
-    const struct payload fresh = payload_from(data, repeats ? behind : 0);
-    if (!repeats || fresh.length > 0)
+    const bool is_retransmission =
+        ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
+    const struct payload fresh = payload_from(data, is_retransmission ? behind : 0);
+    if (!is_retransmission || fresh.length > 0)
         *next = sequence + (uint32_t)data.length;
 
     read_ports(self, segment, out);
@@ -164,24 +167,24 @@ static bool read_frame(const struct traffic_sampler *self, struct traffic_link *
     /* The Ethernet header has 14 bytes and ends with the EtherType. */
     struct payload ip = payload_from(frame, 14);
     *out = (struct packet){ .transport = "ethernet", .bytes = ip.length };
-    if (payload_number(frame, 12, 2) == ARP) {
+    if (payload_read_number(frame, 12, 2) == ARP) {
         out->name = "ARP";
         return true;
     }
 
     /* IPv4 has its header's length in words in byte 0, the total length at 2, the offset of a
      * fragment at 6, and the protocol at 9.  Only a first fragment has a header to read. */
-    const bool later_fragment = (payload_number(ip, 6, 2) & 0x1fff) != 0;
-    if (payload_number(frame, 12, 2) != IPV4 || later_fragment)
+    const bool later_fragment = (payload_read_number(ip, 6, 2) & 0x1fff) != 0;
+    if (payload_read_number(frame, 12, 2) != IPV4 || later_fragment)
         return false;
-    if (payload_number(ip, 2, 2) < ip.length)
-        ip.length = payload_number(ip, 2, 2); /* padding */
-    const struct payload inner = payload_from(ip, (payload_number(ip, 0, 1) & 15) * 4);
+    if (payload_read_number(ip, 2, 2) < ip.length)
+        ip.length = payload_read_number(ip, 2, 2); /* padding */
+    const struct payload inner = payload_from(ip, (payload_read_number(ip, 0, 1) & 15) * 4);
     *out = (struct packet){ .transport = "ip", .bytes = inner.length };
     if (inner.length < 8) /* the header of UDP, ICMP or VRRP */
         return false;
 
-    switch (payload_number(ip, 9, 1)) {
+    switch (payload_read_number(ip, 9, 1)) {
     case TCP:
         return read_tcp(self, link, now_us, inner, out);
     case UDP:
@@ -206,10 +209,10 @@ static bool read_frame(const struct traffic_sampler *self, struct traffic_link *
 
 /* Returns whether a rate limit allows one more event now, and counts it if so.  The limit is a
  * token bucket, kept as the time *full_us at which it will be full again. */
-static bool rate_allows(int64_t *full_us, int64_t now_us, struct rate rate) {
-    if (*full_us - now_us > (rate.burst - 1) * rate.every_ms * US_PER_MS)
+static bool rate_limit_acquire(int64_t *full_us, int64_t now_us, struct rate rate) {
+    if (*full_us - now_us > (rate.burst - 1) * rate.interval_ms * US_PER_MS)
         return false;
-    *full_us = time_max(*full_us, now_us) + rate.every_ms * US_PER_MS;
+    *full_us = time_max(*full_us, now_us) + rate.interval_ms * US_PER_MS;
     return true;
 }
 
@@ -224,20 +227,20 @@ static uint32_t kind_key(const struct packet *packet) {
     return key << 1 | 1;
 }
 
-static void describe(const struct packet *packet, struct packet_summary *out) {
+static void describe_packet(const struct packet *packet, struct packet_summary *out) {
     struct text name = text_init(out->name, sizeof out->name);
     if (packet->name != NULL)
-        text_add(&name, packet->name);
+        text_append(&name, packet->name);
     else if (packet->label != NULL)
-        text_addf(&name, "%.18s data", packet->label); /* truncated to fit into out->name */
+        text_appendf(&name, "%.18s data", packet->label); /* truncated to fit into out->name */
     else
-        text_addf(&name, "%s %u", packet->transport, packet->port);
+        text_appendf(&name, "%s %u", packet->transport, packet->port);
 
     struct text detail = text_init(out->detail, sizeof out->detail);
-    text_add(&detail, packet->transport);
+    text_append(&detail, packet->transport);
     if (packet->port != 0)
-        text_addf(&detail, " %u", packet->port);
-    text_addf(&detail, ", %zu B", packet->bytes);
+        text_appendf(&detail, " %u", packet->port);
+    text_appendf(&detail, ", %zu B", packet->bytes);
 }
 
 bool traffic_sample_packet(struct traffic_sampler *self, int64_t now_us, uint8_t from, uint8_t to,
@@ -252,16 +255,16 @@ bool traffic_sample_packet(struct traffic_sampler *self, int64_t now_us, uint8_t
         return false;
 
     int64_t ago_us;
-    (void)cache_touch(link->kinds, kind_key(&packet), now_us, &ago_us);
-    const bool is_new =
-        ago_us > NEW_AFTER_S * US_PER_S && rate_allows(&link->new_us, now_us, new_rate);
-    if (!is_new && !rate_allows(&link->routine_us, now_us, routine_rate))
+    (void)cache_touch(link->recent_kinds, kind_key(&packet), now_us, &ago_us);
+    const bool is_new = ago_us > NEW_AFTER_S * US_PER_S &&
+                        rate_limit_acquire(&link->new_bucket_full_us, now_us, new_rate);
+    if (!is_new && !rate_limit_acquire(&link->routine_bucket_full_us, now_us, routine_rate))
         return false;
 
     *out = (struct packet_summary){ .is_routine = !is_new,
                                     .packets = link->packets,
                                     .bytes = link->bytes };
-    describe(&packet, out);
+    describe_packet(&packet, out);
     link->packets = 0;
     link->bytes = 0;
     return true;

@@ -18,7 +18,7 @@ struct payload {
 };
 
 /* Returns the big-endian number of `bytes` bytes at `offset`, or 0 if that is out of bounds. */
-uint64_t payload_number(struct payload self, size_t offset, size_t bytes);
+uint64_t payload_read_number(struct payload self, size_t offset, size_t bytes);
 
 /* Returns the bytes from `offset` on, or an empty payload if that is out of bounds. */
 struct payload payload_from(struct payload self, size_t offset);
@@ -33,9 +33,9 @@ struct traffic_recent {
 };
 
 struct traffic_link {
-    struct traffic_recent kinds[TRAFFIC_RECENT_MAX];
+    struct traffic_recent recent_kinds[TRAFFIC_RECENT_MAX];
     struct traffic_recent connections[TRAFFIC_RECENT_MAX]; /* value: the next sequence number */
-    int64_t new_us, routine_us; /* when each token bucket is full again */
+    int64_t new_bucket_full_us, routine_bucket_full_us; /* when each token bucket is full again */
     uint32_t packets;
     uint64_t bytes;
 };

@@ -30,8 +30,8 @@ struct virtual_interface {
 struct virtual_network {
     struct host *host;              /* borrowed */
     struct impact_counter *impacts; /* borrowed */
-    uint8_t nodes;
-    struct virtual_interface interface[SANDBOXES_MAX];
+    uint8_t node_count;
+    struct virtual_interface interfaces[SANDBOXES_MAX];
     struct traffic_sampler traffic;
     struct connections connections;
     struct app_flows app_flows;
@@ -84,7 +84,7 @@ void virtual_network_sync_links(struct virtual_network *self, const struct comma
 bool virtual_network_needs_heal(const struct virtual_network *self);
 
 /* Resets the TCP connections between two members. */
-void virtual_network_reset(struct virtual_network *self, uint8_t one, uint8_t other);
+void virtual_network_reset_connections(struct virtual_network *self, uint8_t one, uint8_t other);
 
 /* Emits a note on the connections reset since the last call.  The `reset` commands of one statement
  * arrive in one step, and so share a note. */

@@ -34,7 +34,7 @@ void actions_init(struct actions *self, struct host *host, const struct system_c
                               .is_before_start_pending = config->has_before_start,
                               .is_after_start_pending = config->has_after_start };
     if (config->verb_command[0] != '\0')
-        self->nodes = header_system_nodes(&host->header);
+        self->supervised_nodes = header_system_nodes(&host->header);
 }
 
 static struct network *network_of(const struct actions *self) {
@@ -67,7 +67,7 @@ static const char *unavailable_reason(const struct actions *self, uint8_t node) 
 static struct event action_event(const struct actions *self, uint8_t node, const char *name,
                                  enum action_stage stage) {
     struct event event;
-    system_event_make(&event, network_of(self)->now_us, SYSTEM_EVENT_ACTION, node);
+    system_event_init(&event, network_of(self)->now_us, SYSTEM_EVENT_ACTION, node);
     text_copy(event.custom_name, sizeof event.custom_name, name);
     system_event(&event)->action_stage = (uint8_t)stage;
     return event;
@@ -76,11 +76,11 @@ static struct event action_event(const struct actions *self, uint8_t node, const
 static void begin_action(struct actions *self, uint8_t node, const char *name,
                          struct node_set target, int64_t deadline_us) {
     struct node_actions *state = &self->node[node];
-    text_copy(state->running, sizeof state->running, name);
-    state->id = ++self->last_id;
+    text_copy(state->running_action, sizeof state->running_action, name);
+    state->request_id = ++self->last_id;
     state->deadline_us = deadline_us;
     send_request(self, node,
-                 text_temp("call %ld %s %s", state->id, name,
+                 text_temp("call %ld %s %s", state->request_id, name,
                            set_is_empty(target)
                                ? ""
                                : header_node_name(&self->host->header, set_first(target)).data));
@@ -92,10 +92,10 @@ static void begin_action(struct actions *self, uint8_t node, const char *name,
 /* Ends the action running on `node`, and returns the emitted event. */
 static struct event end_action(struct actions *self, uint8_t node, enum action_stage stage,
                                int status, const char *line) {
-    struct event event = action_event(self, node, self->node[node].running, stage);
+    struct event event = action_event(self, node, self->node[node].running_action, stage);
     system_event(&event)->action_status = (uint32_t)status;
     emit(self, &event, line);
-    self->node[node].running[0] = '\0';
+    self->node[node].running_action[0] = '\0';
     self->node[node].is_restarting = false;
     self->has_finished_action |= !actions_has_pending_setup(self);
     return event;
@@ -103,7 +103,7 @@ static struct event end_action(struct actions *self, uint8_t node, enum action_s
 
 static void call_action(struct actions *self, uint8_t node, const char *name,
                         struct node_set target) {
-    const char *reason = unavailable_reason(self, node), *running = self->node[node].running;
+    const char *reason = unavailable_reason(self, node), *running = self->node[node].running_action;
     if (reason == NULL && set_has(target, node))
         reason = "the node is its own target";
     if (reason == NULL && running[0] == '\0') {
@@ -120,9 +120,9 @@ static void call_action(struct actions *self, uint8_t node, const char *name,
 
 /* The action continues until its node has shut down and started again. */
 static void begin_restart(struct actions *self, uint8_t node, const char *line) {
-    struct event event = action_event(self, node, self->node[node].running, ACTION_RESTARTS);
+    struct event event = action_event(self, node, self->node[node].running_action, ACTION_RESTARTS);
     emit(self, &event, "");
-    text_copy(self->node[node].result, sizeof self->node[node].result, line);
+    text_copy(self->node[node].last_output_line, sizeof self->node[node].last_output_line, line);
     self->node[node].is_restarting = self->node[node].is_stopping = true;
     self->to_shut_down = set_with(self->to_shut_down, node);
 }
@@ -142,14 +142,14 @@ struct node_set actions_due_restarts(const struct actions *self) {
 /* Starts the pending setup step, if it is due.  Its only deadline is the cluster's startup
  * timeout. */
 static void begin_setup_step(struct actions *self) {
-    const uint8_t first = set_first(self->nodes);
+    const uint8_t first = set_first(self->supervised_nodes);
     if (!actions_has_pending_setup(self) || !network_is_running(network_of(self), first) ||
-        self->node[first].running[0] != '\0' || self->node[first].is_stopping ||
-        self->failure.text[0] != '\0')
+        self->node[first].running_action[0] != '\0' || self->node[first].is_stopping ||
+        self->startup_error.text[0] != '\0')
         return;
 
     for (uint8_t node = 0; node < NODES_MAX && !self->is_before_start_pending; node++) {
-        if (set_has(self->nodes, node) && !self->node[node].has_started)
+        if (set_has(self->supervised_nodes, node) && !self->node[node].has_started)
             return;
     }
 
@@ -160,8 +160,8 @@ static void begin_setup_step(struct actions *self) {
 /* Continues the startup after the setup step that ended with the event `end`. */
 static void end_setup_step(struct actions *self, const struct event *end) {
     if (system_event(end)->action_stage != ACTION_DONE) {
-        struct text reason = text_init(self->failure.text, sizeof self->failure.text);
-        text_add(&reason, "the cluster cannot start: ");
+        struct text reason = text_init(self->startup_error.text, sizeof self->startup_error.text);
+        text_append(&reason, "the cluster cannot start: ");
         action_describe_event(end, &reason);
         return;
     }
@@ -173,16 +173,16 @@ static void end_setup_step(struct actions *self, const struct event *end) {
 
     self->is_before_start_pending = false;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (set_has(self->nodes, node) && network_of(self)->node[node].alive)
+        if (set_has(self->supervised_nodes, node) && network_of(self)->node[node].alive)
             send_request(self, node, "start");
     }
 }
 
-uint8_t actions_describe_start(const struct actions *self, struct text *out) {
-    const uint8_t first = set_first(self->nodes);
-    text_addf(out, "`%s` on %s has not ended",
-              self->is_before_start_pending ? VERB_BEFORE_START : VERB_AFTER_START,
-              node_name(first));
+uint8_t actions_describe_pending_setup(const struct actions *self, struct text *out) {
+    const uint8_t first = set_first(self->supervised_nodes);
+    text_appendf(out, "`%s` on %s has not ended",
+                 self->is_before_start_pending ? VERB_BEFORE_START : VERB_AFTER_START,
+                 node_name(first));
     return first;
 }
 
@@ -191,7 +191,7 @@ uint8_t actions_describe_start(const struct actions *self, struct text *out) {
 static struct event component_event(const struct actions *self, uint8_t node,
                                     enum component component, enum component_change change) {
     struct event event;
-    system_event_make(&event, network_of(self)->now_us,
+    system_event_init(&event, network_of(self)->now_us,
                       component == COMPONENT_MANAGER ? SYSTEM_EVENT_MANAGER : SYSTEM_EVENT_SERVER,
                       node);
     system_event(&event)->component_change = (uint8_t)change;
@@ -249,7 +249,7 @@ static void on_fault_done(struct actions *self, uint8_t node, enum component com
 static void on_exited(struct actions *self, uint8_t node, enum component component, long status) {
     struct event event = component_event(self, node, component, COMPONENT_EXITED);
     struct text stderr_tail = text_local(EVENT_TEXT_BYTES);
-    process_stderr_tail(&self->host->node[node].process, &stderr_tail);
+    process_append_error_line(&self->host->node[node].process, &stderr_tail);
 
     system_event(&event)->action_status = (uint32_t)status;
     emit(self, &event, stderr_tail.data);
@@ -257,7 +257,7 @@ static void on_exited(struct actions *self, uint8_t node, enum component compone
 
 /* Handles "REPORT PART NUMBER". */
 static void on_component_report(struct actions *self, uint8_t node, const char *reply) {
-    const enum component component = supervisor_component(reply);
+    const enum component component = supervisor_parse_component(reply);
     const char *last = strrchr(reply, ' ');
     const long number = last != NULL ? strtol(last, NULL, 10) : 0;
 
@@ -292,27 +292,27 @@ static void repair(struct actions *self, uint8_t node, enum command_kind kind) {
 
 /* ---- entry points ---- */
 
-void actions_start(struct actions *self, uint8_t node) {
+void actions_handle_node_start(struct actions *self, uint8_t node) {
     if (self->node[node].is_restarting)
-        (void)end_action(self, node, ACTION_DONE, 0, self->node[node].result);
+        (void)end_action(self, node, ACTION_DONE, 0, self->node[node].last_output_line);
 
-    self->node[node] = (struct node_actions){ .id = 0 };
-    if (set_has(self->nodes, node) && !self->is_before_start_pending)
+    self->node[node] = (struct node_actions){ .request_id = 0 };
+    if (set_has(self->supervised_nodes, node) && !self->is_before_start_pending)
         send_request(self, node, "start");
 }
 
-void actions_stop(struct actions *self, uint8_t node) {
+void actions_handle_node_down(struct actions *self, uint8_t node) {
     self->to_shut_down = set_without(self->to_shut_down, node);
     if (self->node[node].is_restarting)
         return;
 
-    if (self->node[node].running[0] != '\0')
+    if (self->node[node].running_action[0] != '\0')
         (void)end_action(self, node, ACTION_INTERRUPTED, 0, "the node goes down");
-    self->node[node] = (struct node_actions){ .id = 0 };
+    self->node[node] = (struct node_actions){ .request_id = 0 };
 }
 
 void actions_handle_command(struct actions *self, uint8_t node, const struct command *command) {
-    if (!set_has(self->nodes, node))
+    if (!set_has(self->supervised_nodes, node))
         return;
 
     if (self->node[node].is_restarting && command_kills(command->kind))
@@ -331,12 +331,13 @@ void actions_handle_command(struct actions *self, uint8_t node, const struct com
 /* Handles "ID STATUS LAST-LINE".  An abandoned action may still reply. */
 static void on_ended(struct actions *self, uint8_t node, const char *arguments) {
     char *rest;
-    if (strtol(arguments, &rest, 10) != self->node[node].id || self->node[node].running[0] == '\0')
+    if (strtol(arguments, &rest, 10) != self->node[node].request_id ||
+        self->node[node].running_action[0] == '\0')
         return;
 
     const int status = (int)strtol(rest, &rest, 10);
     const char *line = rest + strspn(rest, " ");
-    if (status == 0 && action_restarts_node(self->node[node].running) &&
+    if (status == 0 && action_restarts_node(self->node[node].running_action) &&
         !self->node[node].is_stopping) {
         begin_restart(self, node, line);
         return;
@@ -367,7 +368,7 @@ void actions_tick(struct actions *self) {
     begin_setup_step(self);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (self->node[node].running[0] == '\0' ||
+        if (self->node[node].running_action[0] == '\0' ||
             network_of(self)->now_us < self->node[node].deadline_us)
             continue;
 

@@ -31,7 +31,7 @@ struct pid_list {
 };
 
 struct components {
-    const char *text[COMPONENT_COUNT];
+    const char *command_substring[COMPONENT_COUNT];
     struct pid_list paused[COMPONENT_COUNT];
     struct pid_list stopping[COMPONENT_COUNT]; /* the processes of the last graceful shutdown */
 };
@@ -41,8 +41,8 @@ struct components *components_open(const char *manager, const char *server) {
     if (self == NULL)
         return NULL;
 
-    self->text[COMPONENT_MANAGER] = manager;
-    self->text[COMPONENT_SERVER] = server;
+    self->command_substring[COMPONENT_MANAGER] = manager;
+    self->command_substring[COMPONENT_SERVER] = server;
     return self;
 }
 
@@ -77,7 +77,8 @@ static enum component component_of(const struct components *self, pid_t pid) {
 
     enum component component = 0;
     while (component < COMPONENT_COUNT &&
-           (self->text[component][0] == '\0' || strstr(line, self->text[component]) == NULL))
+           (self->command_substring[component][0] == '\0' ||
+            strstr(line, self->command_substring[component]) == NULL))
         component++;
     return component;
 }
@@ -109,13 +110,14 @@ static DIR *open_proc(void) {
     return strtol(self_pid, NULL, 10) == getpid() ? opendir("/proc") : NULL;
 }
 
-bool components_exist(const struct components *self, enum component component, pid_t exempt_pid) {
+bool components_have_processes(const struct components *self, enum component component,
+                               pid_t exempt_pid) {
     DIR *proc = open_proc();
     if (proc == NULL)
         return false;
 
     bool found = false;
-    for (struct process_info seen; !found && process_next(proc, &seen);)
+    for (struct process_info seen; !found && process_next_info(proc, &seen);)
         found = belongs_to_component(self, component, exempt_pid, seen);
     closedir(proc);
     return found;
@@ -147,7 +149,8 @@ int components_pause(struct components *self, enum component component, pid_t ex
     /* A process may have forked just before its signal, so rescan until no more are found. */
     for (int before = -1; before != pid_list->count; rewinddir(proc)) {
         before = pid_list->count;
-        for (struct process_info seen; pid_list->count < PIDS_MAX && process_next(proc, &seen);) {
+        for (struct process_info seen;
+             pid_list->count < PIDS_MAX && process_next_info(proc, &seen);) {
             if (is_listed(pid_list, seen.pid) ||
                 !belongs_to_component(self, component, exempt_pid, seen))
                 continue;
@@ -223,7 +226,7 @@ void components_thaw(const struct components *self) {
         return;
     }
 
-    for (struct process_info seen; process_next(proc, &seen);) {
+    for (struct process_info seen; process_next_info(proc, &seen);) {
         if (seen.pid != getpid() && !is_listed(manager, seen.pid) && !is_listed(server, seen.pid))
             (void)kill(seen.pid, SIGCONT);
     }

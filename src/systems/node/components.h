@@ -33,7 +33,8 @@ int components_kill(struct components *self, enum component component, pid_t exe
 int components_stop(struct components *self, enum component component, pid_t exempt_pid,
                     int signal_number);
 /* Returns true if the component has at least one process. */
-bool components_exist(const struct components *self, enum component component, pid_t exempt_pid);
+bool components_have_processes(const struct components *self, enum component component,
+                               pid_t exempt_pid);
 
 /* Returns true if any process found by components_stop() still exists. */
 bool components_are_stopping(const struct components *self, enum component component);

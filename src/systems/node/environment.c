@@ -28,125 +28,125 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
-void environment_add(struct text *out, const char *name, const char *value) {
+void environment_append(struct text *out, const char *name, const char *value) {
     if (value[0] == '\0')
         return;
-    text_addf(out, "%s=", name);
-    text_add(out, value);
-    text_add_char(out, '\0');
+    text_appendf(out, "%s=", name);
+    text_append(out, value);
+    text_append_char(out, '\0');
 }
 
 /* Adds a variable with the host names of `nodes`.  It is set even if empty, so that it is not
  * inherited. */
-static void add_hosts(struct text *out, const char *name, const struct trace_header *header,
-                      struct node_set nodes) {
-    text_addf(out, "%s=", name);
-    node_names_add(header->programs.names, nodes, " ", out);
-    text_add_char(out, '\0');
+static void append_hosts(struct text *out, const char *name, const struct trace_header *header,
+                         struct node_set nodes) {
+    text_appendf(out, "%s=", name);
+    node_names_append(header->programs.names, nodes, " ", out);
+    text_append_char(out, '\0');
 }
 
 /* Adds a variable with a shell command and further options, unless there is no such command. */
-static void add_command(struct text *out, const char *name, const char *command,
-                        const char *options) {
+static void append_command(struct text *out, const char *name, const char *command,
+                           const char *options) {
     struct text whole = text_local(PROGRAM_COMMAND_BYTES + PROGRAM_BYTES);
-    text_add(&whole, command);
-    text_add(&whole, command[0] != '\0' ? options : "");
-    environment_add(out, name, whole.data);
+    text_append(&whole, command);
+    text_append(&whole, command[0] != '\0' ? options : "");
+    environment_append(out, name, whole.data);
 }
 
 /* Adds the addresses of `nodes`, separated by commas, each followed by `port`. */
-static void add_addresses(struct node_set nodes, const char *port, size_t length,
-                          struct text *out) {
+static void append_addresses(struct node_set nodes, const char *port, size_t length,
+                             struct text *out) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(nodes, i))
-            text_addf(out, "%s%s%.*s", i > set_first(nodes) ? "," : "", sandbox_address(i).data,
-                      (int)length, port);
+            text_appendf(out, "%s%s%.*s", i > set_first(nodes) ? "," : "", sandbox_address(i).data,
+                         (int)length, port);
     }
 }
 
 /* Adds the variables of a list "NAME=VALUE NAME=VALUE", with {host}, {hosts}, {hosts:PORT} and
  * {shared} filled in.  A backslash quotes the next character. */
-static void add_expanded(const char *list, struct node_set store, uint8_t entry_node,
-                         const char *shared, struct text *out) {
+static void append_expanded(const char *list, struct node_set store, uint8_t entry_node,
+                            const char *shared_dir, struct text *out) {
     for (const char *at = list + strspn(list, " "); *at != '\0';) {
         const size_t length = strcspn(at, "} ");
         if (*at == ' ') {
-            text_add_char(out, '\0');
+            text_append_char(out, '\0');
             at += strspn(at, " ");
         } else if (at[0] == '\\' && at[1] != '\0') {
-            text_add_char(out, at[1]);
+            text_append_char(out, at[1]);
             at += 2;
         } else if (text_starts_with(at, "{host}")) {
-            add_addresses(set_of(entry_node), "", 0, out);
+            append_addresses(set_of(entry_node), "", 0, out);
             at += length + 1;
         } else if (text_starts_with(at, "{hosts") && at[length] == '}') {
-            add_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
+            append_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
             at += length + 1;
         } else if (text_starts_with(at, "{shared}")) {
-            text_add(out, shared);
+            text_append(out, shared_dir);
             at += length + 1;
         } else {
-            text_add_char(out, *at++);
+            text_append_char(out, *at++);
         }
     }
 }
 
 /* Adds the variables of a sandbox whose output is searched for work. */
-static void add_patterns(const struct system_setup *setup, struct text *out) {
+static void append_patterns(const struct system_setup *setup, struct text *out) {
     const char *const patterns[] = { setup->works, setup->begins, setup->ends };
     for (size_t i = 0; i < COUNT_OF(patterns); i++)
-        environment_add(out, member_pattern_variables[i], patterns[i]);
+        environment_append(out, member_pattern_variables[i], patterns[i]);
 
     /* The output is a terminal only to disable buffering. */
-    environment_add(out, "TERM", "dumb");
-    environment_add(out, "NO_COLOR", "1");
+    environment_append(out, "TERM", "dumb");
+    environment_append(out, "NO_COLOR", "1");
 }
 
-static void add_instance_variables(const struct trace_header *header,
-                                   const struct system_config *config, uint8_t entry_node,
-                                   const char *shared, struct text *out) {
+static void append_instance_variables(const struct trace_header *header,
+                                      const struct system_config *config, uint8_t entry_node,
+                                      const char *shared_dir, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const struct node_set store =
         set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
-    add_patterns(setup, out);
+    append_patterns(setup, out);
 
-    environment_add(out, MEMBER_USER_JOBS_VARIABLE, MEMBER_USER_INSTANCE);
+    environment_append(out, MEMBER_USER_JOBS_VARIABLE, MEMBER_USER_INSTANCE);
 
-    environment_add(out, MEMBER_ENTRY_VARIABLE, node_name(entry_node));
-    environment_add(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
-    environment_add(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
-    add_expanded("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry_node, shared, out);
-    add_expanded(config->variables, store, entry_node, shared, out);
+    environment_append(out, MEMBER_ENTRY_VARIABLE, node_name(entry_node));
+    environment_append(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
+    environment_append(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
+    append_expanded("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry_node, shared_dir, out);
+    append_expanded(config->variables, store, entry_node, shared_dir, out);
 }
 
-static void add_run_variables(const struct trace_header *header, const char *shared,
-                              struct text *out) {
+static void append_run_variables(const struct trace_header *header, const char *shared_dir,
+                                 struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    environment_add(out, "SHARED_DIR", shared);
-    environment_add(out, "RINGLEADER_LOGS", setup->log_dir);
-    environment_add(out, "TIMEOUTS", setup->timeouts);
-    environment_add(out, MEMBER_SECRETS_VARIABLE, redact_list());
-    environment_add(out, "TMPDIR", "/run");
-    environment_add(out, "PYTHONUNBUFFERED", "1");
-    environment_add(out, "no_proxy", "*");
-    environment_add(out, "NO_PROXY", "*");
-    environment_add(out, MEMBER_NAMES_VARIABLE, header->programs.names);
-    environment_add(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
+    environment_append(out, "SHARED_DIR", shared_dir);
+    environment_append(out, "RINGLEADER_LOGS", setup->log_dir);
+    environment_append(out, "TIMEOUTS", setup->timeouts);
+    environment_append(out, MEMBER_SECRETS_VARIABLE, redact_secret_list());
+    environment_append(out, "TMPDIR", "/run");
+    environment_append(out, "PYTHONUNBUFFERED", "1");
+    environment_append(out, "no_proxy", "*");
+    environment_append(out, "NO_PROXY", "*");
+    environment_append(out, MEMBER_NAMES_VARIABLE, header->programs.names);
+    environment_append(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
 }
 
-static void add_user_jobs(const struct system_config *config, struct text *out) {
-    text_add(out, MEMBER_USER_JOBS_VARIABLE "=");
+static void append_user_jobs(const struct system_config *config, struct text *out) {
+    text_append(out, MEMBER_USER_JOBS_VARIABLE "=");
     for (int i = 0; i < JOB_COUNT; i++) {
         if (config->is_user_command[i] || (i == JOB_START && config->is_user_adapter))
-            text_addf(out, "%s ", member_job_variables[i]);
+            text_appendf(out, "%s ", member_job_variables[i]);
     }
 
-    text_add_char(out, '\0');
+    text_append_char(out, '\0');
 }
 
 /* Adds the paths of the configuration files that have no scope or whose scope includes `node`. */
-static void add_node_config_files(const char *arguments, const char *paths, uint8_t node,
-                                  struct text *out) {
+static void append_node_config_files(const char *arguments, const char *paths, uint8_t node,
+                                     struct text *out) {
     const char *arguments_end = arguments + strlen(arguments), *paths_end = paths + strlen(paths);
     for (const char *separator = ""; arguments < arguments_end && paths < paths_end;) {
         const struct node_set scope = config_parse_scope(&arguments);
@@ -156,104 +156,108 @@ static void add_node_config_files(const char *arguments, const char *paths, uint
         if (!set_is_empty(scope) && !set_has(scope, node))
             continue;
 
-        text_add(out, separator);
-        text_add_n(out, path, length);
+        text_append(out, separator);
+        text_append_n(out, path, length);
         separator = "\n";
     }
 }
 
 /* Adds the variables for all verbs of an adapter.  None of them may ever be inherited. */
-static void add_adapter_variables(const struct trace_header *header,
-                                  const struct system_config *config, uint8_t node,
-                                  struct text *out) {
+static void append_adapter_variables(const struct trace_header *header,
+                                     const struct system_config *config, uint8_t node,
+                                     struct text *out) {
     const char *arguments = system_setup(header)->config_paths;
-    environment_add(out, "PATH", config->path);
-    environment_add(out, "FIRST_NODE", node_name(set_first(header_system_nodes(header))));
+    environment_append(out, "PATH", config->path);
+    environment_append(out, "FIRST_NODE", node_name(set_first(header_system_nodes(header))));
 
-    text_add(out, "CONFIG_FILES=");
+    text_append(out, "CONFIG_FILES=");
     if (config->assigns_config_files)
-        text_add(out, config->config_files);
+        text_append(out, config->config_files);
     else
-        add_node_config_files(arguments, config->config_files, node, out);
-    text_add_char(out, '\0');
+        append_node_config_files(arguments, config->config_files, node, out);
+    text_append_char(out, '\0');
 
-    text_add(out, "CONFIG_ARGUMENTS=");
-    text_add(out, config->assigns_config_files ? arguments : "");
-    text_add_char(out, '\0');
+    text_append(out, "CONFIG_ARGUMENTS=");
+    text_append(out, config->assigns_config_files ? arguments : "");
+    text_append_char(out, '\0');
 }
 
-void environment_of_member(const struct trace_header *header, const struct system_config *config,
-                           uint8_t node, const char *shared, struct text *out) {
+void environment_append_for_node(const struct trace_header *header,
+                                 const struct system_config *config, uint8_t node,
+                                 const char *shared_dir, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const struct node_set store = header_store(header);
+    const struct node_set store = header_store_nodes(header);
     const struct node_set group = set_has(store, node) ? store : header_instances(header);
 
-    environment_add(out, MEMBER_SELF_VARIABLE, node_name(node));
-    add_hosts(out, "NODE", header, set_of(node));
-    environment_add(out, "IP", sandbox_address(node).data);
-    add_hosts(out, "NODES", header, group);
-    add_hosts(out, "PEERS", header, set_without(group, node));
-    environment_add(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
-    add_run_variables(header, shared, out);
+    environment_append(out, MEMBER_SELF_VARIABLE, node_name(node));
+    append_hosts(out, "NODE", header, set_of(node));
+    environment_append(out, "IP", sandbox_address(node).data);
+    append_hosts(out, "NODES", header, group);
+    append_hosts(out, "PEERS", header, set_without(group, node));
+    environment_append(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
+    append_run_variables(header, shared_dir, out);
 
     if (header->subject == &subject_service && !set_has(store, node)) {
-        environment_add(out, member_job_variables[JOB_START], header->programs.command);
-        add_instance_variables(header, config, set_first(store), shared, out);
+        environment_append(out, member_job_variables[JOB_START], header->programs.command);
+        append_instance_variables(header, config, set_first(store), shared_dir, out);
         return;
     }
 
     if (set_is_empty(store) && programs_print_work(&header->programs))
-        add_patterns(setup, out);
+        append_patterns(setup, out);
 
     struct text node_options = text_local(sizeof config->options);
-    scoped_options_add_for_node(config->options, node, &node_options);
+    scoped_options_append_for_node(config->options, node, &node_options);
 
-    const struct kinds *kinds = &header->programs.kinds;
-    environment_add(out, "KIND", kind_names[kinds_of_node(kinds, node)]);
-    add_hosts(out, "MEMBERS", header, set_minus(group, kinds_non_members(kinds)));
-    add_user_jobs(config, out);
-    add_adapter_variables(header, config, node, out);
-    environment_add(out, MEMBER_IS_ENTRY_VARIABLE,
-                    setup->has_app || set_has(store, node) ? "yes" : "");
-    environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
-    add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, node_options.data);
-    environment_add(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
-    environment_add(out, MEMBER_MANAGER_VARIABLE, setup->component[COMPONENT_MANAGER]);
-    environment_add(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
+    const struct declared_kinds *kinds = &header->programs.kinds;
+    environment_append(out, "KIND", kind_names[kinds_of_node(kinds, node)]);
+    append_hosts(out, "MEMBERS", header, set_minus(group, kinds_non_members(kinds)));
+    append_user_jobs(config, out);
+    append_adapter_variables(header, config, node, out);
+    environment_append(out, MEMBER_IS_ENTRY_VARIABLE,
+                       setup->has_app || set_has(store, node) ? "yes" : "");
+    environment_append(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
+    append_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, node_options.data);
+    environment_append(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
+    environment_append(out, MEMBER_MANAGER_VARIABLE, setup->component[COMPONENT_MANAGER]);
+    environment_append(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
 
     const bool has_client = set_has(header_client_nodes(header), node);
     for (int i = 0; i < JOB_COUNT; i++) {
         if (has_client || i < JOB_WRITE)
-            add_command(out, member_job_variables[i], config->command[i],
-                        config->is_user_command[i] ? "" : node_options.data);
+            append_command(out, member_job_variables[i], config->command[i],
+                           config->is_user_command[i] ? "" : node_options.data);
     }
 }
 
-void environment_of_external(const struct trace_header *header, const struct system_config *config,
-                             const char *shared, struct text *out) {
+void environment_append_for_external_client(const struct trace_header *header,
+                                            const struct system_config *config,
+                                            const char *shared_dir, struct text *out) {
     const struct node_set all = set_all(header->elect.nodes);
-    environment_add(out, MEMBER_SELF_VARIABLE, EXTERNAL_CLIENT_NAME);
-    environment_add(out, "NODE", EXTERNAL_CLIENT_NAME);
-    environment_add(out, "IP", sandbox_address(SANDBOX_EXTERNAL).data);
-    add_hosts(out, "NODES", header, all);
-    add_hosts(out, "PEERS", header, all);
-    add_hosts(out, "MEMBERS", header, set_minus(all, kinds_non_members(&header->programs.kinds)));
-    add_run_variables(header, shared, out);
+    environment_append(out, MEMBER_SELF_VARIABLE, EXTERNAL_CLIENT_NAME);
+    environment_append(out, "NODE", EXTERNAL_CLIENT_NAME);
+    environment_append(out, "IP", sandbox_address(SANDBOX_EXTERNAL).data);
+    append_hosts(out, "NODES", header, all);
+    append_hosts(out, "PEERS", header, all);
+    append_hosts(out, "MEMBERS", header,
+                 set_minus(all, kinds_non_members(&header->programs.kinds)));
+    append_run_variables(header, shared_dir, out);
 
-    add_user_jobs(config, out);
-    add_adapter_variables(header, config, set_first(all), out);
-    environment_add(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
-    environment_add(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
+    append_user_jobs(config, out);
+    append_adapter_variables(header, config, set_first(all), out);
+    environment_append(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
+    environment_append(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
 }
 
-void environment_of_app(const struct trace_header *header, const struct system_config *config,
-                        uint8_t entry_node, const char *shared, struct text *out) {
+void environment_append_for_app(const struct trace_header *header,
+                                const struct system_config *config, uint8_t entry_node,
+                                const char *shared_dir, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    environment_add(out, MEMBER_SELF_VARIABLE, APP_NAME);
-    environment_add(out, "NODE", APP_NAME);
-    add_run_variables(header, shared, out);
-    add_instance_variables(header, config, entry_node, shared, out);
-    environment_add(out, MEMBER_REQUEST_VARIABLE, setup->request);
+    environment_append(out, MEMBER_SELF_VARIABLE, APP_NAME);
+    environment_append(out, "NODE", APP_NAME);
+    append_run_variables(header, shared_dir, out);
+    append_instance_variables(header, config, entry_node, shared_dir, out);
+    environment_append(out, MEMBER_REQUEST_VARIABLE, setup->request_command);
     for (int i = 0; i < setup->app_count; i++)
-        environment_add(out, text_temp(MEMBER_APP_VARIABLE "%d", i), setup->app[i]);
+        environment_append(out, text_temp(MEMBER_APP_VARIABLE "%d", i), setup->app[i]);
 }

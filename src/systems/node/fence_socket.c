@@ -16,10 +16,10 @@ bool fence_socket_open(struct fence_socket *self) {
     const struct sockaddr_un address = { AF_UNIX, "\0" FENCE_SOCKET_NAME };
     const socklen_t bytes = offsetof(struct sockaddr_un, sun_path) + sizeof FENCE_SOCKET_NAME;
 
-    self->listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    self->is_listening = self->listener >= 0 &&
-                         bind(self->listener, (const struct sockaddr *)&address, bytes) == 0 &&
-                         listen(self->listener, SOMAXCONN) == 0;
+    self->listen_fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    self->is_listening = self->listen_fd >= 0 &&
+                         bind(self->listen_fd, (const struct sockaddr *)&address, bytes) == 0 &&
+                         listen(self->listen_fd, SOMAXCONN) == 0;
     return self->is_listening;
 }
 
@@ -40,9 +40,9 @@ static bool read_request(struct fence_caller *caller) {
 void fence_socket_serve(struct fence_socket *self) {
     bool may_have_more = true;
     for (int i = 0; self->is_listening && i < FENCE_CALLERS_MAX; i++) {
-        struct fence_caller *caller = &self->caller[i];
+        struct fence_caller *caller = &self->callers[i];
         if (!caller->is_connected && may_have_more) {
-            caller->fd = accept4(self->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+            caller->fd = accept4(self->listen_fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
             caller->is_connected = caller->fd >= 0;
             may_have_more = caller->is_connected;
         }
@@ -57,10 +57,10 @@ void fence_socket_serve(struct fence_socket *self) {
 void fence_socket_reply(struct fence_socket *self, const char *arguments) {
     char *rest;
     const unsigned long number = strtoul(arguments, &rest, 10);
-    if (number >= FENCE_CALLERS_MAX || !self->caller[number].has_request)
+    if (number >= FENCE_CALLERS_MAX || !self->callers[number].has_request)
         return;
 
-    struct fence_caller *caller = &self->caller[number];
+    struct fence_caller *caller = &self->callers[number];
     const char *line = text_temp("%s\n", rest + strspn(rest, " "));
     (void)send(caller->fd, line, strlen(line), MSG_NOSIGNAL);
     close(caller->fd);

@@ -25,8 +25,8 @@ struct fence_caller {
 /* A zeroed struct is inactive. */
 struct fence_socket {
     bool is_listening;
-    int listener;
-    struct fence_caller caller[FENCE_CALLERS_MAX];
+    int listen_fd;
+    struct fence_caller callers[FENCE_CALLERS_MAX];
 };
 
 /* Opens the socket.  Returns false and sets errno on failure.  This module is Linux only. */

@@ -26,13 +26,13 @@ struct fence_request {
 struct fencing {
     struct host *host; /* borrowed */
     int count;
-    struct fence_request request[NODES_MAX * FENCE_CALLERS_MAX]; /* earliest first */
+    struct fence_request requests[NODES_MAX * FENCE_CALLERS_MAX]; /* earliest first */
 };
 
 /* Handles a line from a member.  Returns false if it is not a fencing request. */
 bool fencing_handle_line(struct fencing *self, uint8_t node, const char *line);
-bool fencing_is_due(const struct fencing *self);
+bool fencing_has_due_request(const struct fencing *self);
 /* Dequeues the next due request into *out and emits its event.  Returns false if there is none. */
-bool fencing_begin(struct fencing *self, struct fence_request *out);
+bool fencing_dequeue_due(struct fencing *self, struct fence_request *out);
 /* Replies to the caller with the target's current power state. */
 void fencing_reply(struct fencing *self, const struct fence_request *request);

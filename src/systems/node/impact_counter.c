@@ -30,22 +30,22 @@ bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const
     return true;
 }
 
-bool impact_counter_emit(struct impact_counter *self, struct network *ring) {
+bool impact_counter_emit(struct impact_counter *self, struct network *network) {
     bool any_pending = false;
-    for (int i = 0; self->has_pending && i < ring->config.nodes * IMPACT_COUNT; i++) {
+    for (int i = 0; self->has_pending && i < network->config.nodes * IMPACT_COUNT; i++) {
         const uint8_t node = (uint8_t)(i / IMPACT_COUNT), impact = (uint8_t)(i % IMPACT_COUNT);
         struct impact_tally *tally = &self->tally[node][impact];
         any_pending |= tally->count > 0;
-        if (tally->count == 0 || ring->now_us < tally->due_us)
+        if (tally->count == 0 || network->now_us < tally->due_us)
             continue;
 
         struct event event;
-        system_event_make(&event, ring->now_us, SYSTEM_EVENT_IMPACT, node);
+        system_event_init(&event, network->now_us, SYSTEM_EVENT_IMPACT, node);
         system_event(&event)->impact = impact;
         system_event(&event)->impact_count = tally->count;
-        network_emit(ring, &event);
+        network_emit(network, &event);
 
-        *tally = (struct impact_tally){ .due_us = ring->now_us + US_PER_S };
+        *tally = (struct impact_tally){ .due_us = network->now_us + US_PER_S };
         return true;
     }
 

@@ -23,4 +23,4 @@ void impact_counter_add(struct impact_counter *self, uint8_t node, enum impact i
 /* Handles a member's line "impact NAME COUNT".  Returns false for any other line. */
 bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const char *line);
 /* Emits one SYSTEM_EVENT_IMPACT.  Returns false if none is due. */
-bool impact_counter_emit(struct impact_counter *self, struct network *ring);
+bool impact_counter_emit(struct impact_counter *self, struct network *network);

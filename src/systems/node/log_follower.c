@@ -25,7 +25,7 @@ enum {
 };
 
 static int64_t now_us(const struct log_follower *self) {
-    return self->files->host->sim.network.now_us;
+    return self->scanner->host->sim.network.now_us;
 }
 
 /* ---- events ---- */
@@ -45,7 +45,7 @@ static bool has_address(const char *text, uint8_t node) {
 static uint8_t find_peer(const struct host *host, uint8_t writer, const struct line_match *match) {
     char name[64];
     text_copy(name, sizeof name, match->peer);
-    const uint8_t named = query_node_named(host, name);
+    const uint8_t named = query_find_node(host, name);
     if (named != NODE_NONE)
         return named;
 
@@ -60,7 +60,7 @@ static uint8_t find_peer(const struct host *host, uint8_t writer, const struct l
 
 static struct event *add_event(struct log_follower *self, uint8_t node, const char *text) {
     struct event *event = &self->pending[self->pending_count++];
-    system_event_make(event, now_us(self), SYSTEM_EVENT_LOG, node);
+    system_event_init(event, now_us(self), SYSTEM_EVENT_LOG, node);
     system_event(event)->line_count = 1;
     system_event(event)->peer = NODE_NONE;
     text_copy(logged_line(event)->text, sizeof logged_line(event)->text, text);
@@ -68,8 +68,8 @@ static struct event *add_event(struct log_follower *self, uint8_t node, const ch
 }
 
 static void add_match(struct log_follower *self, uint8_t node, const struct line_match *match) {
-    const uint8_t peer = find_peer(self->files->host, node, match);
-    const uint32_t key = match->key ^ (uint32_t)peer << 1;
+    const uint8_t peer = find_peer(self->scanner->host, node, match);
+    const uint32_t key = match->dedup_key ^ (uint32_t)peer << 1;
     for (int i = self->pending_next; i < self->pending_count; i++) {
         if (self->pending[i].node == node && system_event(&self->pending[i])->line_key == key) {
             system_event(&self->pending[i])->line_count++;
@@ -83,7 +83,7 @@ static void add_match(struct log_follower *self, uint8_t node, const struct line
     fields->line_key = key;
     fields->min_lines = match->min_count;
     fields->peer = peer;
-    text_copy(event->custom_name, sizeof event->custom_name, match->rules);
+    text_copy(event->custom_name, sizeof event->custom_name, match->rule_file);
     text_copy(logged_line(event)->problem, sizeof logged_line(event)->problem, match->problem);
 }
 
@@ -114,7 +114,8 @@ static void handle_line(struct log_follower *self, uint8_t id, const char *line,
     self->out_of_memory |= !line_matcher_match(self->matcher, line, length, &match);
 
     /* The rules apply to a service's store, not to its instances. */
-    if (match.class != MATCH_NONE && set_has(header_system_nodes(&self->files->host->header), id)) {
+    if (match.class != MATCH_NONE &&
+        set_has(header_system_nodes(&self->scanner->host->header), id)) {
         add_match(self, id, &match);
         node->tail_count = 0;
         node->tail_from_us = now_us(self) + LOG_RECENT_US;
@@ -165,23 +166,23 @@ static void follow(struct log_follower *self, uint8_t node, struct scanned_log *
 
 /* ---- entry points ---- */
 
-enum err log_follower_open(struct log_follower *self, struct log_scanner *files, const char *system,
-                           struct err_info *info) {
-    self->files = files;
+enum err log_follower_open(struct log_follower *self, struct log_scanner *scanner,
+                           const char *system, struct err_info *info) {
+    self->scanner = scanner;
     self->matcher = line_matcher_open(system);
-    return self->matcher != NULL ? ERR_NONE : cluster_no_memory(info);
+    return self->matcher != NULL ? ERR_NONE : cluster_out_of_memory_error(info);
 }
 
 void log_follower_poll(struct log_follower *self) {
-    const uint8_t nodes = self->files->host->header.elect.nodes;
+    const uint8_t nodes = self->scanner->host->header.elect.nodes;
     if (self->pending_next == self->pending_count)
         self->pending_next = self->pending_count = 0;
 
-    log_scanner_find_files(self->files);
+    log_scanner_find_files(self->scanner);
     self->first_node = (uint8_t)((self->first_node + 1) % nodes);
     for (uint8_t i = 0; i < nodes; i++) {
         const uint8_t node = (uint8_t)((self->first_node + i) % nodes);
-        struct node_logs *logs = &self->files->node[node];
+        struct node_logs *logs = &self->scanner->node[node];
         for (int file = 0; file < logs->count; file++)
             follow(self, node, &logs->log[file]);
     }
@@ -190,7 +191,7 @@ void log_follower_poll(struct log_follower *self) {
         flush_tails(self);
 }
 
-void log_follower_restart(struct log_follower *self, uint8_t node) {
+void log_follower_handle_node_start(struct log_follower *self, uint8_t node) {
     self->node[node].tail_from_us = 0;
 }
 
@@ -200,7 +201,7 @@ bool log_follower_emit(struct log_follower *self) {
 
     struct event *event = &self->pending[self->pending_next++];
     event->t_us = now_us(self);
-    network_emit(&self->files->host->sim.network, event);
+    network_emit(&self->scanner->host->sim.network, event);
     return true;
 }
 

@@ -20,7 +20,7 @@
 enum { LOG_TAIL_LINES = 4, LOG_PENDING_MAX = 64 };
 
 struct log_follower {
-    struct log_scanner *files; /* borrowed */
+    struct log_scanner *scanner; /* borrowed */
     struct line_matcher *matcher;
     bool out_of_memory;
     /* Rotates with each poll, so that one noisy node cannot starve the others. */
@@ -38,13 +38,13 @@ struct log_follower {
 };
 
 /* Initializes a zeroed struct.  `system` is as for line_matcher_open().  ERR_NO_MEMORY. */
-enum err log_follower_open(struct log_follower *self, struct log_scanner *files, const char *system,
-                           struct err_info *info);
+enum err log_follower_open(struct log_follower *self, struct log_scanner *scanner,
+                           const char *system, struct err_info *info);
 /* Reads what has been logged since the last call, limited to a few milliseconds of work. */
 void log_follower_poll(struct log_follower *self);
 /* Call when a node starts, so that matches from its previous incarnation no longer count as
  * recent. */
-void log_follower_restart(struct log_follower *self, uint8_t node);
+void log_follower_handle_node_start(struct log_follower *self, uint8_t node);
 /* Emits the next event that polling has produced.  Returns false if there is none. */
 bool log_follower_emit(struct log_follower *self);
 /* Also accepts a zeroed struct that was never opened. */

@@ -39,7 +39,7 @@ static void add_log(struct node_logs *logs, const char *path) {
     }
 
     if (logs->count == NODE_LOGS_MAX || strlen(path) >= LOG_PATH_BYTES)
-        logs->has_gap = true;
+        logs->is_incomplete = true;
     else
         memcpy(logs->log[logs->count++].path, path, strlen(path) + 1);
 }
@@ -51,7 +51,7 @@ void log_scanner_find_files(struct log_scanner *self) {
             continue;
 
         struct text output = text_local(LOG_PATH_BYTES);
-        process_log_path(&self->host->node[node].process, &output);
+        process_append_log_path(&self->host->node[node].process, &output);
         add_log(&self->node[node], output.data);
     }
 
@@ -89,18 +89,18 @@ static void record_offsets(struct log_scanner *self, bool is_start) {
     }
 }
 
-void log_scanner_start(struct log_scanner *self) {
+void log_scanner_handle_cluster_start(struct log_scanner *self) {
     record_offsets(self, true);
 }
 
-void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
+void log_scanner_handle_truncation(struct log_scanner *self, uint8_t node) {
     struct scanned_log *output = &self->node[node].log[0];
     output->start_offset = 0;
     output->command_offset = 0;
     output->next_offset = 0;
     output->followed_offset = 0;
     output->is_within_line = false;
-    self->node[node].has_gap = true;
+    self->node[node].is_incomplete = true;
 }
 
 /* ---- searching ---- */
@@ -108,7 +108,7 @@ void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
 /* A search that repeats the previous one resumes after the line that it found. */
 static void begin_search(struct log_scanner *self, const struct command *search) {
     const struct system_command *fields = system_command(search);
-    const bool is_onward = fields->search_span == SEARCH_ONWARD;
+    const bool is_onward = fields->search_span == SEARCH_UNTIL_FOUND;
     const bool resumes =
         self->may_resume && is_onward &&
         text_equal(fields->search_text, system_command(&self->search)->search_text);
@@ -121,12 +121,12 @@ static void begin_search(struct log_scanner *self, const struct command *search)
         for (int i = 0; i < self->node[node].count; i++) {
             struct scanned_log *log = &self->node[node].log[i];
             log->next_offset =
-                fields->search_span == SEARCH_SO_FAR ? log->start_offset : log->command_offset;
+                fields->search_span == SEARCH_SINCE_START ? log->start_offset : log->command_offset;
         }
     }
 }
 
-void log_scanner_command(struct log_scanner *self, const struct command *command) {
+void log_scanner_handle_command(struct log_scanner *self, const struct command *command) {
     if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
         begin_search(self, command);
     else if (command_disturbs(command))
@@ -142,13 +142,13 @@ static size_t quote_line(const char *chunk, size_t length, const char *match, st
         end++;
 
     if (match - begin > CONTEXT_BYTES) {
-        text_add(out, "...");
+        text_append(out, "...");
         begin = match - CONTEXT_BYTES;
         while (begin < match && text_is_continuation(*begin))
             begin++;
     }
 
-    text_add_n(out, begin, (size_t)(end - begin));
+    text_append_n(out, begin, (size_t)(end - begin));
     return (size_t)(end - chunk);
 }
 
@@ -192,28 +192,28 @@ static enum search_result scan_node(struct log_scanner *self, uint8_t node, stru
             return result;
 
         has_more |= result == SEARCH_PENDING;
-        logs->has_gap |= result == SEARCH_INCOMPLETE;
+        logs->is_incomplete |= result == SEARCH_INCOMPLETE;
     }
 
     if (has_more)
         return SEARCH_PENDING;
-    return logs->has_gap ? SEARCH_INCOMPLETE : SEARCH_ABSENT;
+    return logs->is_incomplete ? SEARCH_INCOMPLETE : SEARCH_ABSENT;
 }
 
 static void emit_result(struct log_scanner *self, enum search_result result, uint8_t node,
                         const char *line) {
-    struct network *ring = &self->host->sim.network;
+    struct network *network = &self->host->sim.network;
     struct event event;
-    system_event_make(&event, ring->now_us, SYSTEM_EVENT_SEARCHED, node);
+    system_event_init(&event, network->now_us, SYSTEM_EVENT_SEARCHED, node);
     system_event(&event)->search_result = (uint8_t)result;
     text_copy(event.custom_text, sizeof event.custom_text, line);
     secrets_redact(event.custom_text);
-    network_emit(ring, &event);
+    network_emit(network, &event);
     self->is_searching = false;
 }
 
 static void scan_all_nodes(struct log_scanner *self, int64_t now_us) {
-    uint8_t with_gap = NODE_NONE;
+    uint8_t incomplete_node = NODE_NONE;
     bool has_more = false;
     log_scanner_find_files(self);
 
@@ -230,12 +230,13 @@ static void scan_all_nodes(struct log_scanner *self, int64_t now_us) {
 
         has_more |= result == SEARCH_PENDING;
         if (result == SEARCH_INCOMPLETE)
-            with_gap = node;
+            incomplete_node = node;
     }
 
     self->next_scan_us = has_more ? now_us : now_us + LOG_SCANNER_INTERVAL_US;
-    if (!has_more && system_command(&self->search)->search_span != SEARCH_ONWARD)
-        emit_result(self, with_gap == NODE_NONE ? SEARCH_ABSENT : SEARCH_INCOMPLETE, with_gap, "");
+    if (!has_more && system_command(&self->search)->search_span != SEARCH_UNTIL_FOUND)
+        emit_result(self, incomplete_node == NODE_NONE ? SEARCH_ABSENT : SEARCH_INCOMPLETE,
+                    incomplete_node, "");
 }
 
 int64_t log_scanner_poll(struct log_scanner *self) {

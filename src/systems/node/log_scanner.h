@@ -32,23 +32,23 @@ struct log_scanner {
     struct host *host; /* borrowed; set this and zero the rest */
     struct command search;
     bool is_searching;
-    bool may_resume; /* the last search was SEARCH_ONWARD, and no command has come since */
+    bool may_resume; /* the last search was SEARCH_UNTIL_FOUND, and no command has come since */
     int64_t next_scan_us;
     struct node_logs {
         int count;
         struct scanned_log log[NODE_LOGS_MAX];
-        bool has_gap; /* some logged output is unreadable */
+        bool is_incomplete; /* some logged output is unreadable */
     } node[NODES_MAX];
 };
 
 /* Adds the log files created since the last call.  A node's first file is its own output. */
 void log_scanner_find_files(struct log_scanner *self);
 /* Call when the cluster has started.  Searches ignore everything logged before. */
-void log_scanner_start(struct log_scanner *self);
+void log_scanner_handle_cluster_start(struct log_scanner *self);
 /* Call with each command, before it takes effect. */
-void log_scanner_command(struct log_scanner *self, const struct command *command);
+void log_scanner_handle_command(struct log_scanner *self, const struct command *command);
 /* Call when a node's output file has been truncated. */
-void log_scanner_trimmed(struct log_scanner *self, uint8_t node);
+void log_scanner_handle_truncation(struct log_scanner *self, uint8_t node);
 /* Continues the search if it is due, emitting at most one event.  Returns the cluster time of the
  * next call, or TIME_NEVER. */
 int64_t log_scanner_poll(struct log_scanner *self);

@@ -83,7 +83,8 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #include <sys/ioctl.h>
 
 #define TICK_US (50 * US_PER_MS)
-#define RESTART_US (200 * US_PER_MS)       /* delay before restarting a state command or a client */
+#define JOB_RESTART_DELAY_US                                                                       \
+    (200 * US_PER_MS)                      /* delay before restarting a state command or a client */
 #define STATE_EXPIRY_US (3 * US_PER_S)     /* after this much silence the state is `unknown` */
 #define SILENCE_TIMEOUT_US (15 * US_PER_S) /* after this much silence a state command is killed */
 
@@ -104,7 +105,7 @@ struct job {
 
 struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
-    struct job job[JOB_COUNT];
+    struct job jobs[JOB_COUNT];
     struct disk disk;
     struct member_clock clock;
     struct fence_socket fencing;
@@ -112,7 +113,7 @@ struct member_process {
     int64_t state_expires_us;
     char state[200]; /* the newest state, until it is reported */
     int64_t next_state_report_us;
-    bool is_frozen, is_stopping, is_write_pending;
+    bool is_paused, is_stopping, is_write_pending;
     bool is_lookup_pending;
     bool has_supervisor; /* JOB_START runs the supervisor instead of the service (supervisor.h) */
     struct supervisor_commands supervised;
@@ -122,7 +123,7 @@ struct member_process {
 
     /* Only for a service instance. */
     bool is_instance, is_app;
-    int64_t begin_us; /* when to start the service, or TIME_NEVER */
+    int64_t start_due_us; /* when to start the service, or TIME_NEVER */
     struct instance_output output;
     struct blocked_socket blocked_socket;
 
@@ -144,9 +145,9 @@ static int wait_for(pid_t pid) {
     return process_shell_status(status);
 }
 
-static void put_stray_line(int fd, const char *prefix, const char *line) {
+static void write_unexpected_line(int fd, const char *prefix, const char *line) {
     struct text shown = text_local(200);
-    redact_add(&shown, line, strlen(line));
+    redact_append(&shown, line, strlen(line));
     sandbox_io_write_line(fd, prefix, shown.data);
 }
 
@@ -170,12 +171,12 @@ static bool is_read(enum member_job kind) {
 /* Starts a job in a shell, in its own process group, with pipes for stdin and stdout.  Stdin stays
  * open only for jobs that get requests.  On failure the member exits. */
 static void start_job(struct member_process *self, enum member_job kind) {
-    struct job *job = &self->job[kind];
+    struct job *job = &self->jobs[kind];
     int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
     /* The service gets a socket instead of a pipe, because only a socket can pass a descriptor. */
-    const int made = kind == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
-                                       : pipe2(in, O_CLOEXEC);
-    const bool has_pipes = made == 0 && pipe2(out, O_CLOEXEC) == 0 &&
+    const int result = kind == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
+                                         : pipe2(in, O_CLOEXEC);
+    const bool has_pipes = result == 0 && pipe2(out, O_CLOEXEC) == 0 &&
                            (!captures_stderr(kind) || pipe2(errors, O_CLOEXEC) == 0);
     const pid_t pid = has_pipes ? fork() : -1;
     if (pid < 0)
@@ -184,7 +185,7 @@ static void start_job(struct member_process *self, enum member_job kind) {
     if (pid == 0) {
         (void)setsid();
         if (self->unlocks_dir[kind])
-            mounts_unlock_current_dir_privately();
+            mounts_make_cwd_writable_for_process();
 
         /* The service sends us its disk listener.  All its output goes to its log. */
         if (kind == JOB_START) {
@@ -192,8 +193,8 @@ static void start_job(struct member_process *self, enum member_job kind) {
             if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
                 supervisor_main(self->supervised);
             in[0] = -1;
-            out[1] = self->reads_output ? self->output.service_fd[0] : STDERR_FILENO;
-            errors[1] = self->reads_output ? self->output.service_fd[1] : STDERR_FILENO;
+            out[1] = self->reads_output ? self->output.slave_fds[0] : STDERR_FILENO;
+            errors[1] = self->reads_output ? self->output.slave_fds[1] : STDERR_FILENO;
         }
 
         sandbox_io_exec_shell(job->command, NULL, in[0], out[1], errors[1]);
@@ -202,12 +203,12 @@ static void start_job(struct member_process *self, enum member_job kind) {
     close(in[0]);
     close(out[1]);
     if (kind == JOB_START)
-        self->disk.listener = sandbox_receive_fd(in[1]);
+        self->disk.listener_fd = sandbox_receive_fd(in[1]);
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
     *job = (struct job){ job->command, pid, .since_us = self->now_us,
-                         .io = { .in = in[1], .out = out[0] },
-                         .errors = { .in = -1, .out = errors[0] } };
+                         .io = { .stdin_fd = in[1], .stdout_fd = out[0] },
+                         .errors = { .stdin_fd = -1, .stdout_fd = errors[0] } };
     if (captures_stderr(kind)) {
         close(errors[1]);
         (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
@@ -217,17 +218,17 @@ static void start_job(struct member_process *self, enum member_job kind) {
         return;
 
     close(in[1]);
-    job->io.in = -1;
+    job->io.stdin_fd = -1;
 }
 
 static void log_error_line(struct job *job, const char *line, size_t length) {
     struct text whole = text_local(16384);
-    text_add_n(&whole, line, length);
+    text_append_n(&whole, line, length);
     whole.data[whole.length] = '\n';
     (void)!write(STDERR_FILENO, whole.data, whole.length + 1);
 
     struct text redacted = text_init(whole.data, whole.capacity);
-    redact_add(&redacted, line, length);
+    redact_append(&redacted, line, length);
     stderr_tail_add(&job->stderr_tail, redacted.data, redacted.length);
 }
 
@@ -236,10 +237,10 @@ struct job_error {
 };
 
 static struct job_error last_error(const struct job *job) {
-    struct job_error error;
-    struct text text = text_init(error.text, sizeof error.text);
+    struct job_error result;
+    struct text text = text_init(result.text, sizeof result.text);
     stderr_tail_describe(&job->stderr_tail, &text);
-    return error;
+    return result;
 }
 
 /* Copies a job's stderr to the log, and updates its stderr tail. */
@@ -285,8 +286,8 @@ static void report_lookup_result(struct member_process *self, const char *line) 
     (void)sscanf(line, "%9s", word);
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
         !text_equal(word, "unknown")) {
-        put_stray_line(STDERR_FILENO,
-                       "`lookup` must answer found, missing or unknown, but printed: ", line);
+        write_unexpected_line(
+            STDERR_FILENO, "`lookup` must answer found, missing or unknown, but printed: ", line);
         return;
     }
 
@@ -296,7 +297,7 @@ static void report_lookup_result(struct member_process *self, const char *line) 
 }
 
 static void begin_lookup(struct member_process *self, const char *number) {
-    struct job *job = &self->job[JOB_LOOKUP];
+    struct job *job = &self->jobs[JOB_LOOKUP];
     self->is_lookup_pending = true;
     if (job->pid == 0) {
         report_lookup_result(self, "unknown");
@@ -304,7 +305,7 @@ static void begin_lookup(struct member_process *self, const char *number) {
     }
 
     job->since_us = self->now_us;
-    sandbox_io_write_line(job->io.in, "", number);
+    sandbox_io_write_line(job->io.stdin_fd, "", number);
 }
 
 /* Stores the newest state for the next report and extends its expiry.  An empty line only extends
@@ -312,7 +313,7 @@ static void begin_lookup(struct member_process *self, const char *number) {
 static void set_state(struct member_process *self, const char *state) {
     if (text_starts_with(state, ROLE_NAME_EXITED)) { /* it may quote the log */
         struct text redacted = text_init(self->state, sizeof self->state);
-        redact_add(&redacted, state, strlen(state));
+        redact_append(&redacted, state, strlen(state));
     } else if (state[0] != '\0') {
         text_copy(self->state, sizeof self->state, state);
     }
@@ -334,7 +335,7 @@ static void report_replica_end(const struct job *job) {
 /* Kills the remaining processes of a job and reports the consequence: an unknown state, a write
  * with an unknown outcome, or the end of a read. */
 static void end_job(struct member_process *self, enum member_job kind) {
-    struct job *job = &self->job[kind];
+    struct job *job = &self->jobs[kind];
     if (job->pid == 0)
         return;
 
@@ -360,9 +361,9 @@ static void end_job(struct member_process *self, enum member_job kind) {
     if (kind == JOB_REPLICA)
         report_replica_end(job);
 
-    sys_close(&job->io.in);
-    sys_close(&job->io.out);
-    sys_close(&job->errors.out);
+    sys_close(&job->io.stdin_fd);
+    sys_close(&job->io.stdout_fd);
+    sys_close(&job->errors.stdout_fd);
     free(job->io.output.data);
     free(job->errors.output.data);
     *job = (struct job){ job->command, .since_us = self->now_us };
@@ -375,24 +376,25 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (kind == JOB_WRITE &&
         !is_valid_result) { /* otherwise the real reply would be attributed to the next number */
-        put_stray_line(STDERR_FILENO,
-                       "the client must answer yes, no or unknown, but printed: ", line);
-        put_stray_line(STDOUT_FILENO, "complaint says neither yes, no nor unknown, but: ", line);
+        write_unexpected_line(STDERR_FILENO,
+                              "the client must answer yes, no or unknown, but printed: ", line);
+        write_unexpected_line(STDOUT_FILENO,
+                              "complaint says neither yes, no nor unknown, but: ", line);
         return;
     }
 
     /* A plain rejection is normal during startup, so it is not reported as a failure. */
     if (kind == JOB_WRITE) {
-        struct job *client = &self->job[kind];
+        struct job *client = &self->jobs[kind];
         drain_stderr(client);
         if (!text_equal(word, "yes") && last_error(client).text[0] != '\0')
             report_failure("complaint ", client, text_temp("says `%s`", word));
         memset(&client->stderr_tail, 0, sizeof client->stderr_tail);
     }
 
-    self->job[kind].has_output = true;
-    self->job[kind].is_silent = false;
-    self->job[kind].since_us = self->now_us;
+    self->jobs[kind].has_output = true;
+    self->jobs[kind].is_silent = false;
+    self->jobs[kind].since_us = self->now_us;
     if (kind == JOB_STATE)
         set_state(self, line);
     if (kind == JOB_WRITE)
@@ -405,11 +407,11 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         report_lookup_result(self, line);
 }
 
-/* Reports, once, a write that has had no reply for CLIENT_SILENT_US. */
+/* Reports, once, a write that has had no reply for SLOW_WRITE_US. */
 static void report_silence(struct member_process *self) {
-    struct job *client = &self->job[JOB_WRITE];
+    struct job *client = &self->jobs[JOB_WRITE];
     if (!self->is_write_pending || client->is_silent ||
-        self->now_us <= client->since_us + CLIENT_SILENT_US)
+        self->now_us <= client->since_us + SLOW_WRITE_US)
         return;
 
     client->is_silent = true;
@@ -421,12 +423,12 @@ static void report_silence(struct member_process *self) {
  * and ends it if it has exited or is stuck.  Returns true if more output may be available. */
 static bool serve_job(struct member_process *self, enum member_job kind) {
     enum { LINE_BATCH_MAX = 256 };
-    struct job *job = &self->job[kind];
+    struct job *job = &self->jobs[kind];
     struct text line = text_local(2048), rest = text_local(2048);
     if (job->pid == 0) {
         /* A read runs only on request; the other jobs run all the time, if they have a command. */
         const bool should_run = !is_read(kind) && job->command != NULL;
-        if (should_run && self->now_us >= job->since_us + RESTART_US)
+        if (should_run && self->now_us >= job->since_us + JOB_RESTART_DELAY_US)
             start_job(self, kind);
         return false;
     }
@@ -443,8 +445,8 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
 
     /* Whatever remains in the buffer is an unterminated line. */
     if (job->has_exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
-        text_add_n(&rest, job->io.output.data + job->io.output.begin,
-                   buffer_bytes(&job->io.output));
+        text_append_n(&rest, job->io.output.data + job->io.output.begin,
+                      buffer_bytes(&job->io.output));
         on_output(self, kind, rest.data);
     }
 
@@ -471,20 +473,20 @@ static _Noreturn void power_off(int status) {
 /* Kills the remaining processes of a service that has exited and schedules its restart, as a
  * process supervisor would. */
 static void schedule_restart(struct member_process *self) {
-    struct job *service = &self->job[JOB_START];
+    struct job *service = &self->jobs[JOB_START];
     (void)kill(-service->pid, SIGKILL);
-    instance_output_exit(&self->output, service->status, self->now_us, false);
+    instance_output_handle_exit(&self->output, service->status, self->now_us, false);
 
-    sys_close(&service->io.out);
-    sys_close(&self->disk.listener);
-    self->disk.count = 0;
+    sys_close(&service->io.stdout_fd);
+    sys_close(&self->disk.listener_fd);
+    self->disk.queued_count = 0;
     *service = (struct job){ .command = service->command };
-    self->begin_us = self->now_us + MEMBER_RESTART_US;
+    self->start_due_us = self->now_us + MEMBER_RESTART_DELAY_US;
 }
 
 static void report_blocked_socket(struct member_process *self) {
     /* An instance may legitimately get no response while it waits for the lock. */
-    const int64_t served_us = time_max(self->app.matched_us, self->requests.served_us);
+    const int64_t served_us = time_max(self->app.matched_us, self->requests.last_success_us);
     const int64_t sent_after_us = self->is_app ? served_us - TICK_US : TIME_NEVER;
 
     const enum blocked_socket_change change =
@@ -498,14 +500,14 @@ static void report_blocked_socket(struct member_process *self) {
 
 /* Starts the service when that is due, and watches its requests. */
 static void serve_instance(struct member_process *self) {
-    if (self->job[JOB_START].has_exited && !self->is_stopping)
+    if (self->jobs[JOB_START].has_exited && !self->is_stopping)
         schedule_restart(self);
-    if (self->now_us >= self->begin_us && !self->is_frozen) {
-        self->begin_us = TIME_NEVER;
+    if (self->now_us >= self->start_due_us && !self->is_paused) {
+        self->start_due_us = TIME_NEVER;
         start_job(self, JOB_START);
     }
 
-    if (!self->is_frozen)
+    if (!self->is_paused)
         report_blocked_socket(self);
 }
 
@@ -550,7 +552,7 @@ static void prepare_instance(struct member_process *self, uint8_t node) {
         sandbox_io_fail("", info.text);
 
     self->is_instance = route_to_store(node);
-    self->begin_us = TIME_NEVER;
+    self->start_due_us = TIME_NEVER;
 }
 
 static void prepare_app(struct member_process *self) {
@@ -575,8 +577,8 @@ static void set_disk(struct member_process *self, const char *arguments) {
 
     /* Without a listener no fault can be injected.  That is not an error if none is requested (0),
      * or if the service is stopping or has not started yet. */
-    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->is_stopping ||
-        (self->is_instance && self->job[JOB_START].pid == 0))
+    if (self->disk.listener_fd >= 0 || self->disk.delay_us == 0 || self->is_stopping ||
+        (self->is_instance && self->jobs[JOB_START].pid == 0))
         return;
 
     sandbox_io_report(
@@ -586,38 +588,38 @@ static void set_disk(struct member_process *self, const char *arguments) {
 
 /* Handles the request `clock`, whose argument is the clock offset in microseconds. */
 static void set_clock(const struct member_process *self, const char *offset_us) {
-    const int64_t moved = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
-    if (moved < 0)
+    const int64_t step_count = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
+    if (step_count < 0)
         sandbox_io_report(
             "error ", "has a clock that cannot jump: it was started without --set movable-clocks");
     else
-        sandbox_io_report_impact(IMPACT_CLOCKS_MOVED, (uint64_t)moved);
+        sandbox_io_report_impact(IMPACT_CLOCKS_STEPPED, (uint64_t)step_count);
 }
 
 /* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
 static void on_request(struct member_process *self, const char *line) {
-    struct job *client = &self->job[JOB_WRITE];
+    struct job *client = &self->jobs[JOB_WRITE];
     const char *argument = line + strcspn(line, " ");
     if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
-        self->is_frozen = line[0] == 'f';
-        if (self->is_frozen)
+        self->is_paused = line[0] == 'f';
+        if (self->is_paused)
             (void)kill(-1, SIGSTOP);
         else
             components_thaw(self->supervised.components);
         for (int i = 0; i < JOB_COUNT; i++)
-            self->job[i].since_us = self->now_us;
+            self->jobs[i].since_us = self->now_us;
         self->state_expires_us = self->now_us + STATE_EXPIRY_US;
     } else if (text_equal(line, "shutdown")) {
         self->is_stopping = true;
-        if (self->job[JOB_START].pid == 0)
+        if (self->jobs[JOB_START].pid == 0)
             power_off(0);
-        (void)kill(-self->job[JOB_START].pid, SIGTERM);
+        (void)kill(-self->jobs[JOB_START].pid, SIGTERM);
     } else if (text_starts_with(line, SUPERVISOR_PREFIX)) {
-        sandbox_io_write_line(self->job[JOB_START].io.in, "", argument + 1);
+        sandbox_io_write_line(self->jobs[JOB_START].io.stdin_fd, "", argument + 1);
     } else if (text_starts_with(line, FENCE_PREFIX)) {
         fence_socket_reply(&self->fencing, argument);
     } else if (text_equal(line, "begin")) {
-        self->begin_us = self->now_us;
+        self->start_due_us = self->now_us;
     } else if (text_equal(line, "quiet")) {
         self->output.reports_unmatched = false;
     } else if (text_starts_with(line, "clock ")) {
@@ -630,7 +632,7 @@ static void on_request(struct member_process *self, const char *line) {
     } else if (text_starts_with(line, "write ")) {
         self->is_write_pending = true;
         client->since_us = self->now_us;
-        sandbox_io_write_line(client->io.in, "", argument + 1);
+        sandbox_io_write_line(client->io.stdin_fd, "", argument + 1);
     } else if (text_starts_with(line, "lookup ")) {
         begin_lookup(self, argument + 1);
     } else if (text_equal(line, "read")) {
@@ -646,7 +648,7 @@ static void on_request(struct member_process *self, const char *line) {
  * continue and does nothing else.  `fds` has WATCH_COUNT entries. */
 static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
     struct disk *disk = &self->disk;
-    const int waiting = disk->count;
+    const int waiting = disk->queued_count;
     bool has_input = false;
 
     do {
@@ -665,17 +667,17 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
          * soon as one is added. */
         if ((fds[JOB_START].revents & POLLIN) == 0) {
             if (fds[JOB_START].revents != 0) {
-                sys_close(&disk->listener); /* the service is gone */
+                sys_close(&disk->listener_fd); /* the service is gone */
                 fds[JOB_START].fd = -1;
             }
-        } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
+        } else if (ioctl(disk->listener_fd, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
             self->output.written_us = sys_real_ns() / 1000;
             disk_handle_call(disk, &call, self->now_us);
         }
 
         for (int i = JOB_STATE; i <= WATCH_STDIN; i++)
             has_input |= fds[i].revents != 0;
-    } while (!has_input && disk->count == waiting && self->now_us < until_us);
+    } while (!has_input && disk->queued_count == waiting && self->now_us < until_us);
 }
 
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
@@ -685,24 +687,25 @@ static _Noreturn void serve(struct member_process *self) {
     struct text line = text_local(200);
     for (int i = 0; i < INSTANCE_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =
-            (struct pollfd){ self->reads_output ? self->output.stream[i].out : -1, POLLIN, 0 };
-    if (!self->is_instance && self->job[JOB_START].command != NULL)
+            (struct pollfd){ self->reads_output ? self->output.streams[i].stdout_fd : -1, POLLIN,
+                             0 };
+    if (!self->is_instance && self->jobs[JOB_START].command != NULL)
         start_job(self, JOB_START);
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
         while (sandbox_io_read_line(&self->ringleader, &line))
             on_request(self, line.data);
-        if (self->ringleader.out < 0)
+        if (self->ringleader.stdout_fd < 0)
             power_off(0);
 
         /* We also inherit orphans.  A graceful stop is complete when the service's whole process
          * group is gone. */
-        const struct job *service = &self->job[JOB_START];
+        const struct job *service = &self->jobs[JOB_START];
         int status;
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-            for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
+            for (struct job *job = self->jobs; job < self->jobs + JOB_COUNT; job++) {
                 if (job->pid != pid)
                     continue;
                 job->has_exited = true;
@@ -713,33 +716,33 @@ static _Noreturn void serve(struct member_process *self) {
         if (self->is_instance)
             serve_instance(self);
         const bool has_output = self->reads_output &&
-                                instance_output_read(&self->output, self->now_us, self->is_frozen);
+                                instance_output_read(&self->output, self->now_us, self->is_paused);
         /* Signal 0 only checks whether any process of the group is left. */
         if (service->has_exited && (!self->is_stopping || kill(-service->pid, 0) != 0)) {
             if (self->reads_output)
-                instance_output_exit(&self->output, service->status, self->now_us, true);
+                instance_output_handle_exit(&self->output, service->status, self->now_us, true);
             disk_report_calls(&self->disk, self->now_us);
             power_off(service->status);
         }
 
-        int64_t wait_us = disk_serve(&self->disk, self->now_us) - self->now_us;
+        int64_t wait_us = disk_complete_due_calls(&self->disk, self->now_us) - self->now_us;
         if (has_output)
             wait_us = 0;
-        const bool has_space = self->disk.count < DISK_CALLS_MAX;
-        fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener : -1, POLLIN, 0 };
+        const bool has_space = self->disk.queued_count < DISK_QUEUE_MAX;
+        fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener_fd : -1, POLLIN, 0 };
 
         for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
-            if (!self->is_frozen && serve_job(self, i))
+            if (!self->is_paused && serve_job(self, i))
                 wait_us = 0;
-            const bool watched = !self->is_frozen && self->job[i].pid != 0;
-            fds[i] = (struct pollfd){ watched ? self->job[i].io.out : -1, POLLIN, 0 };
+            const bool watched = !self->is_paused && self->jobs[i].pid != 0;
+            fds[i] = (struct pollfd){ watched ? self->jobs[i].io.stdout_fd : -1, POLLIN, 0 };
         }
 
-        if (!self->is_frozen)
+        if (!self->is_paused)
             fence_socket_serve(&self->fencing);
 
         /* States are passed on at most once in TICK_US. */
-        if (!self->is_frozen && self->job[JOB_STATE].command != NULL &&
+        if (!self->is_paused && self->jobs[JOB_STATE].command != NULL &&
             self->now_us > self->state_expires_us)
             set_state(self, ROLE_NAME_UNKNOWN);
         if (self->state[0] != '\0' && self->now_us >= self->next_state_report_us) {
@@ -763,7 +766,7 @@ static _Noreturn void serve_app(struct member_process *self) {
         self->now_us = sys_real_ns() / 1000;
         while (sandbox_io_read_line(&self->ringleader, &line))
             on_request(self, line.data);
-        if (self->ringleader.out < 0)
+        if (self->ringleader.stdout_fd < 0)
             power_off(0);
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
@@ -799,7 +802,7 @@ static void mount_files(struct member_process *self, const char *dir, FILE *sock
     const char *user_jobs = pop_variable(MEMBER_USER_JOBS_VARIABLE);
     if (strstr(user_jobs, MEMBER_USER_INSTANCE) != NULL ||
         (strstr(user_jobs, member_job_variables[JOB_START]) != NULL && !plan.has_config)) {
-        mounts_unlock_current_dir();
+        mounts_make_cwd_writable();
         return;
     }
 
@@ -809,8 +812,8 @@ static void mount_files(struct member_process *self, const char *dir, FILE *sock
 
 void member_main(void) {
     struct member_process self = {
-        .ringleader = { .in = -1, .out = STDIN_FILENO },
-        .disk = { .listener = -1 },
+        .ringleader = { .stdin_fd = -1, .stdout_fd = STDIN_FILENO },
+        .disk = { .listener_fd = -1 },
     };
 
     const char *name = pop_variable(MEMBER_SELF_VARIABLE), *dir = getenv("RINGLEADER_DIR");
@@ -823,17 +826,17 @@ void member_main(void) {
 
     /* The jobs' commands come in variables, which the jobs are not to inherit. */
     for (int i = 0; i < JOB_COUNT; i++) {
-        self.job[i].command = getenv(member_job_variables[i]);
+        self.jobs[i].command = getenv(member_job_variables[i]);
         (void)unsetenv(member_job_variables[i]);
     }
 
     self.supervised = (struct supervisor_commands){
-        self.job[JOB_START].command, pop_variable(SUPERVISOR_VERB_VARIABLE),
+        self.jobs[JOB_START].command, pop_variable(SUPERVISOR_VERB_VARIABLE),
         components_open(pop_variable(MEMBER_MANAGER_VARIABLE), pop_variable(MEMBER_SERVER_VARIABLE))
     };
     if (self.supervised.components == NULL)
         sandbox_io_fail("cannot share memory: ", strerror(errno));
-    self.has_supervisor = self.supervised.verb[0] != '\0';
+    self.has_supervisor = self.supervised.verb_command[0] != '\0';
 
     const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
     const char *node_dir = getenv("NODE_DIR");
@@ -841,14 +844,14 @@ void member_main(void) {
     const bool is_external = text_equal(name, EXTERNAL_CLIENT_NAME);
     self.is_app = text_equal(name, APP_NAME);
     if (name[0] == '\0' || self.disk.dir == NULL || nodes == 0 || dir == NULL ||
-        (!self.is_app && self.job[is_external ? JOB_WRITE : JOB_START].command == NULL))
+        (!self.is_app && self.jobs[is_external ? JOB_WRITE : JOB_START].command == NULL))
         sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
     const uint8_t node = is_external   ? SANDBOX_EXTERNAL
                          : self.is_app ? SANDBOX_APP
                                        : (uint8_t)(name[0] - 'A');
 
-    FILE *sockets = mounts_list_sockets();
+    FILE *sockets = mounts_open_socket_list();
     /* This moves us into new namespaces, in which our next child is process 1. */
     const int packet_fd = sandbox_open(node, nodes, as_root, &info);
     if (packet_fd < 0)
@@ -901,7 +904,7 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
 
     while (file != NULL && getdelim(&entry, &capacity, '\0', file) > 0) {
         if (text_starts_with(entry, name) && entry[strlen(name)] == '=')
-            text_add(out, entry + strlen(name) + 1);
+            text_append(out, entry + strlen(name) + 1);
     }
 
     free(entry);
@@ -910,9 +913,9 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
 }
 
 /* Finds the process that opened a node's sandbox (the group leader of the member's two processes)
- * and stores it in *out, which must be 0.  `run` is the pid of the ringleader to search, or 0 if
- * only one runs a system.  If several do, the error lists them. */
-static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info *info) {
+ * and stores it in *out, which must be 0.  `ringleader_pid` is the pid of the ringleader to search,
+ * or 0 if only one runs a system.  If several do, the error lists them. */
+static enum err find_member(long ringleader_pid, uint8_t node, pid_t *out, struct err_info *info) {
     enum { RUNS_MAX = 20 };
     struct text list = text_local(200);
     struct process_info seen;
@@ -920,11 +923,11 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     int count = 0;
     DIR *proc = opendir("/proc");
 
-    while (proc != NULL && count < RUNS_MAX && process_next(proc, &seen)) {
+    while (proc != NULL && count < RUNS_MAX && process_next_info(proc, &seen)) {
         struct text name = text_local(8);
         int known = 0;
         /* A member's parent is the ringleader that runs it. */
-        if (seen.pid != seen.group || (run != 0 && seen.parent != run))
+        if (seen.pid != seen.group || (ringleader_pid != 0 && seen.parent != ringleader_pid))
             continue;
         if (text_equal(seen.name, process_name))
             read_variable(seen.pid, MEMBER_SELF_VARIABLE, &name);
@@ -938,7 +941,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
         if (known < count)
             continue;
 
-        text_addf(&list, "%s--run %ld", count > 0 ? " or " : "", (long)seen.parent);
+        text_appendf(&list, "%s--run %ld", count > 0 ? " or " : "", (long)seen.parent);
         runs[count++] = seen.parent;
     }
 
@@ -947,7 +950,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     if (count == 0)
         return err_describe(info, ERR_USAGE,
                             "exec: no real system is running%s; start one: ringleader -- redis",
-                            run != 0 ? " in that process" : "");
+                            ringleader_pid != 0 ? " in that process" : "");
     if (count > 1)
         return err_describe(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
                             list.data);
@@ -967,11 +970,11 @@ static void announce_exec(pid_t member, uint8_t node, char *const *command) {
     /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
     if (text_equal(command[0], "sh") && command[1] != NULL && text_equal(command[1], "-c") &&
         command[2] != NULL && command[3] == NULL) {
-        text_add(&line, command[2]);
+        text_append(&line, command[2]);
     } else {
         for (char *const *word = command; *word != NULL; word++) {
-            text_add(&line, word == command ? "" : " ");
-            text_add_shell_word(&line, *word);
+            text_append(&line, word == command ? "" : " ");
+            text_append_shell_word(&line, *word);
         }
     }
 
@@ -1000,14 +1003,14 @@ static pid_t enter_and_fork(pid_t member) {
     return pid;
 }
 
-enum err member_exec(long run, uint8_t node, char *const *command, int *status,
+enum err member_exec(long ringleader_pid, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
     static const char *const variables[] = { "NODE",   "NODES",    "PEERS",      "IP",
                                              "NUMBER", "NODE_DIR", "SHARED_DIR", "TIMEOUTS",
                                              "PATH",   "no_proxy", "NO_PROXY" };
     const struct sigaction ignore = { .sa_handler = SIG_IGN }, standard = { .sa_handler = SIG_DFL };
     pid_t member = 0;
-    const enum err err = find_member(run, node, &member, info);
+    const enum err err = find_member(ringleader_pid, node, &member, info);
     if (err != ERR_NONE)
         return err;
 
@@ -1048,9 +1051,9 @@ void member_main(void) {
     _exit(EXIT_ENVIRONMENT);
 }
 
-enum err member_exec(long run, uint8_t node, char *const *command, int *status,
+enum err member_exec(long ringleader_pid, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
-    (void)run;
+    (void)ringleader_pid;
     (void)node;
     (void)command;
     (void)status;

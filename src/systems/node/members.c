@@ -49,11 +49,11 @@ void members_init(struct members *self, struct host *host, const struct trace_he
 
     self->host = host;
     self->setup = system_setup(&host->header);
-    self->nodes = header->elect.nodes;
+    self->node_count = header->elect.nodes;
     self->config = *config;
     self->exec_pipe[0] = -1;
     self->exec_pipe[1] = -1;
-    self->external = (struct process){ .in = -1, .out = -1 };
+    self->external = (struct process){ .stdin_fd = -1, .stdout_fd = -1 };
     self->app = self->external;
 }
 
@@ -63,14 +63,15 @@ enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
     return ERR_NONE;
 }
 
-enum err members_make_shared(struct members *self, struct err_info *info) {
+enum err members_create_shared_dir(struct members *self, struct err_info *info) {
     struct launcher *launcher = self->host->launcher;
 
     /* `started` counts the launcher's processes, and so gives each run another directory. */
-    snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->dir,
+    snprintf(self->shared_dir, sizeof self->shared_dir, "%s/shared-%u", launcher->dir,
              atomic_load(&launcher->dir_count));
-    if (mkdir(self->shared, 0700) != 0)
-        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+    if (mkdir(self->shared_dir, 0700) != 0)
+        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared_dir,
+                            strerror(errno));
 
     return ERR_NONE;
 }
@@ -80,7 +81,7 @@ enum err members_save_logs(struct members *self, struct err_info *info) {
     for (uint8_t id = 0; logs[0] != '\0' && id < SANDBOXES_MAX; id++) {
         /* With several application processes, the sandbox opens a log for each. */
         const bool is_app = id == EXTERNAL_APP && self->setup->app_count == 1;
-        if (id >= self->nodes && !is_app)
+        if (id >= self->node_count && !is_app)
             continue;
 
         char path[sizeof self->setup->log_dir + 16];
@@ -111,53 +112,55 @@ enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct 
     struct text variables = text_local(ENVIRONMENT_BYTES);
     struct text reason = text_init(info->text, sizeof info->text);
     if (id == CLIENT_EXTERNAL)
-        environment_of_external(&self->host->header, &self->config, self->shared, &variables);
+        environment_append_for_external_client(&self->host->header, &self->config, self->shared_dir,
+                                               &variables);
     else if (id == EXTERNAL_APP)
-        environment_of_app(&self->host->header, &self->config, self->app_entry_node, self->shared,
-                           &variables);
+        environment_append_for_app(&self->host->header, &self->config, self->app_entry_node,
+                                   self->shared_dir, &variables);
     else
-        environment_of_member(&self->host->header, &self->config, id, self->shared, &variables);
-    environment_add(&variables, "RINGLEADER_DIR", self->host->launcher->dir);
-    environment_add(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_dir);
-    environment_add(&variables, MEMBER_EXEC_PIPE_VARIABLE,
-                    text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
+        environment_append_for_node(&self->host->header, &self->config, id, self->shared_dir,
+                                    &variables);
+    environment_append(&variables, "RINGLEADER_DIR", self->host->launcher->dir);
+    environment_append(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_dir);
+    environment_append(&variables, MEMBER_EXEC_PIPE_VARIABLE,
+                       text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
 
-    environment_add(&variables, MEMBER_CLOCK_VARIABLE,
-                    self->setup->movable_clocks && id < self->nodes
-                        ? text_temp("%" PRId64, self->host->sim.network.node[id].clock_offset_us)
-                        : "");
+    environment_append(&variables, MEMBER_CLOCK_VARIABLE,
+                       self->setup->movable_clocks && id < self->node_count
+                           ? text_temp("%" PRId64, self->host->sim.network.node[id].clock_offset_us)
+                           : "");
 
     /* Its stdin is a socket, so that it can pass a descriptor back to us. */
-    process->variables = variables.data;
-    process->in_is_socket = true;
+    process->extra_env = variables.data;
+    process->stdin_is_socket = true;
     const enum err err = process_start(process, self->host->launcher, self->host->command, info);
     /* The list is on our stack, and was only borrowed for the start. */
-    process->variables = NULL;
+    process->extra_env = NULL;
     if (err != ERR_NONE)
         return err;
 
-    *packet_fd = sandbox_receive_fd(process->in);
+    *packet_fd = sandbox_receive_fd(process->stdin_fd);
     if (*packet_fd >= 0)
         return ERR_NONE;
 
-    process_stderr_tail(process, &reason);
+    process_append_error_line(process, &reason);
     return ERR_UNSUPPORTED;
 }
 
-void members_forget(struct members *self, uint8_t id) {
-    self->requested[id].is_frozen = false;
+void members_handle_node_down(struct members *self, uint8_t id) {
+    self->requested[id].is_paused = false;
     self->requested[id].is_stopping = false;
 }
 
 void members_terminate(struct members *self, struct node_set targets) {
     const int64_t until_ns = sys_real_ns() + TERMINATE_TIMEOUT_NS;
     /* A member kills its sandbox and exits when its stdin closes. */
-    for (uint8_t id = 0; id < self->nodes; id++) {
+    for (uint8_t id = 0; id < self->node_count; id++) {
         if (set_has(targets, id))
             process_close_pipes(&self->host->node[id].process);
     }
 
-    for (uint8_t id = 0; id < self->nodes; id++) {
+    for (uint8_t id = 0; id < self->node_count; id++) {
         if (set_has(targets, id))
             process_shut_down(&self->host->node[id].process, until_ns - sys_real_ns());
     }
@@ -168,7 +171,7 @@ static void close_external(struct process *process) {
         return;
 
     process_shut_down(process, TERMINATE_TIMEOUT_NS);
-    process_remove_dir(process);
+    process_remove_node_dir(process);
     process_close(process);
 }
 
@@ -194,7 +197,7 @@ static bool redact_file(const char *path) {
 
 /* Redacts the secrets in the log files, and removes any file for which that fails. */
 static void redact_logs(const char *dir) {
-    DIR *entries = redact_list()[0] != '\0' ? opendir(dir) : NULL;
+    DIR *entries = redact_secret_list()[0] != '\0' ? opendir(dir) : NULL;
     if (entries == NULL)
         return;
 
@@ -211,12 +214,12 @@ static void redact_logs(const char *dir) {
 void members_close(struct members *self) {
     process_close_pipes(&self->external);
     process_close_pipes(&self->app);
-    members_terminate(self, set_all(self->nodes));
+    members_terminate(self, set_all(self->node_count));
     close_external(&self->external);
     close_external(&self->app);
 
-    for (uint8_t id = 0; id < self->nodes; id++)
-        process_remove_dir(&self->host->node[id].process);
+    for (uint8_t id = 0; id < self->node_count; id++)
+        process_remove_node_dir(&self->host->node[id].process);
 
     redact_logs(self->setup->log_dir);
 
@@ -234,31 +237,32 @@ void members_close(struct members *self) {
 static enum err describe_start_failure(const struct members *self, uint8_t id,
                                        struct err_info *info) {
     const struct process *process = &self->host->node[id].process;
-    const int status = process_shell_status(process->status);
+    const int status = process_shell_status(process->wait_status);
     struct text text = text_init(info->text, sizeof info->text);
     struct text stderr_tail = text_local(sizeof info->text);
-    process_stderr_tail(process, &stderr_tail);
+    process_append_error_line(process, &stderr_tail);
     if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL_BASE &&
         stderr_tail.length > 0) {
         /* Omit the node's name: which one exits first is random, and would make one error look like
          * several. */
         const bool is_proxy = set_has(self->host->header.programs.kinds.declared[KIND_PROXY], id);
-        text_addf(&text, "%s does not start with this configuration: %s",
-                  is_proxy ? "the proxy" : self->setup->system, stderr_tail.data);
-        text_add(&text, self->config.is_user_adapter || is_proxy ? "" : OTHER_RELEASE_HINT);
+        text_appendf(&text, "%s does not start with this configuration: %s",
+                     is_proxy ? "the proxy" : self->setup->system_version, stderr_tail.data);
+        text_append(&text, self->config.is_user_adapter || is_proxy ? "" : OTHER_RELEASE_HINT);
         return ERR_USAGE;
     }
 
-    if (set_has(header_store(&self->host->header), id))
-        text_addf(&text, "the store on %s did not start: it ended with ", node_name(id));
+    if (set_has(header_store_nodes(&self->host->header), id))
+        text_appendf(&text, "the store on %s did not start: it ended with ", node_name(id));
     else
-        text_addf(&text, "the cluster cannot start: %s ended with ", node_name(id));
+        text_appendf(&text, "the cluster cannot start: %s ended with ", node_name(id));
     process_describe_exit(process, &text);
     if (status == 0)
-        text_add(&text, "\nA start command must stay in the foreground. For a JSON node there is "
-                        "`ringleader test -- PROGRAM`.");
+        text_append(&text,
+                    "\nA start command must stay in the foreground. For a JSON node there is "
+                    "`ringleader test -- PROGRAM`.");
     else if (self->setup->has_roles_by_work && header_is_custom_system(&self->host->header))
-        text_add(&text, STORE_HINT);
+        text_append(&text, STORE_HINT);
     return ERR_USAGE;
 }
 
@@ -268,19 +272,20 @@ enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
 
     /* An exit is no error after a `shutdown`, or while its disk fails or is full: a
      * careful database exits when it cannot write. */
-    const bool is_full = self->requested[id].disk_us == DISK_FULL;
-    const bool no_disk = is_full || self->requested[id].disk_us == DISK_FAILS;
-    if (no_disk)
-        network_note(&self->host->sim.network, NOTE_PLAIN,
-                     text_temp("%s exited while its disk was %s", node_name(id),
-                               is_full ? "full" : "failing"));
-    if (no_disk && !self->requested[id].is_stopping) {
+    const bool is_full = self->requested[id].disk_delay_us == DISK_FULL;
+    const bool has_disk_fault = is_full || self->requested[id].disk_delay_us == DISK_FAILS;
+    if (has_disk_fault)
+        network_emit_note(&self->host->sim.network, NOTE_PLAIN,
+                          text_temp("%s exited while its disk was %s", node_name(id),
+                                    is_full ? "full" : "failing"));
+    if (has_disk_fault && !self->requested[id].is_stopping) {
         struct text error = text_local(EVENT_TEXT_BYTES);
-        process_stderr_tail(&host->node[id].process, &error);
-        state_line_emit_exit(host, id, (uint8_t)process_shell_status(host->node[id].process.status),
+        process_append_error_line(&host->node[id].process, &error);
+        state_line_emit_exit(host, id,
+                             (uint8_t)process_shell_status(host->node[id].process.wait_status),
                              error.data);
     }
-    if (no_disk || self->requested[id].is_stopping) {
+    if (has_disk_fault || self->requested[id].is_stopping) {
         host_kill(host, id);
         return ERR_NONE;
     }
@@ -295,15 +300,15 @@ enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
 
 /* ---- requests ---- */
 
-void members_freeze(struct members *self, uint8_t id, bool is_frozen) {
-    if (is_frozen != self->requested[id].is_frozen)
-        members_send(self, id, is_frozen ? "freeze" : "thaw");
-    self->requested[id].is_frozen = is_frozen;
+void members_set_paused(struct members *self, uint8_t id, bool is_paused) {
+    if (is_paused != self->requested[id].is_paused)
+        members_send(self, id, is_paused ? "freeze" : "thaw");
+    self->requested[id].is_paused = is_paused;
 }
 
-void members_send_disk(struct members *self, uint8_t id) {
+void members_send_disk_fault(struct members *self, uint8_t id) {
     members_send(self, id,
-                 text_temp("disk %" PRId64 " %s", self->requested[id].disk_us,
+                 text_temp("disk %" PRId64 " %s", self->requested[id].disk_delay_us,
                            self->requested[id].full_volume));
 }
 
@@ -320,27 +325,27 @@ void members_shut_down(struct members *self, uint8_t id) {
 }
 
 void members_handle_command(struct members *self, uint8_t id, const struct command *command) {
-    const struct network *ring = &self->host->sim.network;
+    const struct network *network = &self->host->sim.network;
     struct member_state *requested = &self->requested[id];
     if (command->kind == COMMAND_DISK) {
-        requested->disk_us = command->hangs     ? TIME_NEVER
-                             : command->is_full ? DISK_FULL
-                             : command->fails   ? DISK_FAILS
-                                                : command->delay_us;
+        requested->disk_delay_us = command->hangs     ? TIME_NEVER
+                                   : command->is_full ? DISK_FULL
+                                   : command->fails   ? DISK_FAILS
+                                                      : command->delay_us;
         text_copy(requested->full_volume, sizeof requested->full_volume,
                   command_fills_volume(command) ? command->volume : "");
-        if (ring->node[id].alive)
-            members_send_disk(self, id);
+        if (network->node[id].alive)
+            members_send_disk_fault(self, id);
     } else if (command->kind == COMMAND_CLOCK) {
         step_clock(self, id);
-    } else if (command->kind == COMMAND_SHUTDOWN && ring->node[id].alive) {
+    } else if (command->kind == COMMAND_SHUTDOWN && network->node[id].alive) {
         members_shut_down(self, id);
     }
 }
 
-struct node_set members_stopping(const struct members *self) {
+struct node_set members_stopping_nodes(const struct members *self) {
     struct node_set stopping_nodes = SET_EMPTY;
-    for (uint8_t id = 0; id < self->nodes; id++) {
+    for (uint8_t id = 0; id < self->node_count; id++) {
         if (self->requested[id].is_stopping)
             stopping_nodes = set_with(stopping_nodes, id);
     }
@@ -349,18 +354,18 @@ struct node_set members_stopping(const struct members *self) {
 }
 
 bool members_emit_exec(struct members *self) {
-    struct network *ring = &self->host->sim.network;
+    struct network *network = &self->host->sim.network;
     struct member_exec_notice notice;
 
     while (read(self->exec_pipe[0], &notice, sizeof notice) == (ssize_t)sizeof notice) {
-        if (notice.node >= self->nodes)
+        if (notice.node >= self->node_count)
             continue;
 
         struct event event;
-        system_event_make(&event, ring->now_us, SYSTEM_EVENT_EXEC, notice.node);
+        system_event_init(&event, network->now_us, SYSTEM_EVENT_EXEC, notice.node);
         notice.command_line[sizeof notice.command_line - 1] = '\0';
         text_copy(event.custom_text, sizeof event.custom_text, notice.command_line);
-        network_emit(ring, &event);
+        network_emit(network, &event);
         return true;
     }
 

@@ -23,17 +23,17 @@
 
 /* The state last requested from a member.  A disk fault persists across restarts. */
 struct member_state {
-    bool is_frozen, is_stopping;
-    int64_t disk_us;                     /* as in the `disk` request */
+    bool is_paused, is_stopping;
+    int64_t disk_delay_us;               /* as in the `disk` request */
     char full_volume[SEARCH_TEXT_BYTES]; /* of the last `disk ... full`, or "" */
 };
 
 struct members {
     struct host *host;                /* borrowed; holds the nodes' processes */
     const struct system_setup *setup; /* in the host's header */
-    uint8_t nodes;
+    uint8_t node_count;
     struct system_config config;
-    char shared[300];        /* $SHARED_DIR */
+    char shared_dir[300];    /* $SHARED_DIR */
     int exec_pipe[2];        /* `ringleader exec` writes a struct member_exec_notice into it */
     struct process external; /* pid is 0 if there is no external client */
     struct process app;
@@ -49,7 +49,7 @@ void members_init(struct members *self, struct host *host, const struct trace_he
 enum err members_open_exec_pipe(struct members *self, struct err_info *info);
 
 /* Makes the directory that all members share.  ERR_WRITE. */
-enum err members_make_shared(struct members *self, struct err_info *info);
+enum err members_create_shared_dir(struct members *self, struct err_info *info);
 
 /* If the user wants the logs saved, redirects each member's stderr to a file in the log directory.
  * ERR_WRITE. */
@@ -67,7 +67,7 @@ void members_send(struct members *self, uint8_t id, const char *line);
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info);
 
 /* Call when a member goes down. */
-void members_forget(struct members *self, uint8_t id);
+void members_handle_node_down(struct members *self, uint8_t id);
 
 /* Terminates the processes of `targets`, which are already marked as down, in parallel.  Waits
  * until their sandboxes are empty, so call it without the lock. */
@@ -83,10 +83,10 @@ enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
                              struct err_info *info);
 
 /* Freezes or thaws all processes in a running sandbox. */
-void members_freeze(struct members *self, uint8_t id, bool is_frozen);
+void members_set_paused(struct members *self, uint8_t id, bool is_paused);
 
 /* Sends a member its current disk fault.  Call at each start of the member. */
-void members_send_disk(struct members *self, uint8_t id);
+void members_send_disk_fault(struct members *self, uint8_t id);
 
 /* Starts the graceful shutdown of a running member. */
 void members_shut_down(struct members *self, uint8_t id);
@@ -95,7 +95,7 @@ void members_shut_down(struct members *self, uint8_t id);
 void members_handle_command(struct members *self, uint8_t id, const struct command *command);
 
 /* Returns the members that are shutting down. */
-struct node_set members_stopping(const struct members *self);
+struct node_set members_stopping_nodes(const struct members *self);
 
 /* Emits an event for the next command started by `ringleader exec`.  Returns false if there is
  * none. */

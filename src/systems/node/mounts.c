@@ -69,7 +69,7 @@ static bool bind_mount(const char *from, const char *to) {
     return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0;
 }
 
-static void unlock_dir(const char *path) {
+static void make_dir_writable(const char *path) {
     if (text_equal(path, "/") || bind_mount(path, path))
         make_writable(path);
 }
@@ -99,8 +99,8 @@ static bool restore(int dir, const char *name, const char *path) {
         return readlink(source, target, sizeof target - 1) > 0 && symlink(target, path) == 0;
     }
 
-    const int made = S_ISDIR(status.st_mode) ? mkdir(path, 0755) : mknod(path, S_IFREG | 0600, 0);
-    return made == 0 && bind_mount(source, path);
+    const int result = S_ISDIR(status.st_mode) ? mkdir(path, 0755) : mknod(path, S_IFREG | 0600, 0);
+    return result == 0 && bind_mount(source, path);
 }
 
 /* ---- the kernel's files ---- */
@@ -158,7 +158,7 @@ static void read_environment(struct text *out) {
         return;
 
     for (int byte; (byte = getc(file)) != EOF;)
-        text_add_char(out, (char)(byte == '\0' ? '\n' : byte));
+        text_append_char(out, (char)(byte == '\0' ? '\n' : byte));
     fclose(file);
 }
 
@@ -166,7 +166,7 @@ static void read_environment(struct text *out) {
  */
 static void restore_needed(DIR *host_dir, const char *dir) {
     struct text needed = text_local(256 * 1024);
-    text_addf(&needed, "%s\n", current.path);
+    text_appendf(&needed, "%s\n", current.path);
     read_environment(&needed);
 
     for (const struct dirent *entry; (entry = readdir(host_dir)) != NULL;) {
@@ -216,7 +216,7 @@ static bool cover_dirs(const struct mounts_plan *plan) {
 
 /* ---- sockets ---- */
 
-FILE *mounts_list_sockets(void) {
+FILE *mounts_open_socket_list(void) {
     return fopen("/proc/net/unix", "re");
 }
 
@@ -255,21 +255,21 @@ bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
     }
 
     make_writable("/proc");
-    unlock_dir("/proc/sys/net");
+    make_dir_writable("/proc/sys/net");
     if (!cover_dirs(plan)) {
         err_info_set(info, "cannot give a node its own /dev, /run and /tmp (%s): %s",
-                     strerror(errno), sandbox_advice());
+                     strerror(errno), sandbox_permission_advice());
         return false;
     }
 
-    unlock_dir(plan->run_dir);
-    unlock_dir(plan->log_dir);
+    make_dir_writable(plan->run_dir);
+    make_dir_writable(plan->log_dir);
     hide_sockets(plan->sockets);
     (void)!chdir(current.path);
     return true;
 }
 
-void mounts_unlock_current_dir(void) {
+void mounts_make_cwd_writable(void) {
     if (!current.is_writable)
         return;
 
@@ -278,12 +278,12 @@ void mounts_unlock_current_dir(void) {
             (void)umount2(current.path, MNT_DETACH);
     }
 
-    unlock_dir(current.path);
+    make_dir_writable(current.path);
     (void)!chdir(current.path);
 }
 
-void mounts_unlock_current_dir_privately(void) {
+void mounts_make_cwd_writable_for_process(void) {
     if (unshare(CLONE_NEWNS) == 0)
-        mounts_unlock_current_dir();
+        mounts_make_cwd_writable();
 }
 #endif

@@ -12,13 +12,13 @@ struct mounts_plan {
     const char *run_dir;    /* stays writable */
     const char *log_dir;    /* stays writable; may be "" */
     bool has_config;        /* the run uses --config */
-    FILE *sockets;          /* from mounts_list_sockets() */
+    FILE *sockets;          /* from mounts_open_socket_list() */
     const char *parent_dir; /* stays readable, for the Python package; may be "" */
 };
 
 /* Opens the list of the machine's Unix sockets.  Call before sandbox_open().  Returns NULL if there
  * is no list. */
-FILE *mounts_list_sockets(void);
+FILE *mounts_open_socket_list(void);
 
 /* Mounts a private /proc, /sys and /dev, and an empty /run, /tmp, /var/tmp and /dev/shm.  Call in
  * the sandbox's init process.  Paths in the last three that the environment mentions stay readable,
@@ -29,5 +29,5 @@ bool mounts_setup(const struct mounts_plan *plan, struct err_info *info);
 
 /* Makes the current directory as writable as it is on the machine: for the whole sandbox, or only
  * for this process and its children. */
-void mounts_unlock_current_dir(void);
-void mounts_unlock_current_dir_privately(void);
+void mounts_make_cwd_writable(void);
+void mounts_make_cwd_writable_for_process(void);

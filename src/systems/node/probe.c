@@ -18,16 +18,16 @@
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/setup.h"
 
-struct lone_member {
+struct probe_member {
     struct host host;
     struct members members;
     int packet_fd; /* -1: none */
 };
 
-static struct lone_member *new_member(const struct trace_header *header,
-                                      const struct system_config *config,
-                                      struct launcher *launcher) {
-    struct lone_member *self = calloc(1, sizeof *self);
+static struct probe_member *new_member(const struct trace_header *header,
+                                       const struct system_config *config,
+                                       struct launcher *launcher) {
+    struct probe_member *self = calloc(1, sizeof *self);
     if (self == NULL)
         return NULL;
 
@@ -36,7 +36,7 @@ static struct lone_member *new_member(const struct trace_header *header,
     return self;
 }
 
-static void free_member(struct lone_member *self) {
+static void free_member(struct probe_member *self) {
     members_close(&self->members);
     sys_close(&self->packet_fd);
     free(self);
@@ -44,7 +44,7 @@ static void free_member(struct lone_member *self) {
 
 int probe_run_command(const struct trace_header *header, const struct system_config *config,
                       const struct probe_options *options, struct launcher *launcher) {
-    struct lone_member *self = new_member(header, config, launcher);
+    struct probe_member *self = new_member(header, config, launcher);
     struct err_info info;
     if (self == NULL)
         return -1;
@@ -52,19 +52,20 @@ int probe_run_command(const struct trace_header *header, const struct system_con
     const uint8_t id = options->node;
     struct process *process = &self->host.node[id].process;
     const int64_t until_ns = sys_real_ns() + options->timeout_ns;
-    const bool is_running = members_make_shared(&self->members, &info) == ERR_NONE &&
+    const bool is_running = members_create_shared_dir(&self->members, &info) == ERR_NONE &&
                             members_start(&self->members, id, &self->packet_fd, &info) == ERR_NONE;
     if (is_running)
-        members_send(&self->members, id, text_temp("disk %" PRId64, options->disk_us));
+        members_send(&self->members, id, text_temp("disk %" PRId64, options->disk_delay_us));
 
     while (is_running && process->pid != 0 && sys_real_ns() < until_ns) {
         (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
         process_reap(process);
     }
 
-    const int status = is_running && process->pid == 0 ? process_shell_status(process->status) : -1;
+    const int status =
+        is_running && process->pid == 0 ? process_shell_status(process->wait_status) : -1;
     if (is_running && options->last_line != NULL)
-        process_last_stderr(process, options->last_line);
+        process_append_last_stderr_line(process, options->last_line);
     free_member(self);
     return status;
 }
@@ -72,10 +73,10 @@ int probe_run_command(const struct trace_header *header, const struct system_con
 enum err probe_movable_clocks(struct launcher *launcher, struct err_info *info) {
     struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
     system_setup(&header)->movable_clocks = true;
-    struct lone_member *self =
+    struct probe_member *self =
         new_member(&header, &(struct system_config){ .command = { ":" } }, launcher);
     if (self == NULL)
-        return cluster_no_memory(info);
+        return cluster_out_of_memory_error(info);
 
     const enum err err = members_start(&self->members, 0, &self->packet_fd, info);
     free_member(self);

@@ -12,7 +12,7 @@
 /* Options for probe_run_command().  Only timeout_ns is required.  The default node is the first. */
 struct probe_options {
     uint8_t node;
-    int64_t disk_us;        /* disk delay, DISK_FAILS or DISK_FULL */
+    int64_t disk_delay_us;  /* disk delay, DISK_FAILS or DISK_FULL */
     int64_t timeout_ns;     /* real time */
     struct text *last_line; /* receives the last line of stderr; may be NULL */
 };

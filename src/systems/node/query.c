@@ -16,7 +16,7 @@
 #include "systems/node/sandbox.h"
 #include "systems/subject/trace/setup.h"
 
-uint8_t query_node_named(const struct host *host, char *word) {
+uint8_t query_find_node(const struct host *host, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
         if (strcasecmp(word, header_node_name(&host->header, id).data) == 0 ||
@@ -48,7 +48,7 @@ struct node_set query_with_role(const struct host *host, const char *role) {
 }
 
 struct node_set query_leaders(const struct host *host) {
-    return query_with_role(host, header_leading_role(&host->header));
+    return query_with_role(host, header_leader_role_name(&host->header));
 }
 
 struct node_set query_without_role(const struct host *host) {
@@ -58,12 +58,12 @@ struct node_set query_without_role(const struct host *host) {
 
 struct node_set query_distinct_leaders(const struct host *host) {
     const struct node_set leaders = query_leaders(host);
-    if (!header_has_many_primaries(&host->header))
+    if (!header_is_multi_primary(&host->header))
         return leaders;
 
-    const struct sides sides = leaders_sides(&host->sim.network.cuts, &host->header.programs.kinds,
-                                             query_running(host), leaders);
-    return leaders_of_sides(&sides, leaders);
+    const struct partition_sides sides = leaders_split_into_sides(
+        &host->sim.network.cuts, &host->header.programs.kinds, query_running(host), leaders);
+    return leaders_one_per_side(&sides, leaders);
 }
 
 struct node_set query_running_voters(const struct host *host, uint8_t leader) {
@@ -81,24 +81,24 @@ struct node_set query_running_voters(const struct host *host, uint8_t leader) {
 bool query_describe_nodes(const char *prefix, struct node_set nodes, const char *state,
                           struct text *out) {
     if (!set_is_empty(nodes))
-        text_addf(out, "%s%s %s %s", prefix, short_names(nodes).data,
-                  set_count(nodes) == 1 ? "is" : "are", state);
+        text_appendf(out, "%s%s %s %s", prefix, short_names(nodes).data,
+                     set_count(nodes) == 1 ? "is" : "are", state);
     return !set_is_empty(nodes);
 }
 
 bool query_describe_leader_problem(const struct host *host, struct text *out) {
     const struct node_set leaders = query_distinct_leaders(host);
     if (set_is_empty(leaders))
-        text_add(out, "no node leads");
+        text_append(out, "no node leads");
     else if (set_count(leaders) > 1)
-        text_addf(out, "%s claim to lead%s", short_names(leaders).data,
-                  header_has_many_primaries(&host->header) ? ", and do not reach each other" : "");
+        text_appendf(out, "%s claim to lead%s", short_names(leaders).data,
+                     header_is_multi_primary(&host->header) ? ", and do not reach each other" : "");
     return set_count(leaders) != 1;
 }
 
 void query_append_log_tail(const struct host *host, uint8_t id, struct text *out) {
     struct text tail = text_local(EVENT_TEXT_BYTES);
-    process_stderr_tail(&host->node[id].process, &tail);
+    process_append_error_line(&host->node[id].process, &tail);
     if (tail.length > 0)
-        text_addf(out, "; %s's log ends: %s", node_name(id), tail.data);
+        text_appendf(out, "; %s's log ends: %s", node_name(id), tail.data);
 }

@@ -11,7 +11,7 @@
 
 /* Returns the node whose name or address is `word`, or NODE_NONE.  Strips a port from `word` in
  * place. */
-uint8_t query_node_named(const struct host *host, char *word);
+uint8_t query_find_node(const struct host *host, char *word);
 
 /* Returns the nodes that are up and not paused.  This and the following functions exclude service
  * instances. */

@@ -61,7 +61,7 @@ static bool is_set_to(const char *path, char digit) {
     return sys_read_file(path, value, sizeof value) && value[0] == digit;
 }
 
-const char *sandbox_advice(void) {
+const char *sandbox_permission_advice(void) {
     if (is_set_to("/proc/sys/user/max_user_namespaces", '0'))
         return "allow it with `sudo sysctl user.max_user_namespaces=10000`";
     if (is_set_to("/proc/sys/kernel/unprivileged_userns_clone", '0'))
@@ -215,25 +215,25 @@ static bool add_neighbor(int fd, uint8_t other) {
 
 /* Adds permanent ARP entries for all other sandboxes.  ARP needs both directions, so it would turn
  * a one-way cut into a full one. */
-static bool add_neighbors(int fd, uint8_t node, uint8_t nodes) {
+static bool add_neighbors(int fd, uint8_t node, uint8_t node_count) {
     bool ok =
-        node >= nodes || (add_neighbor(fd, SANDBOX_EXTERNAL) && add_neighbor(fd, SANDBOX_APP));
-    for (uint8_t other = 0; ok && other < nodes; other++)
+        node >= node_count || (add_neighbor(fd, SANDBOX_EXTERNAL) && add_neighbor(fd, SANDBOX_APP));
+    for (uint8_t other = 0; ok && other < node_count; other++)
         ok = other == node || add_neighbor(fd, other);
     return ok;
 }
 
-static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
+static bool configure_interfaces(int fd, uint8_t node, uint8_t node_count) {
     /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
     /* The peer only carries frames, so it must not reply to ARP. */
-    const struct ifreq own_address = { .ifr_addr = address(sandbox_address(node).data) },
+    const struct ifreq node_address = { .ifr_addr = address(sandbox_address(node).data) },
                        mask = { .ifr_addr = address("255.255.255.0") },
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
                        quiet = { .ifr_flags = IFF_UP | IFF_NOARP };
     bool ok = configure(fd, "lo", SIOCSIFFLAGS, up) &&
               configure(fd, veth_peer, SIOCSIFFLAGS, quiet) &&
-              configure(fd, interface, SIOCSIFADDR, own_address) &&
+              configure(fd, interface, SIOCSIFADDR, node_address) &&
               configure(fd, interface, SIOCSIFNETMASK, mask) &&
               configure(fd, interface, SIOCSIFFLAGS, up);
 
@@ -242,7 +242,7 @@ static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
         ok = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
 
-    return ok && add_neighbors(fd, node, nodes);
+    return ok && add_neighbors(fd, node, node_count);
 }
 
 bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
@@ -269,10 +269,10 @@ static void use_private_tcp_table(void) {
 }
 
 /* Sets up the sandbox's network, without IPv6.  Returns the packet socket, or -1. */
-static int open_network(uint8_t node, uint8_t nodes) {
+static int open_network(uint8_t node, uint8_t node_count) {
     (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
     const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (fd < 0 || !make_interfaces(node) || !configure_interfaces(fd, node, nodes))
+    if (fd < 0 || !make_interfaces(node) || !configure_interfaces(fd, node, node_count))
         return -1;
 
     close(fd);
@@ -288,17 +288,17 @@ static int open_network(uint8_t node, uint8_t nodes) {
     return packet_fd;
 }
 
-int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info) {
-    const char *advice = sandbox_advice();
+int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info *info) {
+    const char *advice = sandbox_permission_advice();
     /* Private mounts keep what we mount later from showing outside the sandbox. */
-    const bool made =
+    const bool is_created =
         make_namespaces(as_root) && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
-    if (made) {
+    if (is_created) {
         withhold_machine_capabilities();
         use_private_tcp_table();
     }
 
-    const int packet_fd = made ? open_network(node, nodes) : -1;
+    const int packet_fd = is_created ? open_network(node, node_count) : -1;
     if (packet_fd >= 0)
         return packet_fd;
     /* The kernel returns EOPNOTSUPP if veth is unavailable, and ENOSPC at a namespace limit. */
@@ -317,10 +317,10 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     return configure(packet_fd, veth_peer, SIOCSIFFLAGS, peer);
 }
 
-bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up) {
+bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up) {
     const struct ifreq none = { .ifr_addr = address("0.0.0.0") };
     if (is_up)
-        return configure_interfaces(packet_fd, node, nodes);
+        return configure_interfaces(packet_fd, node, node_count);
 
     /* Each request removes the first address, and a second one may then take its place. */
     bool ok = configure(packet_fd, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
@@ -383,11 +383,12 @@ static bool add_store_route(uint8_t node, uint8_t store) {
     return netlink_send(&request);
 }
 
-bool sandbox_route_to_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
-    (void)write_file("/run/hosts", text_temp("%s store %s\n", sandbox_address(store).data, name));
+bool sandbox_route_to_store(uint8_t node, uint8_t store_node, const char *name, const char *ports) {
+    (void)write_file("/run/hosts",
+                     text_temp("%s store %s\n", sandbox_address(store_node).data, name));
 
     /* The table of local addresses comes before all rules, unless it is moved. */
-    bool ok = sandbox_allow_localhost() && add_store_route(node, store) &&
+    bool ok = sandbox_allow_localhost() && add_store_route(node, store_node) &&
               change_rule(RTM_NEWRULE, LOCAL_PRIORITY, RT_TABLE_LOCAL, 0) &&
               change_rule(RTM_DELRULE, 0, RT_TABLE_LOCAL, 0);
 
@@ -435,22 +436,23 @@ void sandbox_prefer_local_listeners(void) {
 
 /* ---- host names ------------------------------------------------------------------------- */
 
-static bool write_hosts(uint8_t nodes, const char *names) {
+static bool write_hosts(uint8_t node_count, const char *names) {
     struct text lines = text_local(400 + NODE_NAMES_BYTES);
-    text_add(&lines, "127.0.0.1 localhost\n");
-    for (uint8_t node = 0; node < nodes; node++)
-        text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_names_at(names, node).data);
-    text_addf(&lines, "%s " EXTERNAL_CLIENT_NAME "\n", sandbox_address(SANDBOX_EXTERNAL).data);
-    text_addf(&lines, "%s " APP_NAME "\n", sandbox_address(SANDBOX_APP).data);
+    text_append(&lines, "127.0.0.1 localhost\n");
+    for (uint8_t node = 0; node < node_count; node++)
+        text_appendf(&lines, "%s %s\n", sandbox_address(node).data,
+                     node_names_at(names, node).data);
+    text_appendf(&lines, "%s " EXTERNAL_CLIENT_NAME "\n", sandbox_address(SANDBOX_EXTERNAL).data);
+    text_appendf(&lines, "%s " APP_NAME "\n", sandbox_address(SANDBOX_APP).data);
     return write_file("/run/hosts", lines.data);
 }
 
-bool sandbox_set_host_names(uint8_t node, uint8_t nodes, const char *names) {
-    const struct short_text node_host_name = node_names_at(names, node < nodes ? node : 0);
+bool sandbox_set_host_names(uint8_t node, uint8_t node_count, const char *names) {
+    const struct short_text node_host_name = node_names_at(names, node < node_count ? node : 0);
     const char *name = node == SANDBOX_EXTERNAL ? EXTERNAL_CLIENT_NAME
                        : node == SANDBOX_APP    ? APP_NAME
                                                 : node_host_name.data;
-    return write_hosts(nodes, names) &&
+    return write_hosts(node_count, names) &&
            mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
            sethostname(name, strlen(name)) == 0;
 }
@@ -474,10 +476,10 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     return false;
 }
 
-bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up) {
+bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up) {
     (void)packet_fd;
     (void)node;
-    (void)nodes;
+    (void)node_count;
     (void)is_up;
     return false;
 }

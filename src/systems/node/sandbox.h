@@ -45,13 +45,13 @@ static inline bool sandbox_frame_is_for(const uint8_t *frame, uint8_t node) {
 /* Moves this process into a new sandbox, in which its next child is the init process.  With
  * `as_root` it becomes user 0 there.  Returns the non-blocking packet socket, or -1 with the error
  * and advice in *info. */
-int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info);
+int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info *info);
 /* Returns advice for when the kernel denies a sandbox.  Call before creating one, because a new
  * namespace shows different settings. */
-const char *sandbox_advice(void);
+const char *sandbox_permission_advice(void);
 /* Sets the host name and /etc/hosts from the value of --names.  Call in the init process, after
  * mounts_setup().  Returns false and sets errno on failure, as do the bool functions below. */
-bool sandbox_set_host_names(uint8_t node, uint8_t nodes, const char *names);
+bool sandbox_set_host_names(uint8_t node, uint8_t node_count, const char *names);
 /* Lets any user in the sandbox listen on any port, as a proxy does on 80 or 443. */
 bool sandbox_allow_low_ports(void);
 /* Lets a store node accept the packets that instances send to 127.0.0.1.  Call this and the next
@@ -60,7 +60,7 @@ bool sandbox_allow_localhost(void);
 /* For a service instance: points the host names "store" and `name` (may be "") to the node `store`,
  * and routes TCP to 127.0.0.1 on `ports` there.  `ports` is a list such as "6379=redis
  * 26379=redis". */
-bool sandbox_route_to_store(uint8_t node, uint8_t store, const char *name, const char *ports);
+bool sandbox_route_to_store(uint8_t node, uint8_t store_node, const char *name, const char *ports);
 /* Permanently removes that routing for each port on which a process in this sandbox now listens. */
 void sandbox_prefer_local_listeners(void);
 /* Removes or restores the carrier of a sandbox's interface, from outside the sandbox.  Addresses,
@@ -68,7 +68,7 @@ void sandbox_prefer_local_listeners(void);
 bool sandbox_set_carrier(int packet_fd, bool has_carrier);
 /* Takes the interface down and removes its addresses, or restores its initial configuration.  Also
  * called from outside. */
-bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up);
+bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up);
 /* Enters the sandbox opened by the process `opener`.  Only children join its PID namespace.  Keeps
  * the working directory if it exists there. */
 bool sandbox_enter(pid_t opener);

@@ -18,7 +18,7 @@ bool sandbox_io_read_line(struct process *io, struct text *out) {
         return false;
 
     *out = text_init(out->data, out->capacity);
-    text_add_n(out, line, length);
+    text_append_n(out, line, length);
     return true;
 }
 

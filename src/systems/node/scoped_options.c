@@ -49,22 +49,22 @@ static bool next_word(struct word *self) {
     return *first != '\0';
 }
 
-static void add_word(const struct word *self, struct text *out) {
-    text_add_n(out, self->begin, (size_t)(self->scope - self->begin));
-    text_add_n(out, self->option, (size_t)(self->end - self->option));
+static void append_word(const struct word *self, struct text *out) {
+    text_append_n(out, self->begin, (size_t)(self->scope - self->begin));
+    text_append_n(out, self->option, (size_t)(self->end - self->option));
 }
 
-void scoped_options_add_common(const char *options, struct text *out) {
+void scoped_options_append_common(const char *options, struct text *out) {
     for (struct word word = { .end = options }; next_word(&word);) {
         if (word.option == word.scope)
-            add_word(&word, out);
+            append_word(&word, out);
     }
 }
 
-void scoped_options_add_for_node(const char *options, uint8_t node, struct text *out) {
+void scoped_options_append_for_node(const char *options, uint8_t node, struct text *out) {
     for (struct word word = { .end = options }; next_word(&word);) {
         if (memchr(word.scope, 'A' + node, (size_t)(word.option - word.scope)) != NULL)
-            add_word(&word, out);
+            append_word(&word, out);
     }
 }
 
@@ -117,7 +117,7 @@ static bool next_option(struct word *self, struct text *name) {
 
     const char *begin = self->option + strspn(self->option, "-");
     *name = text_init(name->data, name->capacity);
-    text_add_n(name, begin, strcspn(begin, "= '\""));
+    text_append_n(name, begin, strcspn(begin, "= '\""));
 
     bool needs_value = !has_value(self);
     for (struct word next = *self; next_word(&next); needs_value = false) {

@@ -20,5 +20,5 @@ enum err scoped_options_check_duplicates(const char *options, struct err_info *i
 
 /* These append the options without a scope, and the options scoped to `node`, respectively.  Each
  * word is preceded by a blank and has its scope removed. */
-void scoped_options_add_common(const char *options, struct text *out);
-void scoped_options_add_for_node(const char *options, uint8_t node, struct text *out);
+void scoped_options_append_common(const char *options, struct text *out);
+void scoped_options_append_for_node(const char *options, uint8_t node, struct text *out);

@@ -24,11 +24,11 @@ static void send_query(struct host *host, struct node_set nodes) {
         (void)process_write_line(&host->node[set_pop(&nodes)].process, request, strlen(request));
 }
 
-static void give_up(struct settings_query *self, struct host *host, struct node_set nodes,
-                    const char *reason) {
+static void abandon_query(struct settings_query *self, struct host *host, struct node_set nodes,
+                          const char *reason) {
     self->pending = set_minus(self->pending, nodes);
     if (!set_is_empty(nodes))
-        network_note(
+        network_emit_note(
             &host->sim.network, NOTE_WARNING,
             text_temp("the settings of %s are unknown: %s", short_names(nodes).data, reason));
 }
@@ -43,11 +43,12 @@ bool settings_query_tick(struct settings_query *self, struct host *host) {
     }
 
     const struct node_set can_reply = now_us < self->deadline_us ? query_running(host) : SET_EMPTY;
-    give_up(self, host, set_minus(self->pending, can_reply), "there is no answer");
+    abandon_query(self, host, set_minus(self->pending, can_reply), "there is no answer");
     return set_is_empty(self->pending);
 }
 
-void settings_query_restart(struct settings_query *self, const struct host *host, uint8_t node) {
+void settings_query_handle_node_start(struct settings_query *self, const struct host *host,
+                                      uint8_t node) {
     if (self->has_begun && action_is_listed(system_setup(&host->header)->actions, VERB_UPGRADE))
         self->stale = set_with(self->stale, node);
 }
@@ -58,32 +59,32 @@ void settings_query_refresh(struct settings_query *self, struct host *host) {
     self->stale = set_minus(self->stale, with_role);
 }
 
-static void emit(struct network *ring, uint8_t node, enum system_event_kind kind,
+static void emit(struct network *network, uint8_t node, enum system_event_kind kind,
                  enum setting_source source, const char *value) {
     /* Mark a truncated value, so that it does not look complete. */
     struct text text = text_local(EVENT_TEXT_BYTES - sizeof "...");
-    text_addf(&text, "%s", value);
+    text_appendf(&text, "%s", value);
 
     struct event event;
-    system_event_make(&event, ring->now_us, kind, node);
+    system_event_init(&event, network->now_us, kind, node);
     system_event(&event)->setting_source = (uint8_t)source;
     text_format(event.custom_text, sizeof event.custom_text, "%s%s", text.data,
                 text.truncated ? "..." : "");
-    network_emit(ring, &event);
+    network_emit(network, &event);
 }
 
 /* Handles "version TEXT" or "SOURCE NAME=VALUE".  After a node's first reply, only its version and
  * failover time are used, since an upgrade can change them. */
-static void handle_output(const struct settings_query *self, struct network *ring, uint8_t node,
+static void handle_output(const struct settings_query *self, struct network *network, uint8_t node,
                           const char *line) {
     if (text_starts_with(line, "version "))
-        emit(ring, node, SYSTEM_EVENT_VERSION, SOURCE_REPORTED, line + strlen("version "));
+        emit(network, node, SYSTEM_EVENT_VERSION, SOURCE_REPORTED, line + strlen("version "));
 
-    for (enum setting_source source = 0; source < SETTING_SOURCES; source++) {
+    for (enum setting_source source = 0; source < SETTING_SOURCE_COUNT; source++) {
         const char *prefix = text_temp("%s ", setting_source_names[source]);
         if (text_starts_with(line, prefix) && strchr(line, '=') != NULL &&
             (source == SOURCE_DERIVED || set_has(self->pending, node)))
-            emit(ring, node, SYSTEM_EVENT_SETTING, source, line + strlen(prefix));
+            emit(network, node, SYSTEM_EVENT_SETTING, source, line + strlen(prefix));
     }
 }
 
@@ -96,7 +97,7 @@ bool settings_query_handle_line(struct settings_query *self, struct host *host, 
     if (text_starts_with(reply, " line "))
         handle_output(self, &host->sim.network, node, reply + strlen(" line "));
     else if (text_starts_with(reply, " failed "))
-        give_up(self, host, set_of(node), reply + strlen(" failed "));
+        abandon_query(self, host, set_of(node), reply + strlen(" failed "));
     else
         self->pending = set_without(self->pending, node);
     return true;

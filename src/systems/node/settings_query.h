@@ -20,7 +20,8 @@ struct settings_query {
  * fails or hangs only causes a warning. */
 bool settings_query_tick(struct settings_query *self, struct host *host);
 /* Call when a node starts.  In a run with upgrades, its version is queried again. */
-void settings_query_restart(struct settings_query *self, const struct host *host, uint8_t node);
+void settings_query_handle_node_start(struct settings_query *self, const struct host *host,
+                                      uint8_t node);
 /* Queries the restarted nodes that have a role again. */
 void settings_query_refresh(struct settings_query *self, struct host *host);
 /* Handles a line from a member.  Returns false if it is not a reply to this query. */

@@ -34,7 +34,7 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
         .service = service,
         .application.host = host,
         .deadline_us = header_startup_timeout_us(header),
-        .is_switchover_pending = system_setup(header)->moves_first_leader,
+        .is_switchover_pending = system_setup(header)->switches_over_first,
     };
 
     /* The store's leader has time to stabilize while the service's instances start. */
@@ -50,7 +50,7 @@ bool startup_handle_line(struct startup *self, uint8_t id, const char *line) {
 
 void startup_track_leader(struct startup *self) {
     const struct node_set leaders = query_leaders(self->host);
-    if (header_has_many_primaries(&self->host->header)) {
+    if (header_is_multi_primary(&self->host->header)) {
         /* Primaries that join the first one do not reset its timer. */
         const uint8_t first = self->first_leader.node;
         first_leader_observe(&self->first_leader,
@@ -72,7 +72,7 @@ static bool has_store(const struct startup *self) {
     return programs_are_service(&self->host->header.programs);
 }
 
-static bool has_roles_by_work(const struct startup *self) {
+static bool infers_roles_from_work(const struct startup *self) {
     return system_setup(&self->host->header)->has_roles_by_work;
 }
 
@@ -83,7 +83,7 @@ bool startup_is_in_progress(const struct startup *self) {
 /* Returns true if the cluster has a stable leader and every running member has a role. */
 static bool has_formed(const struct startup *self) {
     /* If several nodes keep working concurrently, leave that to the checkers. */
-    if (has_roles_by_work(self) && service_election_is_overdue(self->service))
+    if (infers_roles_from_work(self) && service_election_is_overdue(self->service))
         return true;
 
     return set_is_empty(query_without_role(self->host)) &&
@@ -104,15 +104,16 @@ static uint8_t first_failing(const struct startup *self,
 
 static bool is_state_command_broken(const struct startup *self) {
     return !actions_has_pending_setup(self->actions) &&
-           first_failing(self, state_failure_is_crash) != NODE_NONE;
+           first_failing(self, state_failure_is_permanent) != NODE_NONE;
 }
 
 /* Appends the first reason why the cluster has not started.  Returns the member whose log may
  * explain it, or NODE_NONE. */
-static uint8_t describe_system(const struct startup *self, bool has_begun, struct text *out) {
+static uint8_t describe_system(const struct startup *self, bool is_clock_running,
+                               struct text *out) {
     const struct first_leader *first = &self->first_leader;
     if (actions_has_pending_setup(self->actions))
-        return actions_describe_start(self->actions, out);
+        return actions_describe_pending_setup(self->actions, out);
 
     const bool has_starting_nodes = query_describe_nodes(
         "", query_with_role(self->host, ROLE_NAME_STARTING), "still `starting`", out);
@@ -120,46 +121,48 @@ static uint8_t describe_system(const struct startup *self, bool has_begun, struc
                          query_with_role(self->host, ROLE_NAME_UNKNOWN), "not answering `state`",
                          out);
 
-    const uint8_t failing = first_failing(
-        self, is_state_command_broken(self) ? state_failure_is_crash : state_failure_is_repeated);
+    const uint8_t failing =
+        first_failing(self, is_state_command_broken(self) ? state_failure_is_permanent
+                                                          : state_failure_is_repeated);
     if (failing != NODE_NONE)
-        text_addf(out, "; %s's `state` %s", node_name(failing),
-                  self->state_failure[failing].description);
+        text_appendf(out, "; %s's `state` %s", node_name(failing),
+                     self->state_failure[failing].description);
     if (is_state_command_broken(self))
         return NODE_NONE;
     if (!set_is_empty(query_without_role(self->host)))
         return set_first(query_without_role(self->host));
 
     if (self->is_switchover_pending && self->switchover_deadline_us != 0) {
-        text_add(out, "the switchover that moves its first leader has not ended");
+        text_append(out, "the switchover that moves its first leader has not ended");
         return NODE_NONE;
     }
 
     if (!set_is_empty(self->settings.pending)) {
-        text_addf(out, "the settings of %s are missing", short_names(self->settings.pending).data);
+        text_appendf(out, "the settings of %s are missing",
+                     short_names(self->settings.pending).data);
         return set_first(self->settings.pending);
     }
 
     if (has_formed(self) && workload_has_started(self->workload) &&
         self->application.stage != APPLICATION_NOT_REQUESTED) {
-        application_describe_start(&self->application, out);
+        application_describe_startup_delay(&self->application, out);
         return NODE_NONE;
     }
 
     if (has_formed(self))
-        return workload_describe_start(self->workload, out);
+        return workload_describe_startup_delay(self->workload, out);
 
     if (first_leader_is_flapping(first)) {
-        text_addf(out, "its leader keeps changing (%d times so far; one must last %s)",
-                  first->flap_count, short_seconds(first->required_us).data);
+        text_appendf(out, "its leader keeps changing (%d times so far; one must last %s)",
+                     first->flap_count, short_seconds(first->required_us).data);
     } else if (!query_describe_leader_problem(self->host, out)) {
-        text_addf(out, "%s leads, and must last %s", node_name(first->node),
-                  short_seconds(first->required_us).data);
-    } else if (has_begun && set_is_empty(query_leaders(self->host))) {
+        text_appendf(out, "%s leads, and must last %s", node_name(first->node),
+                     short_seconds(first->required_us).data);
+    } else if (is_clock_running && set_is_empty(query_leaders(self->host))) {
         for (uint8_t id = 0; id < self->host->header.elect.nodes; id++)
-            text_addf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
-                      self->host->node[id].reported.role);
-        text_add_char(out, ')');
+            text_appendf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
+                         self->host->node[id].reported.role);
+        text_append_char(out, ')');
     }
 
     return set_first(header_system_nodes(&self->host->header));
@@ -173,24 +176,24 @@ static void describe_with_log(const struct startup *self, struct text *out) {
 
 static bool awaits_system(const struct startup *self) {
     if (has_store(self))
-        return !self->service->instance[0].should_run;
+        return !self->service->instance_states[0].should_run;
 
-    return self->service == NULL ||
-           (self->service->is_blocked_by_system && (!has_roles_by_work(self) || has_formed(self)));
+    return self->service == NULL || (self->service->is_blocked_by_system &&
+                                     (!infers_roles_from_work(self) || has_formed(self)));
 }
 
-void startup_describe(const struct startup *self, bool has_begun, struct text *out) {
+void startup_describe_delay(const struct startup *self, bool is_clock_running, struct text *out) {
     if (!awaits_system(self)) {
-        service_describe_start(self->service, out);
+        service_describe_startup_delay(self->service, out);
         return;
     }
 
-    text_add(out, has_store(self) ? "in the store, " : "");
-    (void)describe_system(self, has_begun, out);
+    text_append(out, has_store(self) ? "in the store, " : "");
+    (void)describe_system(self, is_clock_running, out);
 }
 
-bool startup_is_broken(const struct startup *self) {
-    const bool client_fails = has_formed(self) && workload_fails_to_start(self->workload);
+bool startup_has_broken_command(const struct startup *self) {
+    const bool client_fails = has_formed(self) && workload_has_startup_error(self->workload);
     return !self->is_ready && awaits_system(self) &&
            (client_fails || is_state_command_broken(self));
 }
@@ -200,23 +203,23 @@ bool startup_is_broken(const struct startup *self) {
 /* Moves leadership away from the first member, if the header requests that.  Returns true until it
  * has succeeded or failed.  The clients start only afterwards, so that no write is affected. */
 static bool awaits_switchover(struct startup *self) {
-    const struct network *ring = &self->host->sim.network;
-    const struct kinds *kinds = &self->host->header.programs.kinds;
+    const struct network *network = &self->host->sim.network;
+    const struct declared_kinds *kinds = &self->host->header.programs.kinds;
     const uint8_t first =
         set_first(set_minus(set_all(self->host->header.elect.nodes), kinds_non_members(kinds)));
-    const int64_t failover_us = ring->config.timers.vote_timeout_us;
+    const int64_t failover_us = network->config.timers.vote_timeout_us;
     if (!self->is_switchover_pending)
         return false;
 
     /* The time for a switchover counts from the end of its command. */
-    const bool is_requesting = self->actions->node[first].running[0] != '\0';
+    const bool is_requesting = self->actions->node[first].running_action[0] != '\0';
     if (is_requesting && self->switchover_attempts > 0)
-        self->switchover_deadline_us = ring->now_us + 2 * failover_us;
+        self->switchover_deadline_us = network->now_us + 2 * failover_us;
     if (is_requesting || !has_formed(self))
         return true;
 
     const bool still_leads = self->first_leader.node == first;
-    if (still_leads && ring->now_us < self->switchover_deadline_us)
+    if (still_leads && network->now_us < self->switchover_deadline_us)
         return true;
 
     if (still_leads && self->switchover_attempts < SWITCHOVER_ATTEMPTS_MAX) {
@@ -224,13 +227,13 @@ static bool awaits_switchover(struct startup *self) {
         actions_handle_command(self->actions, first, &resign);
         first_leader_init(&self->first_leader, failover_us);
         self->switchover_attempts++;
-        self->switchover_deadline_us = ring->now_us + 2 * failover_us;
+        self->switchover_deadline_us = network->now_us + 2 * failover_us;
         self->deadline_us = time_plus(self->deadline_us, self->switchover_deadline_us);
         return true;
     }
 
     if (still_leads)
-        network_note(
+        network_emit_note(
             &self->host->sim.network, NOTE_WARNING,
             text_temp("%s was to hand over before the fault, but still leads", node_name(first)));
     self->is_switchover_pending = false;
@@ -251,14 +254,14 @@ static bool system_has_started(struct startup *self) {
 
 /* The last startup step, once the cluster is serving. */
 static enum err await_application(struct startup *self, struct err_info *info) {
-    struct network *ring = &self->host->sim.network;
-    self->is_ready = application_await(&self->application, self->first_leader.node);
+    struct network *network = &self->host->sim.network;
+    self->is_ready = application_poll_start(&self->application, self->first_leader.node);
     if (self->is_ready)
-        network_emit_node(ring, EVENT_READY, NODE_NONE);
+        network_emit_node(network, EVENT_READY, NODE_NONE);
     if (self->is_ready || self->deadline_us == TIME_NEVER)
         return ERR_NONE;
 
-    self->deadline_us = ring->now_us + header_startup_timeout_us(&self->host->header);
+    self->deadline_us = network->now_us + header_startup_timeout_us(&self->host->header);
     return application_check_start(&self->application, info);
 }
 
@@ -272,23 +275,23 @@ static bool is_contended(const struct startup *self) {
 /* Emits READY once the cluster has formed and writes succeed.  If that has not happened by the
  * deadline, reports an error once.  An application has its own deadline. */
 static enum err check_ready(struct startup *self, struct err_info *info) {
-    struct network *ring = &self->host->sim.network;
+    struct network *network = &self->host->sim.network;
     struct text text = text_init(info->text, sizeof info->text);
     startup_track_leader(self);
     if (!awaits_switchover(self) && system_has_started(self))
         return await_application(self, info);
-    if (ring->now_us < self->deadline_us)
+    if (network->now_us < self->deadline_us)
         return ERR_NONE;
 
-    text_addf(&text,
-              "the cluster has not started within %s: ", short_seconds(self->deadline_us).data);
+    text_appendf(&text,
+                 "the cluster has not started within %s: ", short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
 
     if (!is_contended(self))
         return is_state_command_broken(self) ? ERR_USAGE : ERR_START_FAILED;
 
-    host_set_missed_timeout(self->host, ring->now_us);
-    host_error(self->host, NODE_NONE, text.data);
+    host_set_missed_timeout(self->host, network->now_us);
+    host_report_error(self->host, NODE_NONE, text.data);
     self->deadline_us = TIME_NEVER;
     return ERR_NONE;
 }
@@ -319,8 +322,8 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_addf(&text, "the store has not started within %s (--set wait-timeout): ",
-              short_seconds(self->deadline_us).data);
+    text_appendf(&text, "the store has not started within %s (--set wait-timeout): ",
+                 short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
     return ERR_USAGE;
 }

@@ -56,12 +56,12 @@ void startup_cancel_deadline(struct startup *self);
 /* Returns true if the cluster has not started yet and no fault has been injected. */
 bool startup_is_in_progress(const struct startup *self);
 
-/* Appends the first reason why the cluster has not started.  `has_begun` means that cluster time is
- * running, so the nodes have roles. */
-void startup_describe(const struct startup *self, bool has_begun, struct text *out);
+/* Appends the first reason why the cluster has not started.  `is_clock_running` means that cluster
+ * time is running, so the nodes have roles. */
+void startup_describe_delay(const struct startup *self, bool is_clock_running, struct text *out);
 
 /* Returns true if a broken client or `state` command prevents the start. */
-bool startup_is_broken(const struct startup *self);
+bool startup_has_broken_command(const struct startup *self);
 
 /* Call ten times a second, also after the start.  Emits EVENT_READY, or an error event if the nodes
  * are still competing for leadership at the deadline.  The run must end after ERR_START_FAILED (the

@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 #include "core/trace/event.h"
 
-enum { REPEATED_FAILURES = 2, CRASH_FAILURES = 8 };
+enum { REPEATED_FAILURES = 2, PERMANENT_FAILURES = 8 };
 
 bool state_failure_handle_line(struct state_failure *self, const char *line) {
     static const char prefix[] = "state-fails ";
@@ -17,7 +17,7 @@ bool state_failure_handle_line(struct state_failure *self, const char *line) {
     if (!text_starts_with(line, prefix))
         return false;
 
-    self->count += self->count < CRASH_FAILURES;
+    self->count += self->count < PERMANENT_FAILURES;
     text_copy(self->description, sizeof self->description, line + strlen(prefix));
     return true;
 }
@@ -39,9 +39,9 @@ static bool is_connection_error(const char *error) {
     return false;
 }
 
-bool state_failure_is_crash(const struct state_failure *self) {
+bool state_failure_is_permanent(const struct state_failure *self) {
     const char *error = strchr(self->description, ':');
-    if (self->count < CRASH_FAILURES || error == NULL)
+    if (self->count < PERMANENT_FAILURES || error == NULL)
         return false;
 
     /* Statuses 126 and 127 mean that the shell cannot run the command, whatever words its name

@@ -19,4 +19,4 @@ bool state_failure_handle_line(struct state_failure *self, const char *line);
 bool state_failure_is_repeated(const struct state_failure *self);
 /* Returns true if the command has been failing for seconds with an error that does not suggest that
  * the server is still starting. */
-bool state_failure_is_crash(const struct state_failure *self);
+bool state_failure_is_permanent(const struct state_failure *self);

@@ -29,7 +29,7 @@ static struct node_set strip_voters(struct host *host, uint8_t id, char *line) {
     *word = '\0';
     for (char *name = strtok_r(word + strlen(key), ", \r", &rest); name != NULL;
          name = strtok_r(NULL, ", \r", &rest)) {
-        const uint8_t node = query_node_named(host, name);
+        const uint8_t node = query_find_node(host, name);
         if (node == NODE_NONE) {
             host_report_protocol_error(host, id, PROTOCOL_ERROR_FIELD,
                                        "'s state names the voter `%.40s`, which is not a node; "
@@ -62,7 +62,7 @@ static bool parse_exit(const char *line, struct state_line *out) {
 
 void state_line_emit_exit(struct host *host, uint8_t id, uint8_t status, const char *error) {
     struct event event;
-    system_event_make(&event, host->sim.network.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
+    system_event_init(&event, host->sim.network.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
     system_event(&event)->exit_status = status;
     text_copy(event.custom_text, sizeof event.custom_text, error);
     secrets_redact(event.custom_text);
@@ -86,7 +86,7 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
     out->is_leader = strcasecmp(out->role, "leader") == 0 || strcasecmp(out->role, "master") == 0 ||
                      strcasecmp(out->role, "primary") == 0;
     out->has_leader = word_count == 3;
-    out->leader = query_node_named(host, leader);
+    out->leader = query_find_node(host, leader);
 
     /* The term is optional.  Our terms use the numbers from TERM_NAMED (2^31) on to pack a
      * number with a node's name, so a plain number that large is left out. */
@@ -96,8 +96,8 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
     return true;
 }
 
-bool state_line_report(struct host *host, uint8_t id, const struct state_line *line,
-                       bool reports_leaders) {
+bool state_line_emit_changes(struct host *host, uint8_t id, const struct state_line *line,
+                             bool reports_leaders) {
     struct host_node *node = &host->node[id];
     const bool was_leader = reported_is_leader(&node->reported);
     const bool was_starting = text_equal(node->reported.role, ROLE_NAME_STARTING);
@@ -115,10 +115,11 @@ bool state_line_report(struct host *host, uint8_t id, const struct state_line *l
 
     /* Once any member has printed a LEADER, a line without one means "follows nobody", as does the
      * line of a member that is not responding.  Otherwise the leader is simply not reported.
-     * host_handle_state() derives `names_no_leader` in ROLE events from node->names_leader, but
-     * never clears that flag.  Assign it here, because it must be cleared when "starting" ends. */
-    node->names_leader = reports_leaders || !is_responding;
-    if (node->names_leader)
+     * host_handle_state() derives `names_no_leader` in ROLE events from node->has_reported_leader,
+     * but never clears that flag.  Assign it here, because it must be cleared when "starting" ends.
+     */
+    node->has_reported_leader = reports_leaders || !is_responding;
+    if (node->has_reported_leader)
         state.fields |= STATE_HAS_LEADER;
 
     /* A member that is not responding keeps its last view of the voters. */

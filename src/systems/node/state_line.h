@@ -35,8 +35,8 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
 
 /* Emits events for the changes in `line`.  `reports_leaders` means that some member has printed a
  * LEADER before.  Returns true if the member has entered or left the leader or starting role. */
-bool state_line_report(struct host *host, uint8_t id, const struct state_line *line,
-                       bool reports_leaders);
+bool state_line_emit_changes(struct host *host, uint8_t id, const struct state_line *line,
+                             bool reports_leaders);
 
 /* Emits a SYSTEM_EVENT_SERVER_EXIT.  `error` is a log line with the known secrets redacted, or
  * "". */

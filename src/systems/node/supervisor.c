@@ -49,8 +49,8 @@ struct child {
 struct supervisor {
     struct supervisor_commands commands;
     struct process requests; /* only `out`, our stdin, and its buffer */
-    int signals;             /* a signalfd for SIGTERM and SIGCHLD */
-    struct child service, action, settings;
+    int signal_fd;           /* a signalfd for SIGTERM and SIGCHLD */
+    struct child start_child, action, settings;
     FILE *settings_output;                 /* in memory; NULL unless that verb runs */
     struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
     enum component_status status[COMPONENT_COUNT];
@@ -60,12 +60,12 @@ struct supervisor {
         int64_t until_ns;
     } stop[COMPONENT_COUNT];
     bool is_stopping;
-    bool outlives_service; /* a component has been killed, which may end the start command */
+    bool outlives_start_command; /* a component has been killed, which may end the start command */
 
     long action_id;
-    bool is_setup_step; /* the action is a one-time setup step, not a fault */
-    int output;         /* the action's stdout and stderr; -1: none */
-    char line[2048];    /* the start of the last non-blank line of `output` */
+    bool is_setup_step;   /* the action is a one-time setup step, not a fault */
+    int action_output_fd; /* the action's stdout and stderr; -1: none */
+    char last_line[2048]; /* the start of the last non-blank line of `output` */
     bool line_has_ended;
 };
 
@@ -125,7 +125,7 @@ static bool record_exit(struct child *child, pid_t pid, int status) {
 static void report_component(struct supervisor *self, enum component component,
                              enum component_status status, const char *keyword, int number) {
     self->status[component] = status;
-    if (component == COMPONENT_SERVER && status == COMPONENT_RUNS)
+    if (component == COMPONENT_SERVER && status == COMPONENT_IS_RUNNING)
         (void)unlink(SERVER_STOPPED_PATH);
     reply(text_temp("%s %d %d", keyword, (int)component, number));
 }
@@ -135,7 +135,7 @@ static void report_component(struct supervisor *self, enum component component,
 static void reap(struct supervisor *self) {
     int status;
     for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-        (void)record_exit(&self->service, pid, status);
+        (void)record_exit(&self->start_child, pid, status);
         (void)record_exit(&self->action, pid, status);
         (void)record_exit(&self->settings, pid, status);
 
@@ -155,22 +155,22 @@ static void reap(struct supervisor *self) {
 
 static void begin_action(struct supervisor *self, const char *request) {
     char verb[LINE_BYTES] = "", target[LINE_BYTES] = "";
-    int ends[2];
-    if (pipe2(ends, O_CLOEXEC) != 0)
+    int pipe_fds[2];
+    if (pipe2(pipe_fds, O_CLOEXEC) != 0)
         sandbox_io_fail("cannot make a pipe: ", strerror(errno));
 
     self->action_id = strtol(request, NULL, 10);
     (void)sscanf(request, "%*s %99s %99s", verb, target);
     self->is_setup_step = action_is_listed(VERBS_ONCE, verb);
-    self->action = spawn(self->commands.verb, verb, target, -1, ends[1]);
-    self->output = ends[0];
-    self->line[0] = '\0';
-    close(ends[1]);
-    (void)fcntl(self->output, F_SETFL, O_NONBLOCK);
+    self->action = spawn(self->commands.verb_command, verb, target, -1, pipe_fds[1]);
+    self->action_output_fd = pipe_fds[0];
+    self->last_line[0] = '\0';
+    close(pipe_fds[1]);
+    (void)fcntl(self->action_output_fd, F_SETFL, O_NONBLOCK);
 }
 
 static void track_last_line(struct supervisor *self, const char *bytes, size_t count) {
-    size_t length = strlen(self->line);
+    size_t length = strlen(self->last_line);
     for (size_t i = 0; i < count; i++) {
         const bool is_blank = (unsigned char)bytes[i] <= ' ';
         self->line_has_ended |= bytes[i] == '\n' || bytes[i] == '\r';
@@ -180,19 +180,20 @@ static void track_last_line(struct supervisor *self, const char *bytes, size_t c
         if (self->line_has_ended)
             length = 0;
         self->line_has_ended = false;
-        if (length + 1 < sizeof self->line)
-            self->line[length++] = (char)(is_blank ? ' ' : bytes[i]);
+        if (length + 1 < sizeof self->last_line)
+            self->last_line[length++] = (char)(is_blank ? ' ' : bytes[i]);
     }
 
-    self->line[length] = '\0';
+    self->last_line[length] = '\0';
 }
 
 /* Copies what the action has printed to the log, at most what a pipe holds. */
 static void log_action_output(struct supervisor *self) {
     char bytes[64 * 1024];
-    const ssize_t count = self->output >= 0 ? read(self->output, bytes, sizeof bytes) : -1;
+    const ssize_t count =
+        self->action_output_fd >= 0 ? read(self->action_output_fd, bytes, sizeof bytes) : -1;
     if (count == 0)
-        sys_close(&self->output);
+        sys_close(&self->action_output_fd);
     if (count <= 0)
         return;
 
@@ -204,14 +205,14 @@ static void log_action_output(struct supervisor *self) {
  * the remaining output to the log. */
 static void release_action(struct supervisor *self) {
     log_action_output(self);
-    if (self->line[0] != '\0' && !self->line_has_ended)
+    if (self->last_line[0] != '\0' && !self->line_has_ended)
         (void)!write(STDERR_FILENO, "\n", 1);
-    if (self->output >= 0) {
-        (void)fcntl(self->output, F_SETFL, 0);
-        (void)spawn("exec cat", NULL, NULL, self->output, STDERR_FILENO);
+    if (self->action_output_fd >= 0) {
+        (void)fcntl(self->action_output_fd, F_SETFL, 0);
+        (void)spawn("exec cat", NULL, NULL, self->action_output_fd, STDERR_FILENO);
     }
 
-    sys_close(&self->output);
+    sys_close(&self->action_output_fd);
     self->action = (struct child){ 0 };
 }
 
@@ -221,11 +222,11 @@ static void poll_action(struct supervisor *self) {
         return;
 
     if (self->action.status == 0 && !self->is_setup_step)
-        sandbox_io_report_impact(IMPACT_ACTIONS_DONE, 1);
+        sandbox_io_report_impact(IMPACT_ADAPTER_ACTIONS_RUN, 1);
 
     struct text message = text_local(LINE_BYTES);
-    text_addf(&message, "ended %ld %d ", self->action_id, self->action.status);
-    redact_add(&message, self->line, strlen(self->line));
+    text_appendf(&message, "ended %ld %d ", self->action_id, self->action.status);
+    redact_append(&message, self->last_line, strlen(self->last_line));
     reply(message.data);
     release_action(self);
 }
@@ -238,7 +239,7 @@ static void begin_settings(struct supervisor *self) {
         sandbox_io_fail("cannot make a file in memory: ", strerror(errno));
 
     self->settings =
-        spawn(self->commands.verb, "settings", NULL, -1, fileno(self->settings_output));
+        spawn(self->commands.verb_command, "settings", NULL, -1, fileno(self->settings_output));
 }
 
 static void poll_settings(struct supervisor *self) {
@@ -272,7 +273,7 @@ static void kill_component(struct supervisor *self, enum component component) {
     if (count > 0) {
         sandbox_io_report_impact(IMPACT_PROCESSES_KILLED, (uint64_t)count);
         self->stop[component].count = 0;
-        self->outlives_service = true;
+        self->outlives_start_command = true;
         self->revived[component].is_running = false; /* its exit is expected */
     }
     report_component(self, component, count > 0 ? COMPONENT_IS_DOWN : self->status[component],
@@ -290,8 +291,8 @@ static void stop_component(struct supervisor *self, enum component component, in
         return;
     }
 
-    self->status[component] = COMPONENT_RUNS;
-    self->outlives_service = true;
+    self->status[component] = COMPONENT_IS_RUNNING;
+    self->outlives_start_command = true;
     self->revived[component].is_running = false; /* its exit is expected */
     self->stop[component] =
         (struct graceful_stop){ count, sys_real_ns() + STOP_TIMEOUT_S * NS_PER_S };
@@ -326,21 +327,21 @@ static void resume_component(struct supervisor *self, enum component component) 
         return;
 
     components_resume(self->commands.components, component);
-    report_component(self, component, COMPONENT_RUNS, "resumed", 0);
+    report_component(self, component, COMPONENT_IS_RUNNING, "resumed", 0);
 }
 
 /* Runs a component's verb, unless the system has already restarted the component. */
 static void revive_component(struct supervisor *self, enum component component) {
     (void)unlink(SERVER_STOPPED_PATH);
     if (self->status[component] != COMPONENT_IS_DOWN || self->revived[component].is_running ||
-        components_exist(self->commands.components, component, self->action.group))
+        components_have_processes(self->commands.components, component, self->action.group))
         return;
 
     self->revived[component] =
-        spawn(self->commands.verb, component_name(component), NULL, -1, STDERR_FILENO);
+        spawn(self->commands.verb_command, component_name(component), NULL, -1, STDERR_FILENO);
     /* The verb itself is the manager, whereas a server is back only once its process is seen. */
     if (component == COMPONENT_MANAGER)
-        report_component(self, component, COMPONENT_RUNS, "back", 0);
+        report_component(self, component, COMPONENT_IS_RUNNING, "back", 0);
 }
 
 /* Reports changes that the system itself made to a component that is down or paused. */
@@ -354,8 +355,8 @@ static void watch_components(struct supervisor *self) {
         if (self->stop[i].count > 0) {
             poll_graceful_stop(self, i);
         } else if (self->status[i] == COMPONENT_IS_DOWN &&
-                   components_exist(components, i, self->action.group)) {
-            report_component(self, i, COMPONENT_RUNS, "back", 0);
+                   components_have_processes(components, i, self->action.group)) {
+            report_component(self, i, COMPONENT_IS_RUNNING, "back", 0);
         } else if (self->status[i] == COMPONENT_IS_PAUSED &&
                    !components_are_paused(components, i)) {
             components_resume(components, i);
@@ -369,7 +370,7 @@ static void watch_components(struct supervisor *self) {
 
 static void on_request(struct supervisor *self, const char *line) {
     if (text_equal(line, "start")) {
-        self->service = spawn(self->commands.start, NULL, NULL, -1, STDERR_FILENO);
+        self->start_child = spawn(self->commands.start_command, NULL, NULL, -1, STDERR_FILENO);
         reply("started");
     } else if (text_starts_with(line, "call ")) {
         begin_action(self, line + strlen("call "));
@@ -379,15 +380,16 @@ static void on_request(struct supervisor *self, const char *line) {
         (void)signal_child(&self->action, SIGKILL);
         release_action(self);
     } else if (text_starts_with(line, "kill ")) {
-        kill_component(self, supervisor_component(line));
+        kill_component(self, supervisor_parse_component(line));
     } else if (text_starts_with(line, "stop ")) {
-        stop_component(self, supervisor_component(line), (int)strtol(strrchr(line, ' '), NULL, 10));
+        stop_component(self, supervisor_parse_component(line),
+                       (int)strtol(strrchr(line, ' '), NULL, 10));
     } else if (text_starts_with(line, "pause ")) {
-        pause_component(self, supervisor_component(line));
+        pause_component(self, supervisor_parse_component(line));
     } else if (text_starts_with(line, "resume ")) {
-        resume_component(self, supervisor_component(line));
+        resume_component(self, supervisor_parse_component(line));
     } else if (text_starts_with(line, "revive ")) {
-        revive_component(self, supervisor_component(line));
+        revive_component(self, supervisor_parse_component(line));
     }
 }
 
@@ -399,22 +401,22 @@ static void handle_requests(struct supervisor *self) {
 
 /* Signals the groups of the start command and of revived components.  Returns false if nothing is
  * left of them. */
-static bool signal_service(const struct supervisor *self, int signal_number) {
+static bool signal_server_groups(const struct supervisor *self, int signal_number) {
     bool any_remaining = false;
     for (enum component i = 0; i < COMPONENT_COUNT; i++)
         any_remaining |= signal_child(&self->revived[i], signal_number);
-    return signal_child(&self->service, signal_number) || any_remaining;
+    return signal_child(&self->start_child, signal_number) || any_remaining;
 }
 
 /* A paused process cannot handle SIGTERM, so it also gets SIGCONT, as with systemd. */
 static void handle_signals(struct supervisor *self) {
     struct signalfd_siginfo signal;
-    while (read(self->signals, &signal, sizeof signal) == (ssize_t)sizeof signal) {
+    while (read(self->signal_fd, &signal, sizeof signal) == (ssize_t)sizeof signal) {
         if (signal.ssi_signo != SIGTERM)
             continue;
 
         self->is_stopping = true;
-        (void)signal_service(self, SIGTERM);
+        (void)signal_server_groups(self, SIGTERM);
         for (enum component i = 0; i < COMPONENT_COUNT; i++)
             resume_component(self, i);
     }
@@ -423,8 +425,9 @@ static void handle_signals(struct supervisor *self) {
 /* A graceful stop is complete when all process groups of the service are gone. */
 static bool should_exit(const struct supervisor *self) {
     if (self->is_stopping)
-        return !signal_service(self, 0);
-    return self->service.group != 0 && !self->service.is_running && !self->outlives_service;
+        return !signal_server_groups(self, 0);
+    return self->start_child.group != 0 && !self->start_child.is_running &&
+           !self->outlives_start_command;
 }
 
 /* Returns the poll timeout, or -1 to wait for input only. */
@@ -434,7 +437,7 @@ static int sleep_ms(const struct supervisor *self) {
         return STOPPING_POLL_MS;
 
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
-        if (self->status[i] != COMPONENT_RUNS || self->stop[i].count > 0)
+        if (self->status[i] != COMPONENT_IS_RUNNING || self->stop[i].count > 0)
             return WATCH_MS;
     }
     return -1;
@@ -442,15 +445,15 @@ static int sleep_ms(const struct supervisor *self) {
 
 void supervisor_main(struct supervisor_commands commands) {
     struct supervisor self = { .commands = commands,
-                               .requests = { .in = -1, .out = STDIN_FILENO },
-                               .output = -1 };
+                               .requests = { .stdin_fd = -1, .stdout_fd = STDIN_FILENO },
+                               .action_output_fd = -1 };
     sigset_t watched;
     (void)sigemptyset(&watched);
     (void)sigaddset(&watched, SIGTERM);
     (void)sigaddset(&watched, SIGCHLD);
     (void)sigprocmask(SIG_BLOCK, &watched, NULL);
-    self.signals = signalfd(-1, &watched, SFD_NONBLOCK | SFD_CLOEXEC);
-    if (self.signals < 0)
+    self.signal_fd = signalfd(-1, &watched, SFD_NONBLOCK | SFD_CLOEXEC);
+    if (self.signal_fd < 0)
         sandbox_io_fail("cannot watch for signals: ", strerror(errno));
 
     (void)prctl(PR_SET_NAME, "ringleader-verb");
@@ -458,9 +461,9 @@ void supervisor_main(struct supervisor_commands commands) {
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
 
     while (!should_exit(&self)) {
-        struct pollfd fds[] = { { self.is_stopping ? -1 : self.requests.out, POLLIN, 0 },
-                                { self.signals, POLLIN, 0 },
-                                { self.output, POLLIN, 0 } };
+        struct pollfd fds[] = { { self.is_stopping ? -1 : self.requests.stdout_fd, POLLIN, 0 },
+                                { self.signal_fd, POLLIN, 0 },
+                                { self.action_output_fd, POLLIN, 0 } };
         (void)poll(fds, COUNT_OF(fds), sleep_ms(&self));
 
         handle_requests(&self);
@@ -471,6 +474,6 @@ void supervisor_main(struct supervisor_commands commands) {
         watch_components(&self);
     }
 
-    _exit(self.service.status);
+    _exit(self.start_child.status);
 }
 #endif

@@ -36,13 +36,13 @@ struct components;
 
 /* All members are borrowed. */
 struct supervisor_commands {
-    const char *start;             /* the shell command of the service */
-    const char *verb;              /* from SUPERVISOR_VERB_VARIABLE */
+    const char *start_command;     /* the shell command of the service */
+    const char *verb_command;      /* from SUPERVISOR_VERB_VARIABLE */
     struct components *components; /* components.h */
 };
 
 /* Returns the PART of a request or reply, which is its second word. */
-static inline enum component supervisor_component(const char *line) {
+static inline enum component supervisor_parse_component(const char *line) {
     const char *blank = strchr(line, ' ');
     return blank != NULL && blank[1] == '0' + COMPONENT_SERVER ? COMPONENT_SERVER
                                                                : COMPONENT_MANAGER;

@@ -40,14 +40,14 @@ enum err app_processes_open(struct app_processes *self,
         self->count++;
 
     for (int i = 0; i < self->count; i++) {
-        struct instance_output *output = &self->child[i].output;
+        struct instance_output *output = &self->children[i].output;
         enum err err = instance_output_open(output, patterns, info);
         if (err == ERR_NONE && self->count > 1 && log_dir != NULL)
             err = open_log(log_dir, i, &output->log_fd, info);
         if (err != ERR_NONE)
             return err;
 
-        self->child[i].command = commands[i];
+        self->children[i].command = commands[i];
         output->ends_are_work = true;
         text_format(output->prefix, sizeof output->prefix, "process %d ", i);
     }
@@ -60,7 +60,8 @@ unsigned app_processes_fill_pollfds(const struct app_processes *self,
     unsigned count = 0;
     for (int i = 0; i < self->count; i++) {
         for (int stream = 0; stream < INSTANCE_STREAMS; stream++)
-            fds[count++] = (struct pollfd){ self->child[i].output.stream[stream].out, POLLIN, 0 };
+            fds[count++] =
+                (struct pollfd){ self->children[i].output.streams[stream].stdout_fd, POLLIN, 0 };
     }
 
     return count;
@@ -73,8 +74,7 @@ static void start(struct app_child *child, int64_t now_us) {
         sandbox_io_fail("cannot start a process: ", strerror(errno));
     if (child->pid == 0) {
         (void)setsid();
-        sandbox_io_exec_shell(child->command, NULL, -1, output->service_fd[0],
-                              output->service_fd[1]);
+        sandbox_io_exec_shell(child->command, NULL, -1, output->slave_fds[0], output->slave_fds[1]);
     }
 
     sandbox_io_report(output->prefix, text_temp("started %" PRId64, now_us));
@@ -83,8 +83,8 @@ static void start(struct app_child *child, int64_t now_us) {
 bool app_processes_poll(struct app_processes *self, int64_t now_us) {
     const bool is_clock_due = now_us - self->clock_us >= INSTANCE_CLOCK_INTERVAL_US;
     bool has_more = false;
-    for (struct app_child *child = self->child; child < self->child + self->count; child++) {
-        if (child->pid == 0 && now_us >= child->start_us)
+    for (struct app_child *child = self->children; child < self->children + self->count; child++) {
+        if (child->pid == 0 && now_us >= child->start_due_us)
             start(child, now_us);
 
         child->output.written_us = now_us;
@@ -104,15 +104,15 @@ bool app_processes_poll(struct app_processes *self, int64_t now_us) {
 }
 
 void app_processes_handle_exit(struct app_processes *self, pid_t pid, int status, int64_t now_us) {
-    for (struct app_child *child = self->child; child < self->child + self->count; child++) {
+    for (struct app_child *child = self->children; child < self->children + self->count; child++) {
         if (child->pid != pid)
             continue;
 
         (void)kill(-pid, SIGKILL);
         child->output.written_us = now_us;
-        instance_output_exit(&child->output, status, now_us, false);
+        instance_output_handle_exit(&child->output, status, now_us, false);
         child->pid = 0;
-        child->start_us = now_us + MEMBER_RESTART_US;
+        child->start_due_us = now_us + MEMBER_RESTART_DELAY_US;
     }
 }
 #endif

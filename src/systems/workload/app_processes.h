@@ -26,11 +26,11 @@ enum { APP_STREAMS_MAX = APP_PROCESSES_MAX * INSTANCE_STREAMS };
 struct app_processes {
     int count;
     struct app_child {
-        const char *command; /* shell command; borrowed */
-        pid_t pid;           /* also its process group; 0: not running */
-        int64_t start_us;    /* when to start it, if it is not running */
+        const char *command;  /* shell command; borrowed */
+        pid_t pid;            /* also its process group; 0: not running */
+        int64_t start_due_us; /* when to start it, if it is not running */
         struct instance_output output;
-    } child[APP_PROCESSES_MAX];
+    } children[APP_PROCESSES_MAX];
     int64_t clock_us;
     int64_t matched_us; /* time of the last pattern match in any process */
 };

@@ -39,7 +39,8 @@ static const struct system_setup *setup_of(const struct application *self) {
 }
 
 static int64_t parse_time_us(const struct application *self, const char **at) {
-    return instance_output_cluster_us(instance_output_parse_number(at), network_of(self)->now_us);
+    return instance_output_to_cluster_us(instance_output_parse_number(at),
+                                         network_of(self)->now_us);
 }
 
 /* ---- events ---- */
@@ -47,7 +48,7 @@ static int64_t parse_time_us(const struct application *self, const char **at) {
 static struct event event_of(const struct application *self, enum system_event_kind kind,
                              uint8_t source, int64_t happened_us) {
     struct event event;
-    system_event_make(&event, network_of(self)->now_us, kind, NODE_NONE);
+    system_event_init(&event, network_of(self)->now_us, kind, NODE_NONE);
     system_event(&event)->app_source = source;
     system_event(&event)->printed_us = happened_us;
     return event;
@@ -56,14 +57,14 @@ static struct event event_of(const struct application *self, enum system_event_k
 /* The cluster state computes the same baseline from the same events. */
 static void emit(struct application *self, struct event *event, bool is_ready) {
     if (!is_ready)
-        app_baseline_event(&self->baseline, event);
+        app_baseline_handle_event(&self->baseline, event);
     network_emit(network_of(self), event);
 }
 
 static void flush(struct application *self, enum system_event_kind kind, bool is_ready) {
     for (uint8_t i = 0; i < APP_SOURCES; i++) {
         struct pending_count *pending =
-            kind == SYSTEM_EVENT_APP_SERVED ? &self->source[i].served : &self->source[i].failed;
+            kind == SYSTEM_EVENT_APP_SERVED ? &self->sources[i].served : &self->sources[i].failed;
         if (pending->count == 0)
             continue;
 
@@ -81,11 +82,11 @@ static void emit_status(struct application *self, int64_t clock_us) {
 
     /* The application's own output is more informative than a failed request. */
     for (uint8_t i = 0; i < APP_SOURCES; i++) {
-        const char *line = repeats_find(&self->source[i].errors, clock_us);
+        const char *line = repeats_find_recurring(&self->sources[i].errors, clock_us);
         if (line[0] != '\0' && !stderr_tail_is_error_line(status->error) &&
             (status->error[0] == '\0' || i != APP_REQUESTS)) {
             text_copy(status->error, sizeof status->error, line);
-            fields->is_of_request = i == APP_REQUESTS;
+            fields->is_from_request = i == APP_REQUESTS;
         }
     }
 
@@ -127,10 +128,10 @@ static void on_served(struct application *self, uint8_t source, int64_t count, i
                       bool is_ready) {
     /* Lines printed during a successful start recur after each restart, and are not errors. */
     for (uint8_t i = 0; i < APP_SOURCES && !is_ready; i++)
-        repeats_clear(&self->source[i].errors,
+        repeats_clear(&self->sources[i].errors,
                       i != APP_REQUESTS &&
-                          (self->baseline.source[i].count > 0 || self->source[i].exits == 0));
-    add_pending(&self->source[source].served, count, served_us);
+                          (self->baseline.source[i].count > 0 || self->sources[i].exits == 0));
+    add_pending(&self->sources[source].served, count, served_us);
 }
 
 static void on_work(struct application *self, uint8_t source, const char *at, bool is_ready) {
@@ -148,18 +149,18 @@ static void on_work(struct application *self, uint8_t source, const char *at, bo
         return;
 
     struct text job = text_init(work_line(&event)->job, WORK_JOB_BYTES);
-    text_add_n(&job, at, strcspn(at, "\t"));
+    text_append_n(&job, at, strcspn(at, "\t"));
     fields->work_kind = (uint8_t)kind;
     job_history_annotate_app(self->jobs, &event);
 
     /* A worker's line may arrive before the producer's. */
-    self->has_paired |=
+    self->has_complete_job |=
         kind == WORK_BEGINS ? fields->job_status >= JOB_FINISHED : fields->job_number > 0;
     emit(self, &event, is_ready);
 }
 
 static void on_other_line(struct application *self, uint8_t index, const char *line) {
-    struct application_source *source = &self->source[index];
+    struct application_source *source = &self->sources[index];
     const int64_t now_us = network_of(self)->now_us;
     if (repeats_add(&source->errors, line, now_us) || index == APP_REQUESTS)
         add_pending(&source->failed, 1, now_us);
@@ -167,7 +168,7 @@ static void on_other_line(struct application *self, uint8_t index, const char *l
 }
 
 static void on_exit_line(struct application *self, uint8_t index, const char *at) {
-    struct application_source *source = &self->source[index];
+    struct application_source *source = &self->sources[index];
     const uint8_t status = (uint8_t)instance_output_parse_number(&at);
     struct event event = event_of(self, SYSTEM_EVENT_APP_EXIT, index, parse_time_us(self, &at));
     system_event(&event)->exit_status = status;
@@ -184,7 +185,7 @@ static void on_blocked(struct application *self, const char *at) {
     self->blocked_since_us = parse_time_us(self, &at);
     self->blocked_on = text_equal(at, "127.0.0.1")
                            ? self->entry_node
-                           : query_node_named(self->host, text_temp("%s", at));
+                           : query_find_node(self->host, text_temp("%s", at));
 }
 
 static const char *after_word(const char *line) {
@@ -205,7 +206,7 @@ static void on_process_line(struct application *self, const char *line, bool is_
     else if (text_starts_with(line, "exit "))
         on_exit_line(self, (uint8_t)index, rest);
     else if (text_starts_with(line, "started "))
-        self->source[index].started_us = network_of(self)->now_us;
+        self->sources[index].started_us = network_of(self)->now_us;
 }
 
 void application_handle_line(struct application *self, const char *line, bool is_ready) {
@@ -226,7 +227,7 @@ void application_handle_line(struct application *self, const char *line, bool is
     else if (text_starts_with(line, "intermediary "))
         text_copy(self->intermediary, sizeof self->intermediary, rest);
     else if (text_starts_with(line, "warning "))
-        network_note(network_of(self), NOTE_WARNING, text_temp("your application %s", rest));
+        network_emit_note(network_of(self), NOTE_WARNING, text_temp("your application %s", rest));
 }
 
 /* ---- startup ---- */
@@ -242,11 +243,11 @@ static uint8_t find_unstarted(const struct application *self) {
     uint8_t found = APP_SOURCES;
 
     for (uint8_t i = 0; i < count && !(count == 1 && has_worked(self, APP_REQUESTS)); i++) {
-        const struct application_source *process = &self->source[i];
+        const struct application_source *process = &self->sources[i];
         const bool stays_up = process->started_us > 0 &&
                               network_of(self)->now_us - process->started_us >= PROCESS_START_US;
         if (!has_worked(self, i) && !stays_up &&
-            (found == APP_SOURCES || process->exits > self->source[found].exits))
+            (found == APP_SOURCES || process->exits > self->sources[found].exits))
             found = i;
     }
 
@@ -258,22 +259,22 @@ static uint8_t find_unstarted(const struct application *self) {
 static void describe_unmatched(const struct application *self, struct text *out) {
     const struct system_setup *setup = setup_of(self);
     const char *const patterns[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
-    if (setup->request[0] != '\0' && !has_worked(self, APP_REQUESTS)) {
-        text_add(out, "no --request to your application has succeeded");
+    if (setup->request_command[0] != '\0' && !has_worked(self, APP_REQUESTS)) {
+        text_append(out, "no --request to your application has succeeded");
         return;
     }
 
     for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
         if (patterns[kind][0] != '\0' && !self->has_matched[kind]) {
-            text_addf(out, "no line of your application has matched %s `%.50s`",
-                      patterns_option(kind), patterns[kind]);
+            text_appendf(out, "no line of your application has matched %s `%.50s`",
+                         patterns_option_name(kind), patterns[kind]);
             return;
         }
     }
 
-    if (setup->begins[0] != '\0' && !self->has_paired)
-        text_addf(out, "no job that began, such as `%s`, has ended under the same name",
-                  job_history_oldest_open(self->jobs));
+    if (setup->begins[0] != '\0' && !self->has_complete_job)
+        text_appendf(out, "no job that began, such as `%s`, has ended under the same name",
+                     job_history_oldest_open(self->jobs));
 }
 
 static bool has_started(const struct application *self) {
@@ -287,14 +288,14 @@ static bool is_too_sparse(const struct application *self) {
     const struct app_baseline *baseline = &self->baseline;
     const int64_t now_us = network_of(self)->now_us;
     const int64_t limit_us =
-        time_max(time_max(self->host->header.programs.wait_timeout_us, APP_LIMIT_US),
-                 (APP_WINDOWS + 1) * baseline->idle_us);
+        time_max(time_max(self->host->header.programs.wait_timeout_us, APP_DEFAULT_LIMIT_US),
+                 (APP_WINDOWS + 1) * baseline->idle_timeout_us);
 
     return now_us - self->requested_us > time_plus(limit_us, PROCESS_START_US) ||
            (APP_WINDOWS - 1) * app_baseline_window_us(baseline) > limit_us;
 }
 
-bool application_await(struct application *self, uint8_t leader) {
+bool application_poll_start(struct application *self, uint8_t leader) {
     const struct node_set proxies = self->host->header.programs.kinds.declared[KIND_PROXY];
     const struct app_baseline *baseline = &self->baseline;
     const int64_t now_us = network_of(self)->now_us;
@@ -306,7 +307,7 @@ bool application_await(struct application *self, uint8_t leader) {
         self->entry_node = set_is_empty(proxies) ? leader : set_first(proxies);
         self->blocked_on = NODE_NONE;
         self->requested_us = now_us;
-        self->baseline.idle_us = setup_of(self)->idle_us;
+        self->baseline.idle_timeout_us = setup_of(self)->idle_timeout_us;
     }
 
     const bool is_served = now_us - baseline->all.last_us <= app_baseline_max_gap_us(baseline);
@@ -314,7 +315,7 @@ bool application_await(struct application *self, uint8_t leader) {
            ((is_served && app_baseline_is_complete(baseline)) || is_too_sparse(self));
 }
 
-void application_describe_start(const struct application *self, struct text *out) {
+void application_describe_startup_delay(const struct application *self, struct text *out) {
     const size_t length = out->length;
     const uint8_t process = find_unstarted(self);
     describe_unmatched(self, out);
@@ -322,28 +323,28 @@ void application_describe_start(const struct application *self, struct text *out
         return;
 
     if (process != APP_SOURCES)
-        text_addf(out, "%s has not started",
-                  app_source_name(setup_of(self)->app_count, process).data);
+        text_appendf(out, "%s has not started",
+                     app_source_name(setup_of(self)->app_count, process).data);
     else
-        text_add(out, "the baseline of your application is being measured");
+        text_append(out, "the baseline of your application is being measured");
 }
 
 /* Appends the last output of each process that may be at fault. */
 static void describe_output(const struct application *self, struct text *out) {
     const uint8_t count = setup_of(self)->app_count, unstarted = find_unstarted(self);
     for (uint8_t i = 0; i < count; i++) {
-        const char *line = self->source[i].last_line;
+        const char *line = self->sources[i].last_line;
         if (unstarted != APP_SOURCES && i != unstarted)
             continue;
 
         if (line[0] != '\0')
-            text_addf(out, "\nThe last line of %s: %s", app_source_name(count, i).data, line);
+            text_appendf(out, "\nThe last line of %s: %s", app_source_name(count, i).data, line);
         else if (count == 1 && !has_worked(self, i))
-            text_add(out, "; it has printed nothing");
+            text_append(out, "; it has printed nothing");
     }
 
-    if (self->source[APP_REQUESTS].last_line[0] != '\0')
-        text_addf(out, "\nThe last request: %s", self->source[APP_REQUESTS].last_line);
+    if (self->sources[APP_REQUESTS].last_line[0] != '\0')
+        text_appendf(out, "\nThe last request: %s", self->sources[APP_REQUESTS].last_line);
 }
 
 enum err application_check_start(const struct application *self, struct err_info *info) {
@@ -353,23 +354,23 @@ enum err application_check_start(const struct application *self, struct err_info
     const int64_t waited_us = network_of(self)->now_us - self->requested_us;
 
     /* A process may legitimately keep exiting until another one is up. */
-    const bool keeps_exiting = process != APP_SOURCES && self->source[process].exits >= EXITS_MAX &&
-                               self->source[process].started_us == 0 &&
-                               (count == 1 || waited_us >= PROCESS_START_US);
+    const bool keeps_exiting =
+        process != APP_SOURCES && self->sources[process].exits >= EXITS_MAX &&
+        self->sources[process].started_us == 0 && (count == 1 || waited_us >= PROCESS_START_US);
     if (!keeps_exiting && (waited_us < limit_us || has_started(self)))
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_add(&text, "the cluster serves, but ");
+    text_append(&text, "the cluster serves, but ");
     if (keeps_exiting && count > 1)
-        text_addf(&text, "%s has not started", app_source_name(count, process).data);
+        text_appendf(&text, "%s has not started", app_source_name(count, process).data);
     else
-        application_describe_start(self, &text);
+        application_describe_startup_delay(self, &text);
 
     if (keeps_exiting)
-        text_addf(&text, ", and it has exited %u times", (unsigned)self->source[process].exits);
+        text_appendf(&text, ", and it has exited %u times", (unsigned)self->sources[process].exits);
     else
-        text_addf(&text, " within %s (--set wait-timeout)", short_seconds(limit_us).data);
+        text_appendf(&text, " within %s (--set wait-timeout)", short_seconds(limit_us).data);
     describe_output(self, &text);
     return ERR_USAGE;
 }

@@ -51,9 +51,9 @@ struct application {
     /* The last two: time of the last flush and status event. */
     int64_t requested_us, flushed_us, status_us;
     struct app_baseline baseline;
-    struct application_source source[APP_SOURCES];
+    struct application_source sources[APP_SOURCES];
     bool has_matched[WORK_ENDS + 1]; /* by enum work_kind */
-    bool has_paired;                 /* some job has logged both its begin and its end */
+    bool has_complete_job;           /* some job has logged both its begin and its end */
 
     uint8_t blocked_on; /* the node that a connection is blocked on, or NODE_NONE */
     int64_t blocked_since_us;
@@ -63,13 +63,13 @@ struct application {
 /* Call while the cluster is serving under `leader` but is not ready yet.  The first call requests
  * the application's start.  Returns true once faults may begin, or immediately if there is no
  * application. */
-bool application_await(struct application *self, uint8_t leader);
+bool application_poll_start(struct application *self, uint8_t leader);
 /* Handles a line from the sandbox, emitting at most 2 * APP_SOURCES + 1 events.  `is_ready` means
  * that the cluster has started. */
 void application_handle_line(struct application *self, const char *line, bool is_ready);
 
 /* Appends what the application's startup is waiting for. */
-void application_describe_start(const struct application *self, struct text *out);
+void application_describe_startup_delay(const struct application *self, struct text *out);
 /* Returns ERR_USAGE, quoting the application's last output, if waiting any longer for its start is
  * pointless. */
 enum err application_check_start(const struct application *self, struct err_info *info);

@@ -23,10 +23,10 @@ _Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US, "or writes would seem 
 /* ---- events ----------------------------------------------------------------------------- */
 
 /* Returns the event for a batch of this node or client, and empties the batch. */
-static struct event flush_batch(const struct clients *self, struct batch *batch,
+static struct event flush_batch(const struct clients *self, struct write_batch *batch,
                                 enum system_event_kind kind, uint8_t node) {
     struct event event;
-    system_event_make(&event, self->now_us, kind, node_of_client(node));
+    system_event_init(&event, self->now_us, kind, node_of_client(node));
     system_event(&event)->write_count = batch->count;
     event.span_from_us = batch->from_us;
     event.span_until_us = batch->until_us;
@@ -38,7 +38,7 @@ static struct event flush_batch(const struct clients *self, struct batch *batch,
  * empty. */
 static bool emit(struct clients *self, enum system_event_kind kind, uint8_t node, bool by_leader) {
     /* The first index is 0 for acknowledged writes, and 1 for lost ones. */
-    struct batch *batch = &self->batch[kind == SYSTEM_EVENT_LOST][node][by_leader];
+    struct write_batch *batch = &self->node_batches[kind == SYSTEM_EVENT_LOST][node][by_leader];
     if (batch->count == 0)
         return false;
 
@@ -50,7 +50,7 @@ static bool emit(struct clients *self, enum system_event_kind kind, uint8_t node
 
 /* Like emit(), for a client's batch.  The event is SERVED for both kinds. */
 static bool emit_served(struct clients *self, enum system_event_kind kind, uint8_t client) {
-    struct batch *batch = &self->served[kind == SYSTEM_EVENT_LOST][client];
+    struct write_batch *batch = &self->client_batches[kind == SYSTEM_EVENT_LOST][client];
     if (batch->count == 0)
         return false;
 
@@ -70,11 +70,11 @@ static void emit_all(struct clients *self, enum system_event_kind kind) {
 }
 
 /* Writes that are less than WRITES_GAP_US (half a second) apart belong together. */
-static bool follows_gap(const struct batch *batch, const struct write_record *write) {
+static bool follows_gap(const struct write_batch *batch, const struct write_record *write) {
     return llabs(write->acknowledged_us - batch->until_us) > WRITES_GAP_US;
 }
 
-static void extend(struct batch *batch, const struct write_record *write) {
+static void extend(struct write_batch *batch, const struct write_record *write) {
     const int64_t t_us = write->acknowledged_us;
     if (batch->count == 0 || t_us < batch->from_us)
         batch->from_us = t_us;
@@ -89,9 +89,10 @@ static void extend(struct batch *batch, const struct write_record *write) {
  * write, emits the batch first.  Returns the number of events emitted. */
 static int add_to_batches(struct clients *self, enum system_event_kind kind,
                           const struct write_record *write) {
-    struct batch *node_batch =
-        &self->batch[kind == SYSTEM_EVENT_LOST][write->node][write->by_leader];
-    struct batch *client_batch = &self->served[kind == SYSTEM_EVENT_LOST][write->client];
+    struct write_batch *node_batch =
+        &self->node_batches[kind == SYSTEM_EVENT_LOST][write->node][write->by_leader];
+    struct write_batch *client_batch =
+        &self->client_batches[kind == SYSTEM_EVENT_LOST][write->client];
     int events = 0;
     if (follows_gap(node_batch, write))
         events += emit(self, kind, write->node, write->by_leader);
@@ -113,7 +114,7 @@ void clients_free(struct clients *self) {
 size_t clients_next_write(struct clients *self, uint8_t client) {
     struct client *writer = &self->client[client];
     if (writer->pending_number != 0 || self->now_us < writer->next_write_us ||
-        !set_is_empty(self->separated))
+        !set_is_empty(self->separated_leaders))
         return 0;
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 1024;
@@ -130,21 +131,22 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     self->writes[self->count] = (struct write_record){
         .invoked_us = self->now_us, .acknowledged_us = TIME_NEVER, .client = client, .node = client
     };
-    writer->next_write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
+    writer->next_write_us = (self->now_us / WRITE_INTERVAL_US + 1) * WRITE_INTERVAL_US;
     writer->pending_number = ++self->count;
     return writer->pending_number;
 }
 
 int64_t clients_next_tick_us(int64_t now_us, bool has_started) {
-    const int64_t shift_us = has_started ? WRITE_EVERY_US / 2 : 0;
-    return now_us + WRITE_EVERY_US - (now_us + shift_us) % WRITE_EVERY_US;
+    const int64_t shift_us = has_started ? WRITE_INTERVAL_US / 2 : 0;
+    return now_us + WRITE_INTERVAL_US - (now_us + shift_us) % WRITE_INTERVAL_US;
 }
 
 void clients_complete_write(struct clients *self, uint8_t client, bool acknowledged,
                             uint8_t leader) {
     const size_t number = self->client[client].pending_number;
     self->client[client].pending_number = 0;
-    /* The number is 0 if clients_forget() or clients_read_separately() has dropped the write. */
+    /* The number is 0 if clients_handle_node_down() or clients_read_separately() has dropped the
+     * write. */
     if (number == 0 || !acknowledged)
         return;
 
@@ -154,20 +156,21 @@ void clients_complete_write(struct clients *self, uint8_t client, bool acknowled
     write->by_leader = leader != NODE_NONE;
     if (write->by_leader)
         write->node = leader;
-    if (write->invoked_us > self->newest_us)
-        self->newest_us = write->invoked_us;
+    if (write->invoked_us > self->newest_invoked_us)
+        self->newest_invoked_us = write->invoked_us;
 
-    const bool is_recovery = follows_gap(&self->batch[0][write->node][write->by_leader], write) ||
-                             follows_gap(&self->served[0][client], write);
+    const bool is_recovery =
+        follows_gap(&self->node_batches[0][write->node][write->by_leader], write) ||
+        follows_gap(&self->client_batches[0][client], write);
     (void)add_to_batches(self, SYSTEM_EVENT_ACKNOWLEDGED, write);
     if (is_recovery)
         emit_all(self, SYSTEM_EVENT_ACKNOWLEDGED); /* report recovery immediately */
 }
 
-void clients_forget(struct clients *self, uint8_t client) {
+void clients_handle_node_down(struct clients *self, uint8_t client) {
     self->client[client] =
         (struct client){ .last_acknowledged = self->client[client].last_acknowledged };
-    lookups_forget(&self->lookups, client);
+    lookups_handle_node_down(&self->lookups, client);
     clients_request_read(self);
 }
 
@@ -179,7 +182,8 @@ static size_t recent_number(const struct clients *self, uint8_t client) {
     const size_t number = self->client[client].last_acknowledged;
     if (number == 0 || self->writes[number - 1].is_lost)
         return 0;
-    return self->writes[number - 1].invoked_us + WRITES_GAP_US >= self->newest_us ? number : 0;
+    return self->writes[number - 1].invoked_us + WRITES_GAP_US >= self->newest_invoked_us ? number
+                                                                                          : 0;
 }
 
 size_t clients_next_lookup(struct clients *self, uint8_t client) {
@@ -188,7 +192,8 @@ size_t clients_next_lookup(struct clients *self, uint8_t client) {
      * side. */
     uint8_t *writer = &self->lookups.reader[client].writer;
     size_t number = 0;
-    if (!lookups_is_due(&self->lookups, client, self->now_us) || !set_is_empty(self->separated))
+    if (!lookups_is_due(&self->lookups, client, self->now_us) ||
+        !set_is_empty(self->separated_leaders))
         return 0;
 
     for (int i = 0; i < CLIENTS_MAX && number == 0; i++) {
@@ -230,7 +235,7 @@ void clients_request_read(struct clients *self) {
     request_read_after(self, READ_DELAY_US);
 }
 
-void clients_request_prompt_read(struct clients *self) {
+void clients_request_read_without_fault(struct clients *self) {
     request_read_after(self, REPLICATION_US);
 }
 
@@ -239,10 +244,10 @@ void clients_read_separately(struct clients *self, struct node_set leaders) {
      * flight. */
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         self->client[client].pending_number = 0;
-        lookups_forget(&self->lookups, client);
+        lookups_handle_node_down(&self->lookups, client);
     }
 
-    self->separated = leaders;
+    self->separated_leaders = leaders;
     clients_request_read(self);
 }
 
@@ -256,19 +261,19 @@ struct node_set clients_next_reads(struct clients *self, struct node_set availab
      * has been acknowledged. */
     struct read_round *read_round = &self->read_round;
     struct node_set next = SET_EMPTY;
-    if (set_is_empty(read_round->readers) && !set_is_empty(self->separated)) {
+    if (set_is_empty(read_round->readers) && !set_is_empty(self->separated_leaders)) {
         if (self->read_requested_us == 0 || self->now_us < self->read_due_us)
             return next;
-        *read_round =
-            (struct read_round){ self->separated, self->separated, .begun_us = self->now_us,
-                                 .until_us = self->now_us - REPLICATION_US };
+        *read_round = (struct read_round){ self->separated_leaders, self->separated_leaders,
+                                           .begun_us = self->now_us,
+                                           .until_us = self->now_us - REPLICATION_US };
     } else if (set_is_empty(read_round->readers)) {
-        if (self->read_requested_us == 0 || self->newest_us < self->read_due_us)
+        if (self->read_requested_us == 0 || self->newest_invoked_us < self->read_due_us)
             return next;
         *read_round = (struct read_round){ .readers = available,
-                                           .leader = leader,
+                                           .leaders = leader,
                                            .begun_us = self->now_us,
-                                           .until_us = self->newest_us - REPLICATION_US };
+                                           .until_us = self->newest_invoked_us - REPLICATION_US };
     }
 
     if (self->stores_nothing)
@@ -336,10 +341,10 @@ void clients_complete_read(struct clients *self, uint8_t client, bool complete) 
 
     read_round->complete = set_with(read_round->complete, client);
     /* A leader does not lag, even if no client writes to it any more. */
-    if (set_has(self->separated, client))
+    if (set_has(self->separated_leaders, client))
         read_round->fresh = set_with(read_round->fresh, client);
 
-    if (self->has_many_leaders && lags_behind_some(self, client))
+    if (self->is_multi_primary && lags_behind_some(self, client))
         return;
 
     /* Numbers are in invocation order, so those after until_us are at the end. */
@@ -355,11 +360,11 @@ void clients_complete_read(struct clients *self, uint8_t client, bool complete) 
  * complete.  If none is fresh, all complete reads count. */
 static struct node_set valid_readers(const struct clients *self) {
     const struct read_round *read_round = &self->read_round;
-    if (!has_timed_out(self) || !set_is_empty(self->separated))
+    if (!has_timed_out(self) || !set_is_empty(self->separated_leaders))
         return set_equal(read_round->fresh, read_round->readers) ? read_round->fresh : SET_EMPTY;
 
     const struct node_set trusted =
-        set_is_empty(read_round->fresh) ? read_round->readers : read_round->leader;
+        set_is_empty(read_round->fresh) ? read_round->readers : read_round->leaders;
     /* Wait for a read in flight that would count. */
     if (!set_is_empty(set_intersect(read_round->in_flight, trusted)))
         return SET_EMPTY;
@@ -421,12 +426,12 @@ static uint8_t most_complete(const struct clients *self, struct node_set leaders
 
 static void report_missing_writes(struct clients *self) {
     for (uint8_t node = 0; node < NODES_MAX && !self->stores_nothing; node++) {
-        if (!set_has(set_intersect(self->separated, self->read_round.fresh), node))
+        if (!set_has(set_intersect(self->separated_leaders, self->read_round.fresh), node))
             continue;
 
         const struct missing_writes missing = missing_writes(self, node);
         struct event event;
-        system_event_make(&event, self->now_us, SYSTEM_EVENT_MISSING_WRITES, node);
+        system_event_init(&event, self->now_us, SYSTEM_EVENT_MISSING_WRITES, node);
         system_event(&event)->write_count = (uint32_t)missing.count;
         event.span_from_us = missing.from_us;
         event.span_until_us = missing.until_us;
@@ -437,7 +442,7 @@ static void report_missing_writes(struct clients *self) {
 /* Reports the writes, acknowledged or not, that one of `readers` has newly found more than once. */
 static void report_duplicates(struct clients *self, struct node_set readers) {
     struct event event;
-    system_event_make(&event, self->now_us, SYSTEM_EVENT_REPEATED, NODE_NONE);
+    system_event_init(&event, self->now_us, SYSTEM_EVENT_REPEATED, NODE_NONE);
     for (size_t i = 0; i < self->count; i++) {
         struct write_record *write = &self->writes[i];
         if (write->is_duplicated || set_is_empty(set_intersect(write->duplicated_in, readers)))
@@ -451,9 +456,9 @@ static void report_duplicates(struct clients *self, struct node_set readers) {
         self->sink->put(self->sink, &event);
 }
 
-struct node_set clients_report(struct clients *self) {
+struct node_set clients_emit_events(struct clients *self) {
     /* Only a read round can determine whether a lookup that missed a write was stale. */
-    if (self->read_requested_us == 0 && set_is_empty(self->separated) &&
+    if (self->read_requested_us == 0 && set_is_empty(self->separated_leaders) &&
         lookups_has_pending_miss(&self->lookups))
         clients_request_read(self);
 
@@ -467,7 +472,7 @@ struct node_set clients_report(struct clients *self) {
         self->reported_us = self->now_us;
     }
 
-    const bool is_separated = !set_is_empty(self->separated);
+    const bool is_separated = !set_is_empty(self->separated_leaders);
     const struct node_set failed =
         set_minus(read_round->readers, is_separated ? read_round->fresh : readers);
     if (set_is_empty(readers)) {
@@ -495,12 +500,12 @@ struct node_set clients_report(struct clients *self) {
     if (!self->stores_nothing &&
         !report_lost(self, is_separated ? set_of(most_complete(self, readers)) : readers))
         return SET_EMPTY;
-    if (!lookups_report(&self->lookups, outcome_of, self, self->sink, self->now_us))
+    if (!lookups_emit_stale_reads(&self->lookups, outcome_of, self, self->sink, self->now_us))
         return SET_EMPTY;
 
     report_missing_writes(self);
     report_duplicates(self, readers);
-    system_event_make(&event, self->now_us, SYSTEM_EVENT_READ, NODE_NONE);
+    system_event_init(&event, self->now_us, SYSTEM_EVENT_READ, NODE_NONE);
     fields->readers = self->stores_nothing ? SET_EMPTY : readers;
     fields->checked_until_us = read_round->until_us;
     fields->read_count = self->lookups.completed_count;

@@ -40,7 +40,7 @@ struct write_record {
 };
 
 /* Writes of one node or one client that are reported in one event. */
-struct batch {
+struct write_batch {
     uint32_t count;
     int64_t from_us, until_us;
     int64_t invoked_us; /* of the last write */
@@ -63,20 +63,20 @@ struct clients {
     size_t count, capacity;
     bool out_of_memory;
     bool stores_nothing;   /* set by the owner: rounds finish without reads and find no loss */
-    bool has_many_leaders; /* set by the owner: a fresh read needs a later write from each leader */
-    int64_t newest_us;     /* invocation time of the newest acknowledged write; 0: none */
+    bool is_multi_primary; /* set by the owner: a fresh read needs a later write from each leader */
+    int64_t newest_invoked_us; /* invocation time of the newest acknowledged write; 0: none */
     struct client client[CLIENTS_MAX];
-    struct batch batch[2][CLIENTS_MAX][2]; /* [is lost][node][by_leader] */
-    struct batch served[2][CLIENTS_MAX];   /* [is lost][client] */
+    struct write_batch node_batches[2][CLIENTS_MAX][2]; /* [is lost][node][by_leader] */
+    struct write_batch client_batches[2][CLIENTS_MAX];  /* [is lost][client] */
     struct lookups lookups;
     int64_t reported_us; /* when acknowledgements were last emitted */
     /* Writes up to this time must be read back; 0: no read is requested. */
     int64_t read_requested_us;
-    int64_t read_due_us;       /* earliest start of the requested read */
-    struct node_set separated; /* the leaders that are read separately, if any */
+    int64_t read_due_us;               /* earliest start of the requested read */
+    struct node_set separated_leaders; /* the leaders that are read separately, if any */
     struct read_round {
         struct node_set readers; /* empty if no round is in progress */
-        struct node_set leader, in_flight, complete, fresh;
+        struct node_set leaders, in_flight, complete, fresh;
         int64_t begun_us, until_us; /* the round checks writes acknowledged up to until_us */
         size_t checked_count;       /* numbers checked so far, after all reads have finished */
     } read_round;
@@ -102,14 +102,14 @@ void clients_complete_lookup(struct clients *self, uint8_t client, enum lookup_r
                              uint8_t server);
 
 /* Drops the pending operations of a client whose node has gone down, and requests a new read. */
-void clients_forget(struct clients *self, uint8_t client);
+void clients_handle_node_down(struct clients *self, uint8_t client);
 
 /* Discards the current read round and requests a new one.  A round that is already reporting its
  * losses continues. */
 void clients_request_read(struct clients *self);
 /* Like clients_request_read(), but waits only for replication.  Use it when no fault has
  * occurred. */
-void clients_request_prompt_read(struct clients *self);
+void clients_request_read_without_fault(struct clients *self);
 
 /* From now on, reads only `leaders`, each separately and once.  Stops all writes and lookups. */
 void clients_read_separately(struct clients *self, struct node_set leaders);
@@ -133,7 +133,7 @@ void clients_complete_read(struct clients *self, uint8_t client, bool complete);
 enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 2 };
 /* Emits the due events, at most CLIENTS_EVENTS_MAX.  Call ten times a second.  Returns the clients
  * whose reads it has just given up on. */
-struct node_set clients_report(struct clients *self);
+struct node_set clients_emit_events(struct clients *self);
 
 /* Returns the time of the next client tick.  A scenario counts from the tick at which the cluster
  * started, so later ticks are shifted by half a period.  Otherwise a fault at a round time would

@@ -20,7 +20,7 @@
 static struct event result_event(const struct comparison *self, uint8_t node,
                                  enum comparison_result result, const char *reason) {
     struct event event;
-    system_event_make(&event, self->clients->now_us, SYSTEM_EVENT_COMPARED, node);
+    system_event_init(&event, self->clients->now_us, SYSTEM_EVENT_COMPARED, node);
     system_event(&event)->comparison_result = (uint8_t)result;
     text_copy(event.custom_text, sizeof event.custom_text, reason);
     return event;
@@ -33,17 +33,17 @@ void comparison_request(struct comparison *self) {
     self->requested_us = self->clients->now_us;
     self->matched = SET_EMPTY;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        self->member[node].since_us = self->requested_us;
-        self->member[node].retry_us = 0;
+        self->nodes[node].since_us = self->requested_us;
+        self->nodes[node].retry_us = 0;
     }
 }
 
-void comparison_end_if_complete(struct comparison *self, struct node_set members) {
-    self->is_active &= !set_is_empty(set_minus(members, self->matched));
+void comparison_end_if_complete(struct comparison *self, struct node_set nodes) {
+    self->is_active &= !set_is_empty(set_minus(nodes, self->matched));
 }
 
-void comparison_on_role_change(struct comparison *self, uint8_t node) {
-    self->member[node].since_us = self->clients->now_us;
+void comparison_handle_role_change(struct comparison *self, uint8_t node) {
+    self->nodes[node].since_us = self->clients->now_us;
     if (!self->is_active || !set_has(self->matched, node))
         return;
 
@@ -52,7 +52,7 @@ void comparison_on_role_change(struct comparison *self, uint8_t node) {
     self->clients->sink->put(self->clients->sink, &event);
 }
 
-void comparison_forget(struct comparison *self, uint8_t node) {
+void comparison_handle_node_down(struct comparison *self, uint8_t node) {
     self->reading = set_without(self->reading, node);
     self->finished = set_without(self->finished, node);
 }
@@ -60,13 +60,13 @@ void comparison_forget(struct comparison *self, uint8_t node) {
 /* ---- reads ---- */
 
 /* Returns true if the member's last read began after the request and in its current role. */
-static bool has_current_read(const struct compared_member *member) {
+static bool has_current_read(const struct compared_node *member) {
     return member->read.begun_us > member->since_us;
 }
 
 static void begin_read(struct comparison *self, uint8_t node) {
     struct clients *clients = self->clients;
-    struct compared_member *member = &self->member[node];
+    struct compared_node *member = &self->nodes[node];
     const size_t last_number = has_current_read(member) ? member->read.last_number : clients->count;
 
     member->read = (struct replica_read){ .begun_us = clients->now_us, .last_number = last_number };
@@ -83,7 +83,7 @@ static void fail_read(struct replica_read *read, const char *error) {
 }
 
 void comparison_handle_line(struct comparison *self, uint8_t node, const char *line) {
-    struct replica_read *read = &self->member[node].read;
+    struct replica_read *read = &self->nodes[node].read;
     char word[24] = "", rest[2] = "";
     uint64_t number;
     const int word_count = sscanf(line, "%23s %1s", word, rest);
@@ -96,7 +96,7 @@ void comparison_handle_line(struct comparison *self, uint8_t node, const char *l
         read->result = COMPARISON_NO_DATA;
     } else if (word_count > 1 || !text_parse_uint(word, strlen(word), &number)) {
         struct text shown = text_local(61);
-        redact_add(&shown, line, strlen(line));
+        redact_append(&shown, line, strlen(line));
         fail_read(read,
                   text_temp("expected a number, `in-sync` or `no-data`, but got `%s`", shown.data));
     } else if (number > 0 && number <= self->clients->count) {
@@ -107,7 +107,7 @@ void comparison_handle_line(struct comparison *self, uint8_t node, const char *l
 
 void comparison_end_read(struct comparison *self, uint8_t node, const char *error) {
     if (error != NULL)
-        fail_read(&self->member[node].read, error);
+        fail_read(&self->nodes[node].read, error);
     self->reading = set_without(self->reading, node);
     self->finished = set_with(self->finished, node);
 }
@@ -120,7 +120,7 @@ static bool was_in_flight(const struct replica_read *read, const struct clients 
 }
 
 static struct event compare(const struct comparison *self, uint8_t node, uint8_t leader) {
-    const struct replica_read *read = &self->member[node].read;
+    const struct replica_read *read = &self->nodes[node].read;
     struct event event = result_event(self, node, COMPARISON_EQUAL, "");
     struct system_event *fields = system_event(&event);
 
@@ -148,7 +148,7 @@ static uint8_t reference_for(const struct comparison *self, const struct replica
     uint8_t best = NODE_NONE;
     size_t best_count = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        const struct compared_member *leader = &self->member[node];
+        const struct compared_node *leader = &self->nodes[node];
         if (!set_has(leaders, node) || !has_current_read(leader) ||
             leader->read.begun_us < read->begun_us || leader->read.result != COMPARISON_PENDING)
             continue;
@@ -168,7 +168,7 @@ static uint8_t reference_for(const struct comparison *self, const struct replica
 
 /* Reports the result of a finished read, unless that is out of date. */
 static void report(struct comparison *self, uint8_t node, struct node_set leaders) {
-    struct compared_member *member = &self->member[node];
+    struct compared_node *member = &self->nodes[node];
     const struct replica_read *read = &member->read;
     const int64_t now_us = self->clients->now_us;
     if (read->begun_us <= self->requested_us)
@@ -201,10 +201,10 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
 
 static bool is_due(const struct comparison *self, uint8_t node) {
     const struct clients *clients = self->clients;
-    const int64_t since_us = time_max(self->member[node].since_us, self->leaderless_us);
+    const int64_t since_us = time_max(self->nodes[node].since_us, self->leaderless_us);
     return !set_has(set_union(self->matched, self->reading), node) &&
-           clients->now_us >= self->member[node].retry_us &&
-           (clients->newest_us >= since_us ||
+           clients->now_us >= self->nodes[node].retry_us &&
+           (clients->newest_invoked_us >= since_us ||
             clients->now_us >= since_us + COMPARISON_WRITE_WAIT_US);
 }
 

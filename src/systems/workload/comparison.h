@@ -37,21 +37,21 @@ struct comparison {
     struct node_set matched;  /* since the request */
     struct node_set reading;  /* a read is in flight */
     struct node_set finished; /* a read has ended, and its result is not reported yet */
-    struct compared_member {
+    struct compared_node {
         int64_t since_us; /* time of the request or of the last role change */
         int64_t retry_us;
         struct replica_read read;
-    } member[NODES_MAX];
+    } nodes[NODES_MAX];
 };
 
 /* Starts a comparison of all members, discarding any in progress. */
 void comparison_request(struct comparison *self);
-/* Ends the comparison, and stops tracking role changes, if all `members` have matched. */
-void comparison_end_if_complete(struct comparison *self, struct node_set members);
+/* Ends the comparison, and stops tracking role changes, if all `nodes` have matched. */
+void comparison_end_if_complete(struct comparison *self, struct node_set nodes);
 /* Withdraws a member's match and emits an event for that.  Call before reporting its new role. */
-void comparison_on_role_change(struct comparison *self, uint8_t node);
+void comparison_handle_role_change(struct comparison *self, uint8_t node);
 /* Drops the read of a member that has gone down. */
-void comparison_forget(struct comparison *self, uint8_t node);
+void comparison_handle_node_down(struct comparison *self, uint8_t node);
 
 /* Handles a line printed by the verb `replica`. */
 void comparison_handle_line(struct comparison *self, uint8_t node, const char *line);

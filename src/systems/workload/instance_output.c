@@ -50,8 +50,8 @@ enum err instance_output_open(struct instance_output *self,
                               const char *const sources[PATTERN_KINDS], struct err_info *info) {
     *self = (struct instance_output){ .log_fd = STDERR_FILENO, .reports_unmatched = true };
     for (int i = 0; i < INSTANCE_STREAMS; i++) {
-        self->stream[i].in = -1;
-        if (!open_terminal(&self->stream[i].out, &self->service_fd[i]))
+        self->streams[i].stdin_fd = -1;
+        if (!open_terminal(&self->streams[i].stdout_fd, &self->slave_fds[i]))
             return err_describe(info, ERR_NO_FD,
                                 "cannot open a pseudo-terminal for the service's output: %s",
                                 strerror(errno));
@@ -136,16 +136,16 @@ static void on_match(struct instance_output *self, const struct pattern_match *m
 /* ---- all lines ---- */
 
 /* Appends `line` without color codes and other control sequences.  A tab becomes a blank. */
-static void add_plain(const char *line, size_t length, struct text *out) {
+static void append_plain(const char *line, size_t length, struct text *out) {
     for (size_t i = 0; i < length; i++) {
         if (line[i] == '\033' && i + 1 < length && line[i + 1] == '[') {
             /* The sequence ends with the first byte in the range @ to ~. */
             for (i += 2; i < length && (line[i] < '@' || line[i] > '~'); i++)
                 continue;
         } else if (line[i] == '\t') {
-            text_add_char(out, ' ');
+            text_append_char(out, ' ');
         } else if ((unsigned char)line[i] >= ' ') {
-            text_add_char(out, line[i]);
+            text_append_char(out, line[i]);
         }
     }
 }
@@ -154,7 +154,7 @@ static void add_plain(const char *line, size_t length, struct text *out) {
 static void reset_stderr_tail(struct instance_output *self) {
     if (self->first_matched_us == 0)
         self->first_matched_us = self->written_us;
-    if (self->written_us - self->first_matched_us >= FALSE_START_US)
+    if (self->written_us - self->first_matched_us >= EARLY_FAILURE_US)
         memset(&self->stderr_tail, 0, sizeof self->stderr_tail);
 }
 
@@ -162,7 +162,7 @@ static void on_line(struct instance_output *self, const char *bytes, size_t leng
     struct text line = text_local(PATTERN_LINE_BYTES);
     char end = '\n';
     struct pattern_match match;
-    add_plain(bytes, length, &line);
+    append_plain(bytes, length, &line);
     (void)!writev(self->log_fd, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
 
     const bool matches = patterns_match(self->patterns, line.data, &match);
@@ -183,10 +183,10 @@ static bool read_stream(struct instance_output *self, struct process *stream) {
     for (int count = 0; count < LINE_BATCH_MAX; count++) {
         const char *line;
         size_t length;
-        const enum process_read_result got = process_read_line(stream, &line, &length);
-        if (got == PROCESS_LINE)
+        const enum process_read_result result = process_read_line(stream, &line, &length);
+        if (result == PROCESS_LINE)
             on_line(self, line, length);
-        else if (got != PROCESS_LINE_TOO_LONG)
+        else if (result != PROCESS_LINE_TOO_LONG)
             return false;
     }
 
@@ -196,11 +196,11 @@ static bool read_stream(struct instance_output *self, struct process *stream) {
 bool instance_output_read_lines(struct instance_output *self) {
     bool has_more = false;
     for (int i = 0; i < INSTANCE_STREAMS; i++)
-        has_more |= read_stream(self, &self->stream[i]);
+        has_more |= read_stream(self, &self->streams[i]);
     return has_more;
 }
 
-bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_frozen) {
+bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_paused) {
     if (instance_output_read_lines(self))
         return true;
 
@@ -210,13 +210,13 @@ bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_
 
     instance_output_flush(self);
     self->clock_us = now_us;
-    if (!is_frozen)
+    if (!is_paused)
         sandbox_io_report("clock ", text_temp("%" PRId64, now_us));
     return false;
 }
 
-void instance_output_exit(struct instance_output *self, int status, int64_t now_us,
-                          bool is_expected) {
+void instance_output_handle_exit(struct instance_output *self, int status, int64_t now_us,
+                                 bool is_expected) {
     enum { ROUNDS_MAX = 64 }; /* a process that has left its group may print forever */
     struct text tail = text_local(INSTANCE_LINE_BYTES);
     for (int i = 0; i < ROUNDS_MAX && instance_output_read(self, now_us, true); i++)
@@ -224,11 +224,12 @@ void instance_output_exit(struct instance_output *self, int status, int64_t now_
 
     /* Its last line needs no newline. */
     for (int i = 0; i < INSTANCE_STREAMS; i++) {
-        struct buffer *rest = &self->stream[i].output;
+        struct buffer *rest = &self->streams[i].output;
         if (buffer_bytes(rest) > 0)
             on_line(self, rest->data + rest->begin, buffer_bytes(rest));
         free(rest->data);
-        self->stream[i] = (struct process){ .in = -1, .out = self->stream[i].out };
+        self->streams[i] =
+            (struct process){ .stdin_fd = -1, .stdout_fd = self->streams[i].stdout_fd };
     }
 
     instance_output_flush(self);
@@ -248,6 +249,6 @@ int64_t instance_output_parse_number(const char **at) {
     return number;
 }
 
-int64_t instance_output_cluster_us(int64_t real_us, int64_t now_us) {
+int64_t instance_output_to_cluster_us(int64_t real_us, int64_t now_us) {
     return time_max(now_us - time_max(sys_real_ns() / 1000 - real_us, 0), 0);
 }

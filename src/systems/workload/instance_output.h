@@ -26,7 +26,7 @@
 
 /* If a service fails this soon after its first match, the matched line may have been part of its
  * error. */
-#define FALSE_START_US US_PER_S
+#define EARLY_FAILURE_US US_PER_S
 
 #define INSTANCE_CLOCK_INTERVAL_US (40 * US_PER_MS) /* minimum time between `clock` lines */
 
@@ -34,11 +34,11 @@
 enum { INSTANCE_STREAMS = 2, INSTANCE_LINE_BYTES = 160 };
 
 struct instance_output {
-    struct patterns *patterns;               /* owned */
-    struct process stream[INSTANCE_STREAMS]; /* only `out`, our end, and its buffer */
-    int service_fd[INSTANCE_STREAMS];        /* the ends that the service gets */
-    int log_fd;                              /* borrowed; at first our stderr, the node's log */
-    char prefix[16];                         /* for all reports except `clock`; initially "" */
+    struct patterns *patterns;                /* owned */
+    struct process streams[INSTANCE_STREAMS]; /* only `out`, our end, and its buffer */
+    int slave_fds[INSTANCE_STREAMS];          /* the ends that the service gets */
+    int log_fd;                               /* borrowed; at first our stderr, the node's log */
+    char prefix[16];                          /* for all reports except `clock`; initially "" */
     bool ends_are_work;     /* an --ends line counts as a success, and is not reported as `said` */
     bool reports_unmatched; /* send `said` lines */
     /* The time at which the next output read was printed.  The owner sets it whenever it lets a
@@ -72,15 +72,15 @@ bool instance_output_read_lines(struct instance_output *self);
 void instance_output_flush(struct instance_output *self);
 
 /* Handles the output printed up to now_us, which must be a time before the call.  Returns true if
- * there may be more.  Unless `is_frozen`, periodically sends a `clock` line. */
-bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_frozen);
+ * there may be more.  Unless `is_paused`, periodically sends a `clock` line. */
+bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_paused);
 
 /* Handles the final output of a service that has exited with `status`, and reports the exit unless
  * `is_expected`. */
-void instance_output_exit(struct instance_output *self, int status, int64_t now_us,
-                          bool is_expected);
+void instance_output_handle_exit(struct instance_output *self, int status, int64_t now_us,
+                                 bool is_expected);
 
 /* Parses a number and the following blank from one of these report lines. */
 int64_t instance_output_parse_number(const char **at);
 /* Converts a recent TIME to cluster time.  now_us is the current cluster time. */
-int64_t instance_output_cluster_us(int64_t real_us, int64_t now_us);
+int64_t instance_output_to_cluster_us(int64_t real_us, int64_t now_us);

@@ -24,7 +24,7 @@ static void name_ended_job(const struct work *work, struct event *event) {
     char *name = work_line(event)->job;
     for (int i = 0; i < work->open_jobs.count; i++) {
         const struct open_job *job = &work->open_jobs.job[i];
-        const char *lock = work->lock[job->lock].name;
+        const char *lock = work->lock[job->lock_index].name;
         if (job->node == event->node && job->aborted_us >= system_event(event)->printed_us &&
             matches_if_set(name, job->name) && matches_if_set(event->custom_name, lock)) {
             text_copy(name, WORK_JOB_BYTES, job->name);
@@ -39,8 +39,8 @@ static bool is_open(const struct job_record *record) {
 }
 
 static struct job_record *append(struct job_history *self, struct job_record contents) {
-    uint64_t *newest = &self->newest[contents.hash % JOB_BUCKETS];
-    struct job_record *record = &self->record[++self->count % JOBS_REMEMBERED];
+    uint64_t *newest = &self->bucket_heads[contents.hash % JOB_BUCKETS];
+    struct job_record *record = &self->records[++self->count % JOB_HISTORY_MAX];
     contents.older = *newest;
     *record = contents;
     *newest = self->count;
@@ -49,17 +49,17 @@ static struct job_record *append(struct job_history *self, struct job_record con
 
 /* Returns the record with this hash, which may be a new one. */
 static struct job_record *record_of(struct job_history *self, uint64_t hash) {
-    for (uint64_t number = self->newest[hash % JOB_BUCKETS];
-         number > 0 && self->count - number < JOBS_REMEMBERED;) {
-        struct job_record *record = &self->record[number % JOBS_REMEMBERED];
+    for (uint64_t number = self->bucket_heads[hash % JOB_BUCKETS];
+         number > 0 && self->count - number < JOB_HISTORY_MAX;) {
+        struct job_record *record = &self->records[number % JOB_HISTORY_MAX];
         if (record->hash == hash)
             return record;
         number = record->older;
     }
 
     const struct job_record *oldest;
-    while (is_open(oldest = &self->record[(self->count + 1) % JOBS_REMEMBERED]) &&
-           self->open_count < JOBS_REMEMBERED / 2)
+    while (is_open(oldest = &self->records[(self->count + 1) % JOB_HISTORY_MAX]) &&
+           self->open_count < JOB_HISTORY_MAX / 2)
         (void)append(self, *oldest);
 
     self->open_count -= is_open(oldest);
@@ -114,8 +114,8 @@ void job_history_annotate_app(struct job_history *self, struct event *event) {
 
 const char *job_history_oldest_open(const struct job_history *self) {
     const struct job_record *oldest = NULL;
-    for (uint64_t i = 0; self->open_count > 0 && i <= self->count && i < JOBS_REMEMBERED; i++) {
-        const struct job_record *record = &self->record[i];
+    for (uint64_t i = 0; self->open_count > 0 && i <= self->count && i < JOB_HISTORY_MAX; i++) {
+        const struct job_record *record = &self->records[i];
         if (is_open(record) && (oldest == NULL || record->begin_number < oldest->begin_number))
             oldest = record;
     }

@@ -13,9 +13,9 @@
 enum { JOB_BUCKETS = 4096 };
 
 struct job_history {
-    uint64_t count;                   /* total; jobs are numbered from 1 */
-    uint64_t newest[JOB_BUCKETS];     /* per hash bucket: number of the newest job */
-    uint32_t begun_count, open_count; /* for an application's jobs; see `begin_number` */
+    uint64_t count;                     /* total; jobs are numbered from 1 */
+    uint64_t bucket_heads[JOB_BUCKETS]; /* per hash bucket: number of the newest job */
+    uint32_t begun_count, open_count;   /* for an application's jobs; see `begin_number` */
     struct job_record {
         uint64_t hash;  /* of its lock and its name */
         uint64_t older; /* number of the previous job in the same bucket */
@@ -25,7 +25,7 @@ struct job_history {
         /* Only for an application's job whose first line matched --begins. */
         uint32_t begin_number;
         char name[WORK_JOB_BYTES];
-    } record[JOBS_REMEMBERED];
+    } records[JOB_HISTORY_MAX];
 };
 
 /* Fills in the history fields of a SYSTEM_EVENT_WORK and records the event.  Call before passing it

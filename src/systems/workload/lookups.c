@@ -19,7 +19,8 @@ void lookups_free(struct lookups *self) {
 
 bool lookups_is_due(const struct lookups *self, uint8_t client, int64_t now_us) {
     const struct lookup_reader *reader = &self->reader[client];
-    return reader->number == 0 && now_us / LOOKUP_EVERY_US > reader->invoked_us / LOOKUP_EVERY_US;
+    return reader->number == 0 &&
+           now_us / LOOKUP_INTERVAL_US > reader->invoked_us / LOOKUP_INTERVAL_US;
 }
 
 void lookups_begin(struct lookups *self, uint8_t client, size_t number, int64_t now_us) {
@@ -27,7 +28,7 @@ void lookups_begin(struct lookups *self, uint8_t client, size_t number, int64_t 
     self->reader[client].invoked_us = now_us;
 }
 
-void lookups_forget(struct lookups *self, uint8_t client) {
+void lookups_handle_node_down(struct lookups *self, uint8_t client) {
     self->reader[client].number = 0;
 }
 
@@ -64,9 +65,9 @@ bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result
     if (!lookup.is_found)
         reader->missed_us = now_us;
 
-    const bool matters =
+    const bool is_relevant =
         reader->missed_us != 0 && lookup.invoked_us - reader->missed_us <= STALE_GAP_US;
-    return !matters || enqueue(self, &lookup);
+    return !is_relevant || enqueue(self, &lookup);
 }
 
 bool lookups_has_pending_miss(const struct lookups *self) {
@@ -83,16 +84,16 @@ bool lookups_has_pending_miss(const struct lookups *self) {
 /* Emits a client's unreported stale reads.  Returns false if there are none. */
 static bool emit(struct lookup_reader *reader, struct event_sink *sink, int64_t now_us) {
     struct event event;
-    if (reader->unreported == 0)
+    if (reader->unreported_count == 0)
         return false;
 
-    system_event_make(&event, now_us, SYSTEM_EVENT_STALE,
+    system_event_init(&event, now_us, SYSTEM_EVENT_STALE,
                       node_of_client(reader->stale_period.client));
     system_event(&event)->server = reader->stale_period.server;
-    system_event(&event)->read_count = reader->unreported;
+    system_event(&event)->read_count = reader->unreported_count;
     event.span_from_us = reader->stale_period.from_us;
     event.span_until_us = reader->stale_period.until_us;
-    reader->unreported = 0;
+    reader->unreported_count = 0;
     sink->put(sink, &event);
     return true;
 }
@@ -115,12 +116,12 @@ static bool check_lookup(struct lookup_reader *reader, const struct lookup *look
                                                         .client = lookup->client,
                                                         .server = lookup->server };
     reader->stale_period.until_us = lookup->completed_us;
-    reader->unreported++;
+    reader->unreported_count++;
     return has_emitted;
 }
 
-bool lookups_report(struct lookups *self, lookups_outcome_fn *get_outcome, const void *context,
-                    struct event_sink *sink, int64_t now_us) {
+bool lookups_emit_stale_reads(struct lookups *self, lookups_outcome_fn *get_outcome,
+                              const void *context, struct event_sink *sink, int64_t now_us) {
     size_t checked_count = 0;
     int events = 0;
     for (; checked_count < self->count && events < CLIENTS_MAX; checked_count++) {

@@ -18,7 +18,7 @@
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/writes.h"
 
-#define LOOKUP_EVERY_US (3 * WRITE_EVERY_US)
+#define LOOKUP_INTERVAL_US (3 * WRITE_INTERVAL_US)
 /* Stale reads further apart than this belong to separate periods. */
 #define STALE_GAP_US (5 * US_PER_S)
 
@@ -40,7 +40,7 @@ struct lookups {
         uint8_t writer; /* for the caller: the client whose write was last looked up */
         bool is_stale;  /* the last checked lookup was stale */
         struct stale_interval stale_period; /* the period that lookup belongs to */
-        uint32_t unreported;                /* stale reads of that period not yet emitted */
+        uint32_t unreported_count;          /* stale reads of that period not yet emitted */
     } reader[CLIENTS_MAX];
     uint32_t completed_count; /* lookups with the result `found` or `missing` */
     struct lookup *pending;   /* owned; in order of completion */
@@ -57,7 +57,7 @@ void lookups_begin(struct lookups *self, uint8_t client, size_t number, int64_t 
 bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
                  int64_t now_us);
 /* Drops the pending lookup of a client that has gone down. */
-void lookups_forget(struct lookups *self, uint8_t client);
+void lookups_handle_node_down(struct lookups *self, uint8_t client);
 
 /* Returns true if a `missing` result is waiting to be checked. */
 bool lookups_has_pending_miss(const struct lookups *self);
@@ -69,5 +69,5 @@ typedef enum write_outcome lookups_outcome_fn(const void *context, size_t number
 enum { LOOKUPS_EVENTS_MAX = 2 * CLIENTS_MAX };
 /* Checks the queued results up to the first whose write has an unknown outcome, and emits at most
  * LOOKUPS_EVENTS_MAX STALE events.  Returns false if more remain for the next call. */
-bool lookups_report(struct lookups *self, lookups_outcome_fn *get_outcome, const void *context,
-                    struct event_sink *sink, int64_t now_us);
+bool lookups_emit_stale_reads(struct lookups *self, lookups_outcome_fn *get_outcome,
+                              const void *context, struct event_sink *sink, int64_t now_us);

@@ -24,7 +24,7 @@ struct patterns {
     pcre2_match_context *limits;
 };
 
-const char *patterns_option(enum work_kind kind) {
+const char *patterns_option_name(enum work_kind kind) {
     static const char *const options[PATTERN_KINDS] = { "--works", "--begins", "--ends" };
     return options[kind];
 }
@@ -41,7 +41,7 @@ static enum err compile(struct patterns *self, enum work_kind kind, const char *
         return err_describe(
             info, ERR_USAGE,
             "%s is a regular expression: %s, after `%.*s`; escape a special character with `\\`",
-            patterns_option(kind), (const char *)message, (int)offset, source);
+            patterns_option_name(kind), (const char *)message, (int)offset, source);
     }
 
     if (self->code[kind] != NULL)
@@ -147,18 +147,18 @@ static enum err add_group(struct system_setup *setup, enum work_kind kind, const
         return err_describe(info, ERR_USAGE,
                             "%s has a group `%s`, but with --app only a group `job` is checked; "
                             "write any other group as (...)",
-                            patterns_option(kind), name);
+                            patterns_option_name(kind), name);
     if (has_group == NULL)
         return err_describe(info, ERR_USAGE,
                             "%s has a group `%s`, but a name must be `lock` (which of several "
                             "locks), `job` (what is to be done once) or `token` (a fencing token, "
                             "which rises with each takeover); write any other group as (...)",
-                            patterns_option(kind), name);
+                            patterns_option_name(kind), name);
     if (kind == WORK_ENDS && !*has_group && !setup->has_app)
         return err_describe(
             info, ERR_USAGE,
             "--ends has the group `%s`, so %s needs it, too, to identify which work ends", name,
-            patterns_option(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
+            patterns_option_name(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
 
     *has_group = true;
     setup->groups.ends_have_job |= kind == WORK_ENDS && has_group == &setup->groups.has_job;
@@ -208,7 +208,7 @@ enum err patterns_check(struct system_setup *setup, struct err_info *info) {
 
     if (patterns_match(patterns, "", &match))
         err = err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
-                           patterns_option(match.kind), sources[match.kind]);
+                           patterns_option_name(match.kind), sources[match.kind]);
 
     setup->groups = (struct pattern_groups){ 0 };
     for (int kind = 0; kind < PATTERN_KINDS && err == ERR_NONE; kind++) {

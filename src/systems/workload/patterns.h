@@ -40,4 +40,4 @@ void patterns_close(struct patterns *self);
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out);
 
 /* Returns the option for a kind of pattern, such as "--works", as a static string. */
-const char *patterns_option(enum work_kind kind);
+const char *patterns_option_name(enum work_kind kind);

@@ -25,62 +25,65 @@ static bool is_continuation(const char *line) {
 }
 
 static struct repeated_line *slot_for(struct repeats *self, uint64_t fingerprint) {
-    struct repeated_line *oldest = self->kind;
-    for (struct repeated_line *kind = self->kind; kind < self->kind + REPEATS_KINDS_MAX; kind++) {
-        if (kind->fingerprint == fingerprint)
-            return kind;
-        if (kind->sequence < oldest->sequence)
-            oldest = kind;
+    struct repeated_line *oldest = self->entries;
+    for (struct repeated_line *entry = self->entries; entry < self->entries + REPEATS_ENTRIES_MAX;
+         entry++) {
+        if (entry->fingerprint == fingerprint)
+            return entry;
+        if (entry->sequence < oldest->sequence)
+            oldest = entry;
     }
 
     *oldest = (struct repeated_line){ .fingerprint = fingerprint };
     return oldest;
 }
 
-static bool has_expired(const struct repeated_line *kind, int64_t now_us) {
-    return now_us > kind->last_us + 2 * kind->longest_gap_us + EXPIRY_US;
+static bool has_expired(const struct repeated_line *entry, int64_t now_us) {
+    return now_us > entry->last_us + 2 * entry->longest_gap_us + EXPIRY_US;
 }
 
-static bool is_recurring(const struct repeated_line *kind, int64_t now_us) {
-    return kind->count >= COUNT_MIN && !kind->is_normal && !has_expired(kind, now_us);
+static bool is_recurring(const struct repeated_line *entry, int64_t now_us) {
+    return entry->count >= COUNT_MIN && !entry->is_normal && !has_expired(entry, now_us);
 }
 
 bool repeats_add(struct repeats *self, const char *line, int64_t now_us) {
     if (is_continuation(line))
         return false;
 
-    struct repeated_line *kind = slot_for(self, repeats_fingerprint(line));
-    if (kind->count >= COUNT_MIN && has_expired(kind, now_us))
-        kind->count = 0;
-    kind->longest_gap_us =
-        kind->count > 0 ? time_max(kind->longest_gap_us, now_us - kind->last_us) : 0;
-    kind->count++;
-    kind->sequence = ++self->lines;
-    kind->last_us = now_us;
-    text_copy(kind->text, sizeof kind->text, line);
-    return is_recurring(kind, now_us);
+    struct repeated_line *entry = slot_for(self, repeats_fingerprint(line));
+    if (entry->count >= COUNT_MIN && has_expired(entry, now_us))
+        entry->count = 0;
+    entry->longest_gap_us =
+        entry->count > 0 ? time_max(entry->longest_gap_us, now_us - entry->last_us) : 0;
+    entry->count++;
+    entry->sequence = ++self->line_count;
+    entry->last_us = now_us;
+    text_copy(entry->text, sizeof entry->text, line);
+    return is_recurring(entry, now_us);
 }
 
 void repeats_clear(struct repeats *self, bool mark_as_normal) {
-    for (struct repeated_line *kind = self->kind; kind < self->kind + REPEATS_KINDS_MAX; kind++) {
-        kind->is_normal |= mark_as_normal && kind->count > 0;
-        kind->count = 0;
+    for (struct repeated_line *entry = self->entries; entry < self->entries + REPEATS_ENTRIES_MAX;
+         entry++) {
+        entry->is_normal |= mark_as_normal && entry->count > 0;
+        entry->count = 0;
     }
 }
 
-static bool is_more_informative(const struct repeated_line *kind,
+static bool is_more_informative(const struct repeated_line *entry,
                                 const struct repeated_line *other) {
-    const bool names_error = stderr_tail_is_error_line(kind->text);
-    return names_error != stderr_tail_is_error_line(other->text) ? names_error
-                                                                 : kind->sequence > other->sequence;
+    const bool names_error = stderr_tail_is_error_line(entry->text);
+    return names_error != stderr_tail_is_error_line(other->text)
+               ? names_error
+               : entry->sequence > other->sequence;
 }
 
-const char *repeats_find(const struct repeats *self, int64_t now_us) {
+const char *repeats_find_recurring(const struct repeats *self, int64_t now_us) {
     const struct repeated_line *found = NULL;
-    for (int i = 0; i < REPEATS_KINDS_MAX; i++) {
-        const struct repeated_line *kind = &self->kind[i];
-        if (is_recurring(kind, now_us) && (found == NULL || is_more_informative(kind, found)))
-            found = kind;
+    for (int i = 0; i < REPEATS_ENTRIES_MAX; i++) {
+        const struct repeated_line *entry = &self->entries[i];
+        if (is_recurring(entry, now_us) && (found == NULL || is_more_informative(entry, found)))
+            found = entry;
     }
 
     return found != NULL ? found->text : "";

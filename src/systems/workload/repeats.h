@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { REPEATS_KINDS_MAX = 32, REPEATS_LINE_BYTES = 160 };
+enum { REPEATS_ENTRIES_MAX = 32, REPEATS_LINE_BYTES = 160 };
 
 /* Initialize to zero. */
 struct repeats {
@@ -16,8 +16,8 @@ struct repeats {
         uint64_t sequence; /* position of the last occurrence among all lines */
         int64_t last_us, longest_gap_us;
         char text[REPEATS_LINE_BYTES];
-    } kind[REPEATS_KINDS_MAX];
-    uint64_t lines;
+    } entries[REPEATS_ENTRIES_MAX];
+    uint64_t line_count;
 };
 
 /* Returns a hash of `line` that ignores numbers. */
@@ -29,4 +29,4 @@ bool repeats_add(struct repeats *self, const char *line, int64_t now_us);
 void repeats_clear(struct repeats *self, bool mark_as_normal);
 /* Returns the latest recurring line, preferring one that looks like an error, or "".  The string is
  * stored in *self. */
-const char *repeats_find(const struct repeats *self, int64_t now_us);
+const char *repeats_find_recurring(const struct repeats *self, int64_t now_us);

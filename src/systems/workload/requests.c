@@ -30,33 +30,33 @@ static void start(struct requests *self, struct running_request *request, int64_
         sandbox_io_exec_shell(self->command, NULL, -1, output, output);
     }
 
-    self->next_us = now_us + HANG_INTERVAL_US;
+    self->next_start_us = now_us + HANG_INTERVAL_US;
     if (pid < 0) {
         sys_close(&output);
         sandbox_io_report("refused ", "cannot start a process");
         return;
     }
 
-    self->newest = pid;
+    self->newest_pid = pid;
     *request = (struct running_request){ pid, output, now_us };
 }
 
 static void end(struct running_request *request) {
     (void)kill(-request->pid, SIGKILL);
-    sys_close(&request->output);
+    sys_close(&request->output_fd);
     request->pid = 0;
 }
 
 static off_t output_bytes(const struct running_request *request) {
     struct stat status;
-    return fstat(request->output, &status) == 0 ? status.st_size : 0;
+    return fstat(request->output_fd, &status) == 0 ? status.st_size : 0;
 }
 
 void requests_poll(struct requests *self, int64_t now_us) {
     for (size_t i = 0; i < COUNT_OF(self->running) && self->command[0] != '\0'; i++) {
         struct running_request *request = &self->running[i];
         if (request->pid == 0) {
-            if (now_us >= self->next_us)
+            if (now_us >= self->next_start_us)
                 start(self, request, now_us);
         } else if (now_us - request->started_us >= REQUEST_TIMEOUT_S * US_PER_S) {
             sandbox_io_report("refused ", text_temp("timed out after %d s", REQUEST_TIMEOUT_S));
@@ -72,7 +72,7 @@ void requests_poll(struct requests *self, int64_t now_us) {
 static void report_failure(const struct running_request *request, int status) {
     char tail[TAIL_BYTES];
     const off_t bytes = output_bytes(request);
-    const ssize_t length = redact_pread(request->output, tail, sizeof tail,
+    const ssize_t length = redact_pread(request->output_fd, tail, sizeof tail,
                                         bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
 
     struct text message = text_local(MESSAGE_BYTES - 2);
@@ -89,14 +89,14 @@ void requests_handle_exit(struct requests *self, pid_t pid, int status, int64_t 
             continue;
 
         if (status == 0) {
-            self->served_us = now_us;
+            self->last_success_us = now_us;
             sandbox_io_report("served ", text_temp("%" PRId64, now_us));
         } else {
             report_failure(&self->running[i], status);
         }
 
-        if (pid == self->newest)
-            self->next_us = now_us + PAUSE_US;
+        if (pid == self->newest_pid)
+            self->next_start_us = now_us + PAUSE_US;
         end(&self->running[i]);
     }
 }

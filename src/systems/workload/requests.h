@@ -16,12 +16,12 @@ enum { REQUEST_TIMEOUT_S = 30 };
 /* Initialize to zero, then set `command`. */
 struct requests {
     const char *command; /* shell command, borrowed; "": none */
-    int64_t next_us;
-    int64_t served_us;
-    pid_t newest;
+    int64_t next_start_us;
+    int64_t last_success_us;
+    pid_t newest_pid;
     struct running_request {
-        pid_t pid;  /* also its process group; 0: free slot */
-        int output; /* a memfd with the request's output */
+        pid_t pid;     /* also its process group; 0: free slot */
+        int output_fd; /* a memfd with the request's output */
         int64_t started_us;
     } running[REQUEST_TIMEOUT_S + 1];
 };

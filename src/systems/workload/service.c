@@ -41,7 +41,7 @@
 #define HEAD_START_US (8 * US_PER_S)
 #define NO_MATCH_TIMEOUT_US (30 * US_PER_S) /* default if --set wait-timeout is not specified */
 #define REPEATS_US (3 * US_PER_S) /* a service that repeats one line this long must be working */
-#define ELECTION_US                                                                                \
+#define ELECTION_TIMEOUT_US                                                                        \
     (15 * US_PER_S) /* several nodes may lead for this long after the first work                   \
                      */
 enum { REPEATS_MIN = 8, EXITS_MAX = 3 };
@@ -63,29 +63,29 @@ static bool has_worked(const struct service *self) {
 }
 
 static const char *subject_noun(const struct service *self) {
-    return self->work.is_election ? "program" : "service";
+    return self->work.nodes_elect_leader ? "program" : "service";
 }
 
 void service_init(struct service *self, struct host *host) {
     self->host = host;
-    self->store = header_store(&host->header);
+    self->store = header_store_nodes(&host->header);
     self->instances = header_instances(&host->header);
     work_init(&self->work, &host->header);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        self->instance[i].first_begun_us = TIME_NEVER;
-        self->instance[i].begun_us = TIME_NEVER;
-        self->instance[i].exited_us = TIME_PAST;
+        self->instance_states[i].first_begun_us = TIME_NEVER;
+        self->instance_states[i].begun_us = TIME_NEVER;
+        self->instance_states[i].exited_us = TIME_DISTANT_PAST;
     }
 }
 
 /* ---- lifecycle ---- */
 
 static void begin_instance(struct service *self, uint8_t node) {
-    struct service_instance *instance = &self->instance[node];
+    struct service_instance *instance = &self->instance_states[node];
     instance->begun_us = network_of(self)->now_us;
     instance->first_begun_us = time_min(instance->first_begun_us, instance->begun_us);
-    if ((node != 0 && !self->work.is_election) || has_worked(self))
+    if ((node != 0 && !self->work.nodes_elect_leader) || has_worked(self))
         send_line(self, node, "quiet");
     send_line(self, node, "begin");
 }
@@ -93,7 +93,7 @@ static void begin_instance(struct service *self, uint8_t node) {
 static void notify_work(struct service *self, enum event_kind kind, uint8_t node) {
     struct event event;
     make_event(&event, network_of(self)->now_us, kind, node);
-    work_event(&self->work, &event);
+    work_handle_event(&self->work, &event);
 }
 
 void service_sync_nodes(struct service *self) {
@@ -102,11 +102,11 @@ void service_sync_nodes(struct service *self) {
             continue;
 
         const struct network_node *node = &network_of(self)->node[i];
-        struct service_instance *instance = &self->instance[i];
+        struct service_instance *instance = &self->instance_states[i];
         if (node->alive != instance->is_alive) {
             notify_work(self, node->alive ? EVENT_START : EVENT_STOP, i);
             instance->begun_us = TIME_NEVER;
-            instance->exited_us = TIME_PAST;
+            instance->exited_us = TIME_DISTANT_PAST;
             instance->clock_real_us = sys_real_ns() / 1000;
             if (node->alive && instance->should_run)
                 begin_instance(self, i);
@@ -126,7 +126,7 @@ static const char *store_role(const struct service *self, const char *role, bool
         return role;
     if (text_equal(role, ROLE_NAME_EXITED) || text_equal(role, "stopped"))
         return ROLE_NAME_UNKNOWN;
-    return leads ? header_leading_role(&self->host->header) : "store";
+    return leads ? header_leader_role_name(&self->host->header) : "store";
 }
 
 bool service_handle_store_state(struct service *self, uint8_t node, const struct state_line *line) {
@@ -146,24 +146,24 @@ static int64_t competes_from_us(const struct service *self, int64_t begun_us) {
 }
 
 static const char *role_by_work(const struct service *self, uint8_t node) {
-    const struct service_instance *instance = &self->instance[node];
+    const struct service_instance *instance = &self->instance_states[node];
     /* Roles follow the lines that have been emitted, so they must not expect later ones yet. */
     const int64_t now_us = network_of(self)->now_us;
     const int64_t known_us = time_max(now_us - WORK_LAG_US, self->printed_us);
 
     if (set_has(work_leaders(&self->work, known_us), node))
         return "leader";
-    if (set_has(work_all_workers(&self->work, known_us), node) && !self->work.is_election)
+    if (set_has(work_all_workers(&self->work, known_us), node) && !self->work.nodes_elect_leader)
         return ROLE_NAME_WORKING;
     if (now_us >= competes_from_us(self, instance->begun_us) ||
         self->work.instance[node].worked_us >= instance->begun_us)
-        return self->work.is_election ? "follower" : ROLE_NAME_STANDBY;
-    return instance->exited_us != TIME_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
+        return self->work.nodes_elect_leader ? "follower" : ROLE_NAME_STANDBY;
+    return instance->exited_us != TIME_DISTANT_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
 }
 
 /* Reports nodes that stop leading first, so that a handover never shows two leaders. */
 static void update_roles(struct service *self) {
-    if (self->work.is_election && !system_setup(&self->host->header)->has_roles_by_work)
+    if (self->work.nodes_elect_leader && !system_setup(&self->host->header)->has_roles_by_work)
         return;
 
     const int64_t now_us = network_of(self)->now_us;
@@ -182,7 +182,7 @@ static void update_roles(struct service *self) {
                 text_equal(state.role, role_of(self, i)))
                 continue;
 
-            self->host->node[i].names_leader = false;
+            self->host->node[i].has_reported_leader = false;
             host_handle_state(self->host, i, &state);
         }
     }
@@ -192,7 +192,7 @@ static void update_roles(struct service *self) {
 
 static void enqueue(struct service *self, const struct event *event) {
     const int64_t printed_us = system_event(event)->printed_us;
-    int at = self->queued++;
+    int at = self->queue_count++;
     for (; at > 0 && system_event(&self->queue[at - 1])->printed_us > printed_us; at--)
         self->queue[at] = self->queue[at - 1];
     self->queue[at] = *event;
@@ -201,17 +201,17 @@ static void enqueue(struct service *self, const struct event *event) {
 static void parse_field(const char **at, char *out, size_t bytes) {
     const size_t length = strcspn(*at, "\t");
     struct text text = text_init(out, bytes);
-    text_add_n(&text, *at, length);
+    text_append_n(&text, *at, length);
     *at += length + ((*at)[length] == '\t');
 }
 
 static void on_work(struct service *self, uint8_t node, const char *at) {
     struct event event;
     struct system_event *fields = system_event(&event);
-    system_event_make(&event, 0, SYSTEM_EVENT_WORK, node);
+    system_event_init(&event, 0, SYSTEM_EVENT_WORK, node);
     fields->work_kind = (uint8_t)((uint64_t)instance_output_parse_number(&at) % PATTERN_KINDS);
     fields->printed_us = instance_output_parse_number(&at);
-    fields->merged_lines = (uint32_t)instance_output_parse_number(&at);
+    fields->merged_line_count = (uint32_t)instance_output_parse_number(&at);
 
     struct work_line *line = work_line(&event);
     parse_field(&at, event.custom_name, sizeof event.custom_name);
@@ -221,9 +221,9 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
     enqueue(self, &event);
 }
 
-static void on_ended(struct service *self, uint8_t node, const char *at) {
+static void on_exit_line(struct service *self, uint8_t node, const char *at) {
     struct event event;
-    system_event_make(&event, 0, SYSTEM_EVENT_EXIT, node);
+    system_event_init(&event, 0, SYSTEM_EVENT_EXIT, node);
     system_event(&event)->exit_status = (uint8_t)instance_output_parse_number(&at);
     system_event(&event)->printed_us = instance_output_parse_number(&at);
     text_copy(event.custom_text, sizeof event.custom_text, at);
@@ -249,16 +249,17 @@ static void on_unmatched_line(struct service *self, const char *line) {
 /* `since` is the real time since which the instance is blocked, or NULL if it no longer is. */
 static void on_blocked(struct service *self, uint8_t node, const char *since) {
     struct event event;
-    system_event_make(&event, network_of(self)->now_us, SYSTEM_EVENT_STORE_WAIT, node);
-    event.has_exited = since == NULL;
+    system_event_init(&event, network_of(self)->now_us, SYSTEM_EVENT_STORE_WAIT, node);
+    event.has_ended = since == NULL;
     event.span_from_us =
-        since != NULL ? instance_output_cluster_us(instance_output_parse_number(&since), event.t_us)
-                      : self->work.instance[node].store_wait_since_us;
+        since != NULL
+            ? instance_output_to_cluster_us(instance_output_parse_number(&since), event.t_us)
+            : self->work.instance[node].store_wait_since_us;
     if (event.span_from_us == TIME_NEVER)
         return;
 
     network_emit(network_of(self), &event);
-    work_event(&self->work, &event);
+    work_handle_event(&self->work, &event);
 }
 
 bool service_handle_line(struct service *self, uint8_t node, const char *line) {
@@ -266,11 +267,11 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line) {
     rest += *rest == ' ';
 
     if (text_starts_with(line, "clock "))
-        self->instance[node].clock_real_us = instance_output_parse_number(&rest);
+        self->instance_states[node].clock_real_us = instance_output_parse_number(&rest);
     else if (text_starts_with(line, "work "))
         on_work(self, node, rest);
     else if (text_starts_with(line, "exit "))
-        on_ended(self, node, rest);
+        on_exit_line(self, node, rest);
     else if (text_starts_with(line, "said "))
         on_unmatched_line(self, rest);
     else if (text_starts_with(line, "waits "))
@@ -287,7 +288,7 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line) {
 static bool is_complete(const struct service *self, int64_t real_us) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(self->instances, i) && network_is_running(network_of(self), i) &&
-            self->instance[i].clock_real_us < real_us)
+            self->instance_states[i].clock_real_us < real_us)
             return false;
     }
 
@@ -295,10 +296,11 @@ static bool is_complete(const struct service *self, int64_t real_us) {
 }
 
 static bool has_lasted(const struct service_instance *instance, int64_t now_us) {
-    return instance->first_matched_us != 0 && now_us - instance->first_matched_us >= FALSE_START_US;
+    return instance->first_matched_us != 0 &&
+           now_us - instance->first_matched_us >= EARLY_FAILURE_US;
 }
 
-static void count_false_starts(struct service_instance *instance, const struct event *event) {
+static void count_early_failures(struct service_instance *instance, const struct event *event) {
     const struct system_event *fields = system_event(event);
     if (system_event_kind(event) != SYSTEM_EVENT_EXIT) {
         if (instance->first_matched_us == 0)
@@ -306,19 +308,19 @@ static void count_false_starts(struct service_instance *instance, const struct e
         return;
     }
 
-    const bool is_false = fields->exit_status != 0 && instance->first_matched_us != 0 &&
-                          !has_lasted(instance, fields->printed_us);
-    instance->false_starts = is_false ? instance->false_starts + 1 : 0;
+    const bool is_early_failure = fields->exit_status != 0 && instance->first_matched_us != 0 &&
+                                  !has_lasted(instance, fields->printed_us);
+    instance->early_failure_count = is_early_failure ? instance->early_failure_count + 1 : 0;
     instance->first_matched_us = 0;
 }
 
 static void update_startup(struct service *self, const struct event *event) {
     const struct system_event *fields = system_event(event);
-    struct service_instance *instance = &self->instance[event->node];
-    count_false_starts(instance, event);
+    struct service_instance *instance = &self->instance_states[event->node];
+    count_early_failures(instance, event);
     if (system_event_kind(event) == SYSTEM_EVENT_EXIT) {
         instance->exited_us = fields->printed_us;
-        instance->begun_us = fields->printed_us + MEMBER_RESTART_US;
+        instance->begun_us = fields->printed_us + MEMBER_RESTART_DELAY_US;
         text_copy(instance->stderr_tail, sizeof instance->stderr_tail, event->custom_text);
     } else if (self->startup_duration_us == 0 && fields->work_kind != WORK_ENDS) {
         /* Up to one work period of that time may have been spent waiting for the first job. */
@@ -349,21 +351,21 @@ static void check_groups(struct service *self, const struct event *event) {
 }
 
 bool service_emit_line(struct service *self) {
-    struct network *ring = network_of(self);
-    if (self->queued == 0 ||
+    struct network *network = network_of(self);
+    if (self->queue_count == 0 ||
         (service_has_space(self) && !is_complete(self, system_event(&self->queue[0])->printed_us)))
         return false;
 
     struct event event = self->queue[0];
     struct system_event *fields = system_event(&event);
-    memmove(self->queue, self->queue + 1, (size_t)--self->queued * sizeof *self->queue);
+    memmove(self->queue, self->queue + 1, (size_t)--self->queue_count * sizeof *self->queue);
     /* Preserve the order even if cluster time has not advanced. */
     self->printed_us =
-        time_min(time_max(instance_output_cluster_us(fields->printed_us, ring->now_us),
+        time_min(time_max(instance_output_to_cluster_us(fields->printed_us, network->now_us),
                           self->printed_us + 1),
-                 ring->now_us);
+                 network->now_us);
     fields->printed_us = self->printed_us;
-    event.t_us = ring->now_us;
+    event.t_us = network->now_us;
 
     if (system_event_kind(&event) == SYSTEM_EVENT_WORK && fields->work_kind != WORK_ENDS)
         check_groups(self, &event);
@@ -371,8 +373,8 @@ bool service_emit_line(struct service *self) {
     if (system_event_kind(&event) == SYSTEM_EVENT_WORK)
         job_history_annotate(&self->jobs, system_setup(&self->host->header), &self->work, &event);
 
-    network_emit(ring, &event);
-    work_event(&self->work, &event);
+    network_emit(network, &event);
+    work_handle_event(&self->work, &event);
     update_startup(self, &event);
     update_roles(self);
     return true;
@@ -381,16 +383,17 @@ bool service_emit_line(struct service *self) {
 /* ---- startup ---- */
 
 static void start_instances(struct service *self) {
-    const bool is_all =
-        self->work.is_election || has_worked(self) ||
-        network_of(self)->now_us >= time_plus(self->instance[0].first_begun_us, HEAD_START_US) ||
-        !network_of(self)->node[0].alive;
+    const bool is_all = self->work.nodes_elect_leader || has_worked(self) ||
+                        network_of(self)->now_us >=
+                            time_plus(self->instance_states[0].first_begun_us, HEAD_START_US) ||
+                        !network_of(self)->node[0].alive;
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (!set_has(self->instances, i) || self->instance[i].should_run || (i > 0 && !is_all))
+        if (!set_has(self->instances, i) || self->instance_states[i].should_run ||
+            (i > 0 && !is_all))
             continue;
 
-        self->instance[i].should_run = true;
+        self->instance_states[i].should_run = true;
         if (network_of(self)->node[i].alive)
             begin_instance(self, i);
     }
@@ -401,7 +404,8 @@ static struct node_set starting_instances(const struct service *self) {
     struct node_set starting = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(self->instances, i) && network_is_running(network_of(self), i) &&
-            network_of(self)->now_us < competes_from_us(self, self->instance[i].first_begun_us))
+            network_of(self)->now_us <
+                competes_from_us(self, self->instance_states[i].first_begun_us))
             starting = set_with(starting, i);
     }
 
@@ -414,39 +418,40 @@ static enum work_kind first_pattern(const struct service *self) {
 
 bool service_election_is_overdue(const struct service *self) {
     return has_worked(self) &&
-           network_of(self)->now_us >= self->work.lock[0].first_us + ELECTION_US;
+           network_of(self)->now_us >= self->work.lock[0].first_us + ELECTION_TIMEOUT_US;
 }
 
-void service_describe_start(const struct service *self, struct text *out) {
+void service_describe_startup_delay(const struct service *self, struct text *out) {
     if (!has_worked(self))
-        text_addf(out, "no line of the %s has matched %s", subject_noun(self),
-                  patterns_option(first_pattern(self)));
+        text_appendf(out, "no line of the %s has matched %s", subject_noun(self),
+                     patterns_option_name(first_pattern(self)));
     else if (!set_is_empty(starting_instances(self)))
-        text_addf(out, "the others get as long to start as the first one needed");
+        text_appendf(out, "the others get as long to start as the first one needed");
     else if (work_cadence_is_known(&self->work, network_of(self)->now_us))
-        text_add(out, "one node must work alone for a while");
+        text_append(out, "one node must work alone for a while");
     else
-        text_addf(out, "too few lines have come to know how often the %s works: give --every DUR%s",
-                  subject_noun(self),
-                  self->work.uses_begin_end ||
-                          (self->work.lock[0].gaps > 0 && !self->work.is_election)
-                      ? ""
-                      : ". A line that is printed only once, when a node begins to lead or to "
-                        "work, needs --begins and --ends in place of --works");
+        text_appendf(out,
+                     "too few lines have come to know how often the %s works: give --every DUR%s",
+                     subject_noun(self),
+                     self->work.uses_begin_end || (self->work.lock[0].sampled_gap_count > 0 &&
+                                                   !self->work.nodes_elect_leader)
+                         ? ""
+                         : ". A line that is printed only once, when a node begins to lead or to "
+                           "work, needs --begins and --ends in place of --works");
 }
 
 static bool will_not_match(const struct service *self) {
     const int64_t now_us = network_of(self)->now_us,
                   timeout_us = self->host->header.programs.wait_timeout_us;
-    const int64_t waited_us = time_minus(now_us, self->instance[0].first_begun_us);
+    const int64_t waited_us = time_minus(now_us, self->instance_states[0].first_begun_us);
     if (timeout_us > 0)
         return waited_us >= timeout_us;
 
     /* Between its jobs a scheduled service may print anything. */
     const int64_t idle_us = 2 * self->work.every_us;
     return waited_us >= NO_MATCH_TIMEOUT_US + idle_us ||
-           self->work.instance[0].exits >= EXITS_MAX ||
-           (!self->work.is_election && self->repeat_count >= REPEATS_MIN &&
+           self->work.instance[0].exit_count >= EXITS_MAX ||
+           (!self->work.nodes_elect_leader && self->repeat_count >= REPEATS_MIN &&
             now_us - self->repeats_from_us >= REPEATS_US + idle_us);
 }
 
@@ -454,59 +459,61 @@ static bool will_not_match(const struct service *self) {
 
 /* Returns true if the first instance failed right after its first match, and no instance has lasted
  * longer. */
-static bool has_false_start(const struct service *self) {
+static bool has_early_failure(const struct service *self) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (has_lasted(&self->instance[i], network_of(self)->now_us))
+        if (has_lasted(&self->instance_states[i], network_of(self)->now_us))
             return false;
     }
 
-    return self->instance[0].false_starts > 0 && !self->has_seen_fault;
+    return self->instance_states[0].early_failure_count > 0 && !self->has_seen_fault;
 }
 
 static enum err describe_exit_failure(const struct service *self, struct err_info *info) {
-    const char *tail = self->instance[0].stderr_tail;
+    const char *tail = self->instance_states[0].stderr_tail;
     struct text text = text_init(info->text, sizeof info->text);
-    text_addf(&text, "the service cannot start: it has exited %u times",
-              (unsigned)self->work.instance[0].exits);
+    text_appendf(&text, "the service cannot start: it has exited %u times",
+                 (unsigned)self->work.instance[0].exit_count);
     if (!has_worked(self))
-        text_addf(&text, ", and no line has matched %s", patterns_option(first_pattern(self)));
+        text_appendf(&text, ", and no line has matched %s",
+                     patterns_option_name(first_pattern(self)));
     if (tail[0] != '\0')
-        text_addf(&text, "; its last output: %s", tail);
+        text_appendf(&text, "; its last output: %s", tail);
     if (text_find(tail, strlen(tail), "refused") >= 0)
-        text_add(&text, PORT_HINT);
+        text_append(&text, PORT_HINT);
     return ERR_USAGE;
 }
 
 static enum err describe_no_match(const struct service *self, struct err_info *info) {
-    const struct programs *programs = &self->host->header.programs;
-    const int64_t waited_us = network_of(self)->now_us - self->instance[0].first_begun_us;
+    const struct program_config *programs = &self->host->header.programs;
+    const int64_t waited_us = network_of(self)->now_us - self->instance_states[0].first_begun_us;
     struct text text = text_init(info->text, sizeof info->text);
     if (programs->wait_timeout_us == 0 && waited_us < NO_MATCH_TIMEOUT_US)
-        text_add(&text, "the service keeps printing one kind of line, and no line has matched");
+        text_append(&text, "the service keeps printing one kind of line, and no line has matched");
     else
-        text_addf(&text, "in %s no line of the %s has matched", short_seconds(waited_us).data,
-                  subject_noun(self));
+        text_appendf(&text, "in %s no line of the %s has matched", short_seconds(waited_us).data,
+                     subject_noun(self));
 
-    text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
-              self->work.uses_begin_end ? programs_setup(programs)->begins
-                                        : programs_setup(programs)->works);
-    text_add(&text, self->repeat_count > 0 ? "\nIts last lines were:" : "; it has printed nothing");
+    text_appendf(&text, " %s `%.50s`", patterns_option_name(first_pattern(self)),
+                 self->work.uses_begin_end ? programs_setup(programs)->begins
+                                           : programs_setup(programs)->works);
+    text_append(&text,
+                self->repeat_count > 0 ? "\nIts last lines were:" : "; it has printed nothing");
     bool is_refused = false;
     for (int i = 0; i < SERVICE_UNMATCHED_LINES; i++) {
         is_refused |=
             text_find(self->unmatched_lines[i], strlen(self->unmatched_lines[i]), "refused") >= 0;
         if (self->unmatched_lines[i][0] != '\0')
-            text_addf(&text, "\n    %s", self->unmatched_lines[i]);
+            text_appendf(&text, "\n    %s", self->unmatched_lines[i]);
     }
 
-    if (self->work.is_election)
-        text_add(&text, STORE_HINT);
-    if (is_refused && !self->work.is_election)
-        text_add(&text, PORT_HINT);
+    if (self->work.nodes_elect_leader)
+        text_append(&text, STORE_HINT);
+    if (is_refused && !self->work.nodes_elect_leader)
+        text_append(&text, PORT_HINT);
     else if (programs->wait_timeout_us == 0)
-        text_add(&text, self->work.every_us == 0
-                            ? "\nIf it works only now and then, give --every DUR."
-                            : "\nIf it needs longer to start, give --set wait-timeout=DUR.");
+        text_append(&text, self->work.every_us == 0
+                               ? "\nIf it works only now and then, give --every DUR."
+                               : "\nIf it needs longer to start, give --set wait-timeout=DUR.");
     return ERR_USAGE;
 }
 
@@ -517,37 +524,38 @@ static enum err check_start(const struct service *self, struct err_info *info) {
     if (!has_worked(self) && !will_not_match(self))
         return ERR_NONE;
     if (!has_worked(self))
-        return self->work.instance[0].exits > 1 ? describe_exit_failure(self, info)
-                                                : describe_no_match(self, info);
-    if (has_false_start(self) && self->instance[0].false_starts >= EXITS_MAX)
+        return self->work.instance[0].exit_count > 1 ? describe_exit_failure(self, info)
+                                                     : describe_no_match(self, info);
+    if (has_early_failure(self) && self->instance_states[0].early_failure_count >= EXITS_MAX)
         return describe_exit_failure(self, info);
 
     if (now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_addf(&text, "the %s has not started within %s: ", subject_noun(self),
-              short_seconds(limit_us).data);
-    service_describe_start(self, &text);
+    text_appendf(&text, "the %s has not started within %s: ", subject_noun(self),
+                 short_seconds(limit_us).data);
+    service_describe_startup_delay(self, &text);
     return ERR_USAGE;
 }
 
 /* Warns about a standby instance that has exited, since it may be unable to take over. */
 static void warn_of_exits(struct service *self) {
     for (uint8_t i = 1; i < NODES_MAX; i++) {
-        if (self->work.instance[i].exits == 0 || self->work.instance[i].worked_us != TIME_PAST)
+        if (self->work.instance[i].exit_count == 0 ||
+            self->work.instance[i].worked_us != TIME_DISTANT_PAST)
             continue;
 
         struct text note = text_local(NOTE_BYTES);
-        text_addf(&note, "the service on %s has exited before any fault: %s", node_name(i),
-                  self->instance[i].stderr_tail);
-        network_note(network_of(self), NOTE_WARNING, note.data);
+        text_appendf(&note, "the service on %s has exited before any fault: %s", node_name(i),
+                     self->instance_states[i].stderr_tail);
+        network_emit_note(network_of(self), NOTE_WARNING, note.data);
         return;
     }
 }
 
 enum err service_tick(struct service *self, struct err_info *info) {
-    struct network *ring = network_of(self);
+    struct network *network = network_of(self);
     start_instances(self);
     update_roles(self);
     if (self->group_error.text[0] != '\0') {
@@ -558,14 +566,14 @@ enum err service_tick(struct service *self, struct err_info *info) {
     if (self->is_ready)
         return ERR_NONE;
 
-    self->is_ready = !self->is_blocked_by_system && !has_false_start(self) &&
-                     work_cadence_is_known(&self->work, ring->now_us) &&
+    self->is_ready = !self->is_blocked_by_system && !has_early_failure(self) &&
+                     work_cadence_is_known(&self->work, network->now_us) &&
                      set_is_empty(starting_instances(self));
     if (!self->is_ready)
         return self->has_seen_fault ? ERR_NONE : check_start(self, info);
 
     warn_of_exits(self);
-    network_emit_node(ring, EVENT_READY, NODE_NONE);
+    network_emit_node(network, EVENT_READY, NODE_NONE);
     notify_work(self, EVENT_READY, NODE_NONE);
     return ERR_NONE;
 }

@@ -23,14 +23,14 @@ enum { SERVICE_QUEUE_MAX = 512, SERVICE_UNMATCHED_LINES = 2 };
 enum { SERVICE_EVENTS_MAX = 2 * NODES_MAX + 4 };
 
 struct service_instance {
-    bool is_alive, is_paused; /* as last passed to `work` */
-    bool should_run;          /* its turn to start has come */
-    int64_t first_begun_us;   /* first start, or TIME_NEVER */
-    int64_t begun_us;         /* latest or next start, or TIME_NEVER */
-    int64_t clock_real_us;    /* all lines up to this time have been reported */
-    int64_t exited_us;        /* last unexpected exit, or TIME_PAST */
-    int64_t first_matched_us; /* first match since the last exit; 0: none */
-    uint32_t false_starts;    /* in a row; see FALSE_START_US */
+    bool is_alive, is_paused;     /* as last passed to `work` */
+    bool should_run;              /* its turn to start has come */
+    int64_t first_begun_us;       /* first start, or TIME_NEVER */
+    int64_t begun_us;             /* latest or next start, or TIME_NEVER */
+    int64_t clock_real_us;        /* all lines up to this time have been reported */
+    int64_t exited_us;            /* last unexpected exit, or TIME_DISTANT_PAST */
+    int64_t first_matched_us;     /* first match since the last exit; 0: none */
+    uint32_t early_failure_count; /* in a row; see EARLY_FAILURE_US */
     char stderr_tail[EVENT_TEXT_BYTES];
 };
 
@@ -38,7 +38,7 @@ struct service {
     struct host *host; /* borrowed */
     struct node_set instances, store;
     struct work work;
-    struct service_instance instance[NODES_MAX];
+    struct service_instance instance_states[NODES_MAX];
     int64_t
         /* From the first instance's start to its first work; 0: not known yet. */
         startup_duration_us;
@@ -55,7 +55,7 @@ struct service {
     uint64_t fingerprint; /* of the last line */
 
     /* Events sorted by printed_us, which is real time while they are queued. */
-    int queued;
+    int queue_count;
     struct event queue[SERVICE_QUEUE_MAX];
     int64_t printed_us; /* of the last event emitted */
     struct job_history jobs;
@@ -74,7 +74,7 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line);
 bool service_handle_store_state(struct service *self, uint8_t node, const struct state_line *line);
 
 static inline bool service_has_space(const struct service *self) {
-    return self->queued < SERVICE_QUEUE_MAX;
+    return self->queue_count < SERVICE_QUEUE_MAX;
 }
 /* Emits the oldest queued line once no older one can arrive.  Returns true if it emitted one. */
 bool service_emit_line(struct service *self);
@@ -86,4 +86,4 @@ enum err service_tick(struct service *self, struct err_info *info);
  * worker. */
 bool service_election_is_overdue(const struct service *self);
 /* Appends the reason why the service has not started yet. */
-void service_describe_start(const struct service *self, struct text *out);
+void service_describe_startup_delay(const struct service *self, struct text *out);

@@ -29,7 +29,7 @@
 #include "systems/workload/lookups.h"
 
 /* A read round waits this many failover times for a revived member. */
-enum { RETURN_FAILOVERS = 4 };
+enum { REJOIN_WAIT_FAILOVERS = 4 };
 
 void workload_init(struct workload *self, struct members *members,
                    const struct virtual_network *network, struct event_sink *sink) {
@@ -40,7 +40,7 @@ void workload_init(struct workload *self, struct members *members,
     self->clients.sink = sink;
     self->comparison.clients = &self->clients;
     self->clients.stores_nothing = self->setup->stores_nothing;
-    self->clients.has_many_leaders = header_has_many_primaries(&self->host->header);
+    self->clients.is_multi_primary = header_is_multi_primary(&self->host->header);
 }
 
 void workload_close(struct workload *self) {
@@ -53,9 +53,9 @@ static struct clients *clients_of(struct workload *self) {
     return &self->clients;
 }
 
-void workload_forget(struct workload *self, uint8_t id) {
-    clients_forget(clients_of(self), id);
-    comparison_forget(&self->comparison, id);
+void workload_handle_node_down(struct workload *self, uint8_t id) {
+    clients_handle_node_down(clients_of(self), id);
+    comparison_handle_node_down(&self->comparison, id);
     self->client_error[id][0] = '\0';
 }
 
@@ -68,13 +68,13 @@ static void emit_client_failure(struct workload *self, enum system_event_kind ki
     if (!self->is_measuring)
         return;
 
-    struct network *ring = &self->host->sim.network;
+    struct network *network = &self->host->sim.network;
     struct event event;
     char *line;
-    system_event_make(&event, ring->now_us, kind, node_of_client(client));
+    system_event_init(&event, network->now_us, kind, node_of_client(client));
     system_event(&event)->exit_status = (uint8_t)strtoul(details, &line, 10);
     text_copy(event.custom_text, sizeof event.custom_text, line + strspn(line, " "));
-    network_emit(ring, &event);
+    network_emit(network, &event);
 }
 
 bool workload_handle_client_line(struct workload *self, uint8_t client, const char *line) {
@@ -84,7 +84,7 @@ bool workload_handle_client_line(struct workload *self, uint8_t client, const ch
     if (text_starts_with(line, "wrote ")) {
         /* "wrote yes [LEADER]" is an acknowledged write; LEADER is the node that took it. */
         clients_complete_write(clients_of(self), client, text_equal(result_word, "yes"),
-                               query_node_named(self->host, node));
+                               query_find_node(self->host, node));
         if (text_equal(result_word, "yes"))
             self->client_error[client][0] = '\0';
     } else if (text_starts_with(line, "looked-up ")) {
@@ -92,7 +92,7 @@ bool workload_handle_client_line(struct workload *self, uint8_t client, const ch
                                           : text_equal(result_word, "missing") ? LOOKUP_MISSING
                                                                                : LOOKUP_UNKNOWN;
         clients_complete_lookup(clients_of(self), client, result,
-                                query_node_named(self->host, node));
+                                query_find_node(self->host, node));
     } else if (text_starts_with(line, "client-exits ")) {
         emit_client_failure(self, SYSTEM_EVENT_CLIENT_EXIT, client, line + strlen("client-exits "));
     } else if (text_equal(line, "client-silent")) {
@@ -116,13 +116,13 @@ static void handle_found(struct workload *self, uint8_t id, const char *printed)
         clients_record_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
         struct text shown = text_local(61);
-        redact_add(&shown, printed, strlen(printed));
+        redact_append(&shown, printed, strlen(printed));
         host_report_protocol_error(self->host, id, PROTOCOL_ERROR_LINE,
                                    "'s client reads `%s`; expected one number a line", shown.data);
     }
 }
 
-bool workload_handle_member_line(struct workload *self, uint8_t id, const char *line) {
+bool workload_handle_node_line(struct workload *self, uint8_t id, const char *line) {
     if (text_starts_with(line, "read ")) {
         /* "read whole" ends a read without error.  Once a client has printed something other than a
          * number, its reads no longer count. */
@@ -144,16 +144,16 @@ bool workload_handle_member_line(struct workload *self, uint8_t id, const char *
     return true;
 }
 
-void workload_report(struct workload *self) {
+void workload_emit_events(struct workload *self) {
     struct clients *clients = clients_of(self);
-    const struct node_set failed = clients_report(clients);
+    const struct node_set failed = clients_emit_events(clients);
 
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
         query_append_log_tail(self->host, set_first(failed), &log);
-        network_note(&self->host->sim.network, NOTE_WARNING,
-                     text_temp("reading back through %s failed, or found no recent write%s",
-                               short_set(failed).data, log.data));
+        network_emit_note(&self->host->sim.network, NOTE_WARNING,
+                          text_temp("reading back through %s failed, or found no recent write%s",
+                                    short_set(failed).data, log.data));
     }
 
     /* The user's request expires once no read round is pending. */
@@ -183,7 +183,7 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
 static int64_t newest_at_start_us(const struct workload *self) {
     const size_t number = self->clients.client[CLIENT_EXTERNAL].last_acknowledged;
     if (!self->setup->has_external_client)
-        return self->clients.newest_us;
+        return self->clients.newest_invoked_us;
     return number != 0 ? self->clients.writes[number - 1].invoked_us : 0;
 }
 
@@ -196,7 +196,8 @@ static bool writes_succeed(const struct workload *self, int64_t newest_us) {
 /* Returns the first client that has reported an error, or NODE_NONE.  Once a member's client has
  * succeeded, only the external client can delay the start. */
 static uint8_t failing_client(const struct workload *self) {
-    const bool only_external = self->setup->has_external_client && self->clients.newest_us != 0;
+    const bool only_external =
+        self->setup->has_external_client && self->clients.newest_invoked_us != 0;
     for (uint8_t id = only_external ? CLIENT_EXTERNAL : 0; id < CLIENTS_MAX; id++) {
         if (self->client_error[id][0] != '\0')
             return id;
@@ -209,26 +210,27 @@ bool workload_has_started(const struct workload *self) {
     return writes_succeed(self, newest_at_start_us(self));
 }
 
-bool workload_fails_to_start(const struct workload *self) {
+bool workload_has_startup_error(const struct workload *self) {
     return newest_at_start_us(self) == 0 && failing_client(self) != NODE_NONE;
 }
 
-uint8_t workload_describe_start(const struct workload *self, struct text *out) {
+uint8_t workload_describe_startup_delay(const struct workload *self, struct text *out) {
     const uint8_t failing = failing_client(self);
-    if (self->setup->has_external_client && self->clients.newest_us != 0) {
-        text_add(out, "the external client cannot write (--set outside-client=no runs without it)");
+    if (self->setup->has_external_client && self->clients.newest_invoked_us != 0) {
+        text_append(out,
+                    "the external client cannot write (--set outside-client=no runs without it)");
         if (failing != NODE_NONE)
-            text_addf(out, "; it %s", self->client_error[CLIENT_EXTERNAL]);
+            text_appendf(out, "; it %s", self->client_error[CLIENT_EXTERNAL]);
         return NODE_NONE;
     }
 
     if (failing != NODE_NONE) {
-        text_addf(out, "no write succeeds (--client none runs without a client); %s %s",
-                  client_name(failing).data, self->client_error[failing]);
+        text_appendf(out, "no write succeeds (--client none runs without a client); %s %s",
+                     client_name(failing).data, self->client_error[failing]);
         return NODE_NONE;
     }
 
-    text_add(out, "no client answers a write with `yes` (--client none runs without a client)");
+    text_append(out, "no client answers a write with `yes` (--client none runs without a client)");
     return set_first(header_client_nodes(&self->host->header));
 }
 
@@ -253,7 +255,7 @@ static struct node_set data_members(const struct host *host) {
  * empty set if they are not a majority of the running voters. */
 static struct node_set majority_side_of(const struct host *host, uint8_t leader) {
     const struct node_set reachable =
-        set_intersect(query_running(host), cuts_mutual(&host->sim.network.cuts, leader));
+        set_intersect(query_running(host), cuts_two_way_peers(&host->sim.network.cuts, leader));
     const struct node_set voters = query_running_voters(host, leader);
     return set_is_empty(voters) ||
                    2 * set_count(set_intersect(reachable, voters)) > set_count(voters)
@@ -272,8 +274,7 @@ static struct node_set reference_leaders(const struct host *host) {
             leaders = set_without(leaders, id);
     }
 
-    return set_count(leaders) == 1 || header_has_many_primaries(&host->header) ? leaders
-                                                                               : SET_EMPTY;
+    return set_count(leaders) == 1 || header_is_multi_primary(&host->header) ? leaders : SET_EMPTY;
 }
 
 void workload_request_comparison(struct workload *self) {
@@ -281,11 +282,11 @@ void workload_request_comparison(struct workload *self) {
         comparison_request(comparison_of(self));
 }
 
-void workload_on_role_change(struct workload *self, uint8_t id) {
-    comparison_on_role_change(comparison_of(self), id);
+void workload_handle_role_change(struct workload *self, uint8_t id) {
+    comparison_handle_role_change(comparison_of(self), id);
 }
 
-void workload_compare(struct workload *self) {
+void workload_tick_comparison(struct workload *self) {
     const struct host *host = self->host;
     const struct node_set silent =
         set_union(query_without_role(host), query_with_role(host, ROLE_NAME_EXITED));
@@ -313,7 +314,7 @@ void workload_handle_command(struct workload *self, const struct command *comman
         comparison_end_if_complete(&self->comparison, data_members(self->host));
 
     if (kind == SYSTEM_COMMAND_READ)
-        clients_request_prompt_read(clients_of(self));
+        clients_request_read_without_fault(clients_of(self));
     else
         workload_request_read(self);
 }
@@ -321,15 +322,15 @@ void workload_handle_command(struct workload *self, const struct command *comman
 void workload_read_leaders_separately(struct workload *self) {
     const struct node_set leaders = query_distinct_leaders(self->host);
     if (set_count(leaders) > 1) {
-        network_note(&self->host->sim.network, NOTE_SEPARATED,
-                     text_temp("%s are read back separately, and no longer reach each other",
-                               short_names(leaders).data));
+        network_emit_note(&self->host->sim.network, NOTE_SEPARATED,
+                          text_temp("%s are read back separately, and no longer reach each other",
+                                    short_names(leaders).data));
         clients_read_separately(clients_of(self), leaders);
     }
 }
 
 struct node_set workload_separated_leaders(const struct workload *self) {
-    return self->clients.separated;
+    return self->clients.separated_leaders;
 }
 
 /* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader
@@ -337,14 +338,14 @@ struct node_set workload_separated_leaders(const struct workload *self) {
  * it.  It waits a while for a member that is starting, which may yet turn out to be a second
  * leader. */
 static struct node_set readers(const struct workload *self) {
-    const struct network *ring = &self->host->sim.network;
+    const struct network *network = &self->host->sim.network;
     const struct node_set leaders = query_distinct_leaders(self->host);
     const struct node_set starting = query_with_role(self->host, ROLE_NAME_STARTING);
-    const int64_t waited_us = ring->now_us - self->clients.read_requested_us;
+    const int64_t waited_us = network->now_us - self->clients.read_requested_us;
     const bool needs_heal = virtual_network_needs_heal(self->network);
     if (set_count(leaders) != 1 || (needs_heal && !self->is_read_forced) ||
         (!set_is_empty(starting) &&
-         waited_us < RETURN_FAILOVERS * ring->config.timers.vote_timeout_us))
+         waited_us < REJOIN_WAIT_FAILOVERS * network->config.timers.vote_timeout_us))
         return SET_EMPTY;
 
     const struct node_set reachable = majority_side_of(self->host, set_first(leaders));
@@ -352,7 +353,7 @@ static struct node_set readers(const struct workload *self) {
     /* One of many primaries that has lost that role may refuse to be read. */
     const struct node_set available =
         set_intersect(reachable, header_client_nodes(&self->host->header));
-    if (header_has_many_primaries(&self->host->header))
+    if (header_is_multi_primary(&self->host->header))
         return set_intersect(available, query_leaders(self->host));
 
     /* In these roles, a client's local server may have no data to read. */
@@ -373,8 +374,8 @@ void workload_describe_read_delay(const struct workload *self, struct text *out)
     if (!set_is_empty(clients->read_round.readers)) {
         const struct node_set pending =
             set_minus(clients->read_round.readers, clients->read_round.fresh);
-        text_addf(out, "no `read` through %s has found the latest writes",
-                  short_names(pending).data);
+        text_appendf(out, "no `read` through %s has found the latest writes",
+                     short_names(pending).data);
         if (!set_is_empty(pending))
             query_append_log_tail(self->host, set_first(pending), out);
         return;
@@ -383,10 +384,10 @@ void workload_describe_read_delay(const struct workload *self, struct text *out)
     if (query_describe_leader_problem(self->host, out))
         return;
 
-    if (!writes_succeed(self, clients->newest_us))
-        text_add(out, "no write succeeds");
+    if (!writes_succeed(self, clients->newest_invoked_us))
+        text_append(out, "no write succeeds");
     else if (!query_describe_nodes("", query_with_role(self->host, ROLE_NAME_STARTING),
                                    "still `starting`", out))
-        text_add(out, set_is_empty(readers(self)) ? "the leader reaches no majority"
-                                                  : "they are about to begin");
+        text_append(out, set_is_empty(readers(self)) ? "the leader reaches no majority"
+                                                     : "they are about to begin");
 }

@@ -36,17 +36,17 @@ void workload_init(struct workload *self, struct members *members,
 void workload_close(struct workload *self);
 
 /* Call when a member goes down. */
-void workload_forget(struct workload *self, uint8_t id);
+void workload_handle_node_down(struct workload *self, uint8_t id);
 
 /* Handles a line that any client can send, including the external one: a write or lookup result, or
  * an error.  Returns false for other lines. */
 bool workload_handle_client_line(struct workload *self, uint8_t client, const char *line);
 
 /* Like workload_handle_client_line(), but also handles a member's read results. */
-bool workload_handle_member_line(struct workload *self, uint8_t id, const char *line);
+bool workload_handle_node_line(struct workload *self, uint8_t id, const char *line);
 
 /* Emits the due client events, at most CLIENTS_EVENTS_MAX and a note.  Call ten times a second. */
-void workload_report(struct workload *self);
+void workload_emit_events(struct workload *self);
 
 /* Sends the due write and lookup to a node's client (if it has one) or to CLIENT_EXTERNAL.  Lookups
  * wait for `is_ready`, because reads have no guarantees before the cluster has started. */
@@ -56,11 +56,11 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
 bool workload_has_started(const struct workload *self);
 
 /* Returns true if no such write has succeeded yet and a client has reported an error. */
-bool workload_fails_to_start(const struct workload *self);
+bool workload_has_startup_error(const struct workload *self);
 
 /* Appends why writes do not succeed yet.  Returns the member whose log may explain it, or
  * NODE_NONE. */
-uint8_t workload_describe_start(const struct workload *self, struct text *out);
+uint8_t workload_describe_startup_delay(const struct workload *self, struct text *out);
 
 /* Requests a read round, after anything that may have lost writes. */
 void workload_request_read(struct workload *self);
@@ -85,7 +85,7 @@ void workload_describe_read_delay(const struct workload *self, struct text *out)
 void workload_request_comparison(struct workload *self);
 
 /* Call before a member's new role is reported. */
-void workload_on_role_change(struct workload *self, uint8_t id);
+void workload_handle_role_change(struct workload *self, uint8_t id);
 
 /* Advances the comparison, with at most NODES_MAX events.  Call it ten times a second. */
-void workload_compare(struct workload *self);
+void workload_tick_comparison(struct workload *self);

@@ -19,27 +19,27 @@ _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() co
 _Static_assert(2 * STYLE_COUNT <= 64, "a set of style keys fits into 64 bits");
 
 /* Appends the sequence that selects the cell's attributes and colours (SGR). */
-static void add_sgr(struct text *out, const struct cell *cell, enum theme theme) {
-    const enum depth depth = theme_may_use_colours() ? DEPTH_256 : DEPTH_MONO;
+static void append_sgr(struct text *out, const struct cell *cell, enum theme theme) {
+    const enum colour_depth depth = theme_may_use_colours() ? DEPTH_256 : DEPTH_MONO;
     const struct theme_attrs attrs = theme_attrs(theme, depth, (enum style)cell->style);
 
     /* SGR 0 resets everything; 38;5 and 48;5 select the foreground and background colour. */
-    text_add(out, "\033[0");
+    text_append(out, "\033[0");
     if (attrs.attributes & THEME_BOLD)
-        text_add(out, ";1");
+        text_append(out, ";1");
     if (attrs.attributes & THEME_DIM)
-        text_add(out, ";2");
+        text_append(out, ";2");
     if (attrs.attributes & THEME_UNDERLINE)
-        text_add(out, ";4");
+        text_append(out, ";4");
     /* A cell's own reverse video cancels that of its style. */
     if (((attrs.attributes & THEME_REVERSE) != 0) != cell->reverse)
-        text_add(out, ";7");
+        text_append(out, ";7");
     if (attrs.fg != THEME_DEFAULT)
-        text_addf(out, ";38;5;%d", attrs.fg);
+        text_appendf(out, ";38;5;%d", attrs.fg);
     if (attrs.bg != THEME_DEFAULT)
-        text_addf(out, ";48;5;%d", attrs.bg);
+        text_appendf(out, ";48;5;%d", attrs.bg);
 
-    text_add_char(out, 'm');
+    text_append_char(out, 'm');
 }
 
 void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
@@ -53,8 +53,8 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
 
         for (int col = 0; col < used; col++) {
             if (col == 0 || cell_style_key(&line[col]) != cell_style_key(&line[col - 1]))
-                add_sgr(&text, &line[col], theme);
-            cell_add_text(&line[col], &text);
+                append_sgr(&text, &line[col], theme);
+            cell_append_text(&line[col], &text);
         }
 
         fprintf(out, "%s\033[0m\n", text.data);
@@ -94,15 +94,15 @@ static void update_row(const struct asciicast *self, const struct cell *line, in
             end++;
 
         if (cursor < 0) {
-            text_addf(out, "\033[%d;%dH", row + 1, col + 1);
+            text_appendf(out, "\033[%d;%dH", row + 1, col + 1);
         } else if (end < col || col - cursor > GAP_MAX) {
-            text_addf(out, "\033[%dC", col - cursor);
+            text_appendf(out, "\033[%dC", col - cursor);
         } else {
             while (cursor < col)
-                cell_add_text(&line[cursor++], out);
+                cell_append_text(&line[cursor++], out);
         }
 
-        cell_add_text(cell, out);
+        cell_append_text(cell, out);
         cursor = col + 1;
         if (cursor < self->cols && line[cursor].rune == RUNE_RIGHT_HALF)
             cursor++;
@@ -122,7 +122,7 @@ static void clear_screen(struct asciicast *self, const struct cells *cells, enum
     }
 
     /* Reset the colours, move the cursor home, and erase from there on. */
-    text_add(out, "\033[0m\033[H\033[J");
+    text_append(out, "\033[0m\033[H\033[J");
 }
 
 /* Appends the sequences that turn the last frame into `cells`, which must have the same size. */
@@ -151,7 +151,7 @@ static void update_screen(struct asciicast *self, const struct cells *cells, str
                 continue;
             /* Select the style once, before its first changed row. */
             if (out->length == before)
-                add_sgr(out, &sample, self->theme);
+                append_sgr(out, &sample, self->theme);
             update_row(self, cells->cell[row], row, style_key, out);
         }
     }
@@ -172,8 +172,8 @@ static void write_event(const struct asciicast *self, int64_t now_us, char kind,
     fputs("]\n", self->file);
 }
 
-void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
-                     int64_t now_us) {
+void ansi_record_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
+                       int64_t now_us) {
     struct text text = text_init(self->output, sizeof self->output);
     const bool resized = self->rows != cells->rows || self->cols != cells->cols;
 
@@ -184,7 +184,7 @@ void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum the
                 "{\"version\": 2, \"width\": %d, \"height\": %d, "
                 "\"env\": {\"TERM\": \"xterm-256color\"}}\n",
                 cells->cols, cells->rows);
-        text_add(&text, "\033[?25l"); /* hide the cursor */
+        text_append(&text, "\033[?25l"); /* hide the cursor */
     } else if (resized) {
         write_event(self, now_us, 'r', text_temp("%dx%d", cells->cols, cells->rows));
     }
@@ -199,7 +199,7 @@ void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum the
     output_record_error(self->file);
 }
 
-void ansi_cast_marker(const struct asciicast *self, const char *label, int64_t now_us) {
+void ansi_record_marker(const struct asciicast *self, const char *label, int64_t now_us) {
     if (self->rows > 0)
         write_event(self, now_us, 'm', label);
 }

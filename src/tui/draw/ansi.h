@@ -28,7 +28,7 @@ struct asciicast {
 };
 
 /* Records the changes since the last frame.  `now_us` must not decrease. */
-void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
-                     int64_t now_us);
+void ansi_record_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
+                       int64_t now_us);
 /* Records a marker with this label.  Does nothing before the first frame. */
-void ansi_cast_marker(const struct asciicast *self, const char *label, int64_t now_us);
+void ansi_record_marker(const struct asciicast *self, const char *label, int64_t now_us);

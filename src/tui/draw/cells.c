@@ -15,12 +15,12 @@ bool cell_has_uncertain_width(const struct cell *cell) {
     return cell->mark[0] != 0 || !(latin || symbol);
 }
 
-void cell_add_text(const struct cell *cell, struct text *out) {
+void cell_append_text(const struct cell *cell, struct text *out) {
     if (cell->rune == RUNE_RIGHT_HALF)
         return;
-    text_add_codepoint(out, cell->rune);
+    text_append_codepoint(out, cell->rune);
     for (int i = 0; i < CELL_MARKS_MAX && cell->mark[i] != 0; i++)
-        text_add_codepoint(out, cell->mark[i]);
+        text_append_codepoint(out, cell->mark[i]);
 }
 
 /* ---- the grid ---- */
@@ -67,7 +67,7 @@ static inline struct cell *put(struct cells *self, struct rect clip, int row, in
         cell[1].rune = ' ';
 
     *cell = (struct cell){ rune, .style = (uint8_t)style };
-    self->click_at[row][col] = self->click;
+    self->click_at[row][col] = self->current_click;
     return cell;
 }
 
@@ -89,8 +89,8 @@ static void add_mark(struct cell *base, uint32_t mark) {
     }
 }
 
-int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
-               const char *text) {
+int cells_put_text(struct cells *self, struct rect clip, int row, int col, enum style style,
+                   const char *text) {
     const int first = col;
     struct cell *base = NULL;
     while (*text != '\0') {
@@ -101,7 +101,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
 
         /* `base` is the cell that a following combining mark (of width 0) belongs to. */
         struct text visible = text_local(ESCAPED_CHAR_BYTES);
-        text += text_add_escaped_char(&visible, text);
+        text += text_append_escaped_char(&visible, text);
         if (visible.data[0] == '\\') { /* shown as an escape sequence */
             for (const char *at = visible.data; *at != '\0'; at++)
                 base = put(self, clip, row, col++, (uint32_t)*at, style);
@@ -139,21 +139,21 @@ void cells_set_reverse(struct cells *self, struct rect clip, int row, int col, i
     }
 }
 
-uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col) {
+uint32_t cells_get_rune(const struct cells *self, struct rect clip, int row, int col) {
     return is_inside(self, clip, row, col) ? self->cell[clip.row + row][clip.col + col].rune : 0;
 }
 
 int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     struct text text = text_init(out, (size_t)bytes);
     for (int col = 0; row >= 0 && row < self->rows && col < self->cols; col++)
-        cell_add_text(&self->cell[row][col], &text);
+        cell_append_text(&self->cell[row][col], &text);
     while (text.length > 0 && out[text.length - 1] == ' ')
         out[--text.length] = '\0';
     return (int)text.length;
 }
 
-void cells_rect_click(struct cells *self, struct rect rect, enum click_target target,
-                      uint32_t number) {
+void cells_set_rect_click(struct cells *self, struct rect rect, enum click_target target,
+                          uint32_t number) {
     for (int row = 0; row < rect.rows; row++) {
         for (int col = 0; col < rect.cols; col++) {
             if (is_inside(self, rect, row, col))
@@ -162,7 +162,7 @@ void cells_rect_click(struct cells *self, struct rect rect, enum click_target ta
     }
 }
 
-struct click cells_click(const struct cells *self, int row, int col) {
+struct click cells_get_click(const struct cells *self, int row, int col) {
     const bool inside = row >= 0 && col >= 0 && row < self->rows && col < self->cols;
     return inside ? self->click_at[row][col] : (struct click){ CLICK_NOTHING, 0 };
 }

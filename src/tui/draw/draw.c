@@ -14,9 +14,9 @@ void draw_erase(struct cells *cells, struct rect rect) {
     }
 }
 
-struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape shape,
-                       enum style style, const char *title, const char *right) {
-    const bool boxed = shape == FRAME_BOX;
+struct rect draw_border(struct cells *cells, struct rect rect, enum border_shape shape,
+                        enum style style, const char *title, const char *right_title) {
+    const bool boxed = shape == BORDER_BOX;
     const int bottom = rect.rows - 1, last = rect.cols - 1;
     for (int col = 0; col <= last; col++) {
         cells_put(cells, rect, 0, col, U'─', style);
@@ -36,11 +36,11 @@ struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape s
         cells_put(cells, rect, 0, last, U'╮', style);
     }
 
-    const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
-                                    *title != '\0' ? text_temp(" %s ", title) : "");
-    /* `right` needs a space on each side and two more columns of the line. */
-    if (*right != '\0' && used + text_columns(right) + 4 <= rect.cols)
-        draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right));
+    const int used = 2 + cells_put_text(cells, rect, 0, 2, STYLE_TITLE,
+                                        *title != '\0' ? text_temp(" %s ", title) : "");
+    /* `right_title` needs a space on each side and two more columns of the line. */
+    if (*right_title != '\0' && used + text_columns(right_title) + 4 <= rect.cols)
+        draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right_title));
     if (!boxed)
         return (struct rect){ rect.row + 1, rect.col, rect.rows - 1, rect.cols };
 
@@ -48,9 +48,9 @@ struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape s
 }
 
 struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title,
-                       const char *right) {
+                       const char *right_title) {
     draw_erase(cells, (struct rect){ rect.row, 0, rect.rows, cells->cols });
-    return draw_frame(cells, rect, FRAME_BOX, STYLE_KEY, title, right);
+    return draw_border(cells, rect, BORDER_BOX, STYLE_KEY, title, right_title);
 }
 
 void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,
@@ -71,7 +71,7 @@ void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols,
     }
 }
 
-struct rect draw_narrowed(struct rect rect, int cols) {
+struct rect draw_centred_rect(struct rect rect, int cols) {
     if (rect.cols <= cols)
         return rect;
     return (struct rect){ rect.row, rect.col + (rect.cols - cols) / 2, rect.rows, cols };
@@ -79,7 +79,7 @@ struct rect draw_narrowed(struct rect rect, int cols) {
 
 void draw_text_right(struct cells *cells, struct rect clip, int row, int end, enum style style,
                      const char *text) {
-    cells_text(cells, clip, row, end - text_columns(text), style, text);
+    cells_put_text(cells, clip, row, end - text_columns(text), style, text);
 }
 
 void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col, int cols,
@@ -87,10 +87,10 @@ void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col
     const int space = clip.cols - col < cols ? clip.cols - col : cols;
     if (space <= 0)
         return;
-    if (text[text_fit(text, space)] != '\0') {
+    if (text[text_fitting_length(text, space)] != '\0') {
         /* Truncate at a word boundary, unless that fills two thirds of the space or less.  One
          * column is reserved for the ellipsis. */
-        const char *cut = text + text_fit(text, space - 1), *word = cut;
+        const char *cut = text + text_fitting_length(text, space - 1), *word = cut;
         while (word > text && word[-1] != ' ')
             word--;
         if (text_columns(text) - text_columns(word) > space * 2 / 3)
@@ -102,11 +102,11 @@ void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col
         clip.cols = end;
     }
 
-    cells_text(cells, clip, row, col, style, text);
+    cells_put_text(cells, clip, row, col, style, text);
 }
 
-int draw_wrap(const char *text, int cols, const char **rest) {
-    size_t end = text_fit(text, cols);
+int draw_find_line_break(const char *text, int cols, const char **rest) {
+    size_t end = text_fitting_length(text, cols);
     if (text[end] != '\0') {
         size_t blank = end;
         while (blank > 0 && text[blank] != ' ')
@@ -126,16 +126,17 @@ int draw_wrap(const char *text, int cols, const char **rest) {
 int draw_wrapped_rows(const char *text, int cols) {
     int rows = 0;
     for (; *text != '\0'; rows++)
-        draw_wrap(text, cols, &text);
+        draw_find_line_break(text, cols, &text);
     return rows > 0 ? rows : 1;
 }
 
-int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text) {
+int draw_wrapped_text(struct cells *cells, struct rect rect, int row, enum style style,
+                      const char *text) {
     const int cols = rect.cols > 2 ? rect.cols - 2 : 1;
     for (const char *rest; *text != '\0' && row < rect.rows; row++, text = rest) {
         char buffer[CELLS_ROW_BYTES];
         struct text line = text_init(buffer, sizeof buffer);
-        text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
+        text_append_n(&line, text, (size_t)draw_find_line_break(text, cols, &rest));
         /* Pass all remaining text for the last row, so that it ends with an ellipsis. */
         draw_text_truncated(cells, rect, row, 1, cols, style,
                             row + 1 < rect.rows ? line.data : text);
@@ -146,7 +147,7 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
 
 void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
     if (self->col + text_columns(piece) > self->rect.cols)
-        pen_break(self);
+        pen_new_line(self);
     if (self->cells != NULL)
         draw_text_truncated(self->cells, self->rect, self->row, self->col, self->rect.cols, style,
                             piece);

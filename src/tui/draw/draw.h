@@ -9,14 +9,15 @@
 
 /* Fills the rectangle with blanks. */
 void draw_erase(struct cells *cells, struct rect rect);
-enum frame_shape { FRAME_TOP_LINE, FRAME_BOX };
+enum border_shape { BORDER_TOP_LINE, BORDER_BOX };
 
-/* Draws a frame with `title` and `right` (either may be "") in its top line.  Returns the
+/* Draws a frame with `title` and `right_title` (either may be "") in its top line.  Returns the
  * interior. */
-struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape shape,
-                       enum style style, const char *title, const char *right);
+struct rect draw_border(struct cells *cells, struct rect rect, enum border_shape shape,
+                        enum style style, const char *title, const char *right_title);
 /* Draws a framed overlay, after erasing its rows across the whole screen.  Returns the interior. */
-struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title, const char *right);
+struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title,
+                       const char *right_title);
 /* Draws a bar of `cols` cells, filled to part/whole in half-cell steps; empty if whole <= 0. */
 void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,
               int64_t part, int64_t whole);
@@ -28,14 +29,15 @@ void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col
                          enum style style, const char *text);
 /* Finds the first line of `text`, breaking at a space if possible.  Returns its length in bytes,
  * and sets *rest to the next line. */
-int draw_wrap(const char *text, int cols, const char **rest);
+int draw_find_line_break(const char *text, int cols, const char **rest);
 /* Returns the number of rows of the wrapped text; at least 1. */
 int draw_wrapped_rows(const char *text, int cols);
 /* Draws wrapped text from `row` on, with one-column margins, truncating the last row of `rect` if
  * needed.  Returns the next free row. */
-int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text);
+int draw_wrapped_text(struct cells *cells, struct rect rect, int row, enum style style,
+                      const char *text);
 /* Returns the middle `cols` columns of `rect`, or all of it if it is narrower. */
-struct rect draw_narrowed(struct rect rect, int cols);
+struct rect draw_centred_rect(struct rect rect, int cols);
 
 /* A cursor that flows unbreakable pieces of text into a rectangle. */
 struct pen {
@@ -47,7 +49,7 @@ struct pen {
 /* Writes `piece`, on a new row if it does not fit, followed by `gap` blank columns. */
 void pen_write(struct pen *self, enum style style, const char *piece, int gap);
 /* Starts a new row, unless this one is empty. */
-static inline void pen_break(struct pen *self) {
+static inline void pen_new_line(struct pen *self) {
     self->row += self->col > 0;
     self->col = 0;
 }

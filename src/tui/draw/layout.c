@@ -24,5 +24,5 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     const int lesson = lesson_rows < space ? lesson_rows : space;
     out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };
     out->body = (struct rect){ top, 0, bottom - lesson - top, cols };
-    out->is_boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
+    out->has_borders = cols >= LAYOUT_BORDER_COLS_MIN && rows >= 30;
 }

@@ -111,7 +111,7 @@ static bool is_in(struct rect rect, int row, int col) {
            col < rect.col + rect.cols;
 }
 
-bool ring_layout_is_panel(const struct ring_layout *self, int row, int col) {
+bool ring_layout_is_in_panel(const struct ring_layout *self, int row, int col) {
     for (int i = 0; i < self->nodes; i++) {
         if (is_in(self->panel[i], row, col))
             return true;
@@ -126,7 +126,7 @@ bool ring_layout_is_panel(const struct ring_layout *self, int row, int col) {
 static void place_path(struct rect ring, struct ring_layout *out) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
-    out->first[0] = 0;
+    out->link_start[0] = 0;
 
     for (int place = 0; place < out->nodes; row += down[edge], col += right[edge]) {
         /* The edges are numbered clockwise from EDGE_TOP, 0.  Turn where the next step would
@@ -136,10 +136,10 @@ static void place_path(struct rect ring, struct ring_layout *out) {
             edge = (edge + 1) % 4;
         ENSURE(count < RING_LAYOUT_PATH_MAX);
         /* The first covered cell after some visible ones ends a link. */
-        if (!ring_layout_is_panel(out, row, col))
+        if (!ring_layout_is_in_panel(out, row, col))
             out->path[count++] = (struct ring_layout_cell){ row, col, edge, is_corner };
-        else if (count > out->first[place])
-            out->first[++place] = count;
+        else if (count > out->link_start[place])
+            out->link_start[++place] = count;
     }
 }
 
@@ -147,7 +147,7 @@ static void place_path(struct rect ring, struct ring_layout *out) {
 
 /* Returns `rows` rows of `in`, starting at `row` and narrowed to `cols`. */
 static struct rect centred(struct rect in, int row, int rows, int cols) {
-    return draw_narrowed((struct rect){ in.row + row, in.col, rows, in.cols }, cols);
+    return draw_centred_rect((struct rect){ in.row + row, in.col, rows, in.cols }, cols);
 }
 
 /* Places the headline and the incident summary in the centre of the ring, and the latest events
@@ -174,8 +174,8 @@ static void place_block(struct rect middle, struct ring_layout *out) {
 static void place_in_gaps(const struct ring_layout_shape *shape, int cols,
                           struct ring_layout *out) {
     /* The texts keep five or six columns away from the ring's sides. */
-    struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
-                        cols - 2 * out->inset - (shape->slim ? 10 : 11) };
+    struct rect gap = { out->panel[0].row + shape->rows, out->inset_cols + 5, shape->gap,
+                        cols - 2 * out->inset_cols - (shape->slim ? 10 : 11) };
     /* A gap too short for the headline and its margins gets one line.  A slim ring with two tiers
      * has a single gap for both texts.  Otherwise the incident summary goes into the second gap, if
      * any. */
@@ -207,7 +207,7 @@ void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
     if (!out->fits)
         return;
 
-    out->inset = shape.slim ? SLIM_INSET : shape.cols / 2;
+    out->inset_cols = shape.slim ? SLIM_INSET : shape.cols / 2;
 
     /* `step` is the distance in rows from one tier to the next, and `drop` from the first to the
      * last. */
@@ -228,9 +228,9 @@ void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
 
     /* The ring runs through the middle rows of the first and the last tier. */
     const int line = top + (shape.rows - 1) / 2;
-    place_path((struct rect){ line, out->inset, drop + 1, cols - 2 * out->inset }, out);
+    place_path((struct rect){ line, out->inset_cols, drop + 1, cols - 2 * out->inset_cols }, out);
     for (int place = 0; place < nodes; place++)
-        out->cut[place] = (out->first[place] + out->first[place + 1]) / 2;
+        out->cut_index[place] = (out->link_start[place] + out->link_start[place + 1]) / 2;
 
     /* The middle is the space between the panels, less a margin of one cell.  It ends above the
      * bottom panel, or without one above the ring's lower edge. */
@@ -257,22 +257,22 @@ void ring_layout_route_along(const struct ring_layout *self, int from, int to,
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 
     const bool clockwise = direction == RING_LAYOUT_CLOCKWISE;
-    out->count = 0;
-    out->links = 0;
+    out->cell_count = 0;
+    out->link_count = 0;
     out->first_cut = -1;
     out->last_cut = -1;
-    for (int place = from; place != to; out->links++) {
+    for (int place = from; place != to; out->link_count++) {
         /* Going backwards takes the link that ends at this place, and its cells in reverse. */
         const int link = clockwise ? place : (place + self->nodes - 1) % self->nodes;
-        const int first = self->first[link], last = self->first[link + 1] - 1;
+        const int first = self->link_start[link], last = self->link_start[link + 1] - 1;
 
         for (int i = 0; i <= last - first; i++) {
             const int at = clockwise ? first + i : last - i;
-            if (at == self->cut[link] && (cut_links >> link & 1) != 0)
-                out->last_cut = out->count;
+            if (at == self->cut_index[link] && (cut_links >> link & 1) != 0)
+                out->last_cut = out->cell_count;
             if (out->first_cut < 0)
                 out->first_cut = out->last_cut;
-            out->cell[out->count++] = self->path[at];
+            out->cell[out->cell_count++] = self->path[at];
         }
 
         place = clockwise ? (place + 1) % self->nodes : link;
@@ -299,10 +299,10 @@ static void trace_line(struct ring_layout_cell a, struct ring_layout_cell b,
     /* Adding half of the divisor, away from zero, rounds to the nearest cell. */
     const int divisor = steps > 0 ? steps : 1, half = divisor / 2;
 
-    for (out->count = 0; out->count <= steps; out->count++) {
-        out->cell[out->count] = (struct ring_layout_cell){
-            .row = a.row + (rows * out->count + (rows < 0 ? -half : half)) / divisor,
-            .col = a.col + (cols * out->count + (cols < 0 ? -half : half)) / divisor,
+    for (out->cell_count = 0; out->cell_count <= steps; out->cell_count++) {
+        out->cell[out->cell_count] = (struct ring_layout_cell){
+            .row = a.row + (rows * out->cell_count + (rows < 0 ? -half : half)) / divisor,
+            .col = a.col + (cols * out->cell_count + (cols < 0 ? -half : half)) / divisor,
             .edge = EDGE_NONE,
         };
     }
@@ -326,15 +326,15 @@ static int cost_of(const struct ring_layout *self, const struct ring_layout_rout
                                    self->headline.rows, 22 };
     const struct rect incident = { self->incident.row, self->incident.col,
                                    clamp(self->incident.rows, 0, 5), 23 };
-    int cost = line->count;
+    int cost = line->cell_count;
 
-    for (int i = 0; i < line->count; i++) {
+    for (int i = 0; i < line->cell_count; i++) {
         const int row = line->cell[i].row, col = line->cell[i].col;
-        if (!is_in(all, row, col) || ring_layout_is_panel(self, row, col))
+        if (!is_in(all, row, col) || ring_layout_is_in_panel(self, row, col))
             cost += HIDDEN;
         else if (is_in(headline, row, col) || is_in(incident, row, col))
             cost += BEHIND_TEXT;
-        else if (col == self->inset || col == all.cols - 1 - self->inset)
+        else if (col == self->inset_cols || col == all.cols - 1 - self->inset_cols)
             cost += ON_RING;
     }
 
@@ -365,7 +365,7 @@ void ring_layout_route_direct(const struct ring_layout *self, int from, int to,
 
     trace_line(best[0], best[1], out);
     /* A straight line uses no link of the ring, and so passes no cut. */
-    out->links = 0;
+    out->link_count = 0;
     out->first_cut = -1;
     out->last_cut = -1;
 }

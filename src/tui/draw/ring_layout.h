@@ -32,13 +32,13 @@ struct ring_layout_cell {
 struct ring_layout {
     uint8_t nodes;
     bool fits;                    /* if false, nothing else is valid; show a list instead */
-    int inset;                    /* columns left and right of the ring */
+    int inset_cols;               /* columns left and right of the ring */
     struct rect panel[NODES_MAX]; /* by place */
     struct rect headline, incident, events; /* between the panels; rows == 0 if there is no space */
     /* The visible cells of the ring, clockwise.  The link from place i to the next is [first[i],
      * first[i + 1]).  A cut is drawn at cut[i]. */
     struct ring_layout_cell path[RING_LAYOUT_PATH_MAX];
-    int first[NODES_MAX + 1], cut[NODES_MAX];
+    int link_start[NODES_MAX + 1], cut_index[NODES_MAX];
 };
 
 /* Computes the layout for an area of cols x rows, with panels of at most `panel_lines` lines.
@@ -46,12 +46,12 @@ struct ring_layout {
 void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
                          struct ring_layout *out);
 /* Returns whether this cell lies in the panel of any node. */
-bool ring_layout_is_panel(const struct ring_layout *self, int row, int col);
+bool ring_layout_is_in_panel(const struct ring_layout *self, int row, int col);
 
 /* The cells that an animated message passes, at constant speed. */
 struct ring_layout_route {
-    int count, links;        /* number of cells and of links */
-    int first_cut, last_cut; /* indices of cells with a cut symbol, or -1 */
+    int cell_count, link_count; /* number of cells and of links */
+    int first_cut, last_cut;    /* indices of cells with a cut symbol, or -1 */
     struct ring_layout_cell cell[RING_LAYOUT_PATH_MAX];
 };
 

@@ -37,7 +37,7 @@ static const struct screenshot_stroke strokes[] = {
     { U'█', 9, "m4.5-.25v19.5" },
 };
 
-const struct screenshot_stroke *screenshot_stroke(uint32_t rune) {
+const struct screenshot_stroke *screenshot_find_stroke(uint32_t rune) {
     /* No box character comes before this one, so ordinary text skips the search. */
     for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
         if (strokes[i].rune == rune)
@@ -60,8 +60,8 @@ static void write_strokes(const struct svg_span *span, int width, FILE *out) {
     bool any = false;
     for (int i = 0; i < span->count; i++) {
         const uint32_t rune = span->cell[i].rune;
-        const struct screenshot_stroke *stroke = screenshot_stroke(rune);
-        if (stroke == NULL || stroke->width != width)
+        const struct screenshot_stroke *stroke = screenshot_find_stroke(rune);
+        if (stroke == NULL || stroke->width_px != width)
             continue;
 
         /* The first such character opens the element. */
@@ -91,7 +91,7 @@ static void write_strokes(const struct svg_span *span, int width, FILE *out) {
 }
 
 static bool is_text(const struct cell *cell) {
-    return cell->rune != ' ' && screenshot_stroke(cell->rune) == NULL;
+    return cell->rune != ' ' && screenshot_find_stroke(cell->rune) == NULL;
 }
 
 /* Writes the span's other characters as one SVG text element, scaled to its cells so that columns
@@ -111,15 +111,15 @@ static void write_text(const struct svg_span *span, uint32_t default_foreground,
         /* Browsers collapse several blanks, but not no-break spaces.  A stroke also leaves a
          * blank.  cell[i - 1] exists, because cell[from] is text. */
         if (!is_text(&cell[i]))
-            text_add(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
+            text_append(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
         else if (cell[i].rune == '<')
-            text_add(&text, "&lt;");
+            text_append(&text, "&lt;");
         else if (cell[i].rune == '>')
-            text_add(&text, "&gt;");
+            text_append(&text, "&gt;");
         else if (cell[i].rune == '&')
-            text_add(&text, "&amp;");
+            text_append(&text, "&amp;");
         else
-            cell_add_text(&cell[i], &text);
+            cell_append_text(&cell[i], &text);
     }
 
     fprintf(out, "<text x=\"%d\" y=\"%d\"", span->x + from * CELL_WIDTH, span->y + BASELINE);
@@ -231,7 +231,7 @@ void screenshot_write(const struct cells *cells, enum screenshot_format format, 
     }
 }
 
-bool screenshot_format(const char *path, enum screenshot_format *out) {
+bool screenshot_format_from_path(const char *path, enum screenshot_format *out) {
     const char *dot = strrchr(path, '.');
     /* A dot that begins the file's name, as in ".svg", is no extension. */
     if (dot == NULL || dot == path || dot[-1] == '/')

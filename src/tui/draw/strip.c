@@ -10,20 +10,20 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 
-struct text strip_begin(struct strip *self, int weight, enum style style) {
+struct text strip_begin_item(struct strip *self, int priority, enum style style) {
     REQUIRE(self->count < STRIP_ITEMS_MAX);
     struct strip_item *item = &self->item[self->count++];
-    *item = (struct strip_item){ .weight = weight,
+    *item = (struct strip_item){ .priority = priority,
                                  .style = style,
                                  .is_right_aligned = self->is_right_aligned };
     return text_init(item->text, sizeof item->text);
 }
 
-void strip_add(struct strip *self, int weight, enum style style, const char *format, ...) {
-    struct text text = strip_begin(self, weight, style);
+void strip_add(struct strip *self, int priority, enum style style, const char *format, ...) {
+    struct text text = strip_begin_item(self, priority, style);
     va_list arguments;
     va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
+    text_vappendf(&text, format, arguments);
     va_end(arguments);
 }
 
@@ -38,17 +38,17 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
     }
 
     while (width > rect.cols) {
-        struct strip_item *lightest = NULL;
+        struct strip_item *lowest = NULL;
         for (struct strip_item *item = self->item; item < end; item++) {
-            if (item->cols > 0 && (lightest == NULL || item->weight <= lightest->weight))
-                lightest = item;
+            if (item->cols > 0 && (lowest == NULL || item->priority <= lowest->priority))
+                lowest = item;
         }
 
-        if (lightest == NULL)
+        if (lowest == NULL)
             break;
 
-        width -= gap + lightest->cols;
-        lightest->cols = 0;
+        width -= gap + lowest->cols;
+        lowest->cols = 0;
     }
 
     /* A blank separator is not drawn: it would erase the background of a bar. */
@@ -63,7 +63,7 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
             draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
         /* Right-aligned items shift by the unused columns. */
         item->col = item->is_right_aligned ? col + rect.cols - width : col;
-        col += cells_text(cells, rect, 0, item->col, item->style, item->text) + gap;
+        col += cells_put_text(cells, rect, 0, item->col, item->style, item->text) + gap;
     }
 }
 

@@ -35,7 +35,7 @@ static bool is_light(enum theme theme) {
     return theme == THEME_LIGHT || theme == THEME_COLOUR_BLIND_LIGHT;
 }
 
-struct theme_attrs theme_attrs(enum theme theme, enum depth depth, enum style style) {
+struct theme_attrs theme_attrs(enum theme theme, enum colour_depth depth, enum style style) {
     REQUIRE(depth < DEPTH_COUNT && style < STYLE_COUNT && theme < THEME_COUNT);
 
     const bool light = is_light(theme);

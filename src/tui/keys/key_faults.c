@@ -21,16 +21,17 @@
 void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
-    const struct command isolate = command_for(COMMAND_ISOLATE, set_of(d->selected));
-    if (!state_reflects(d->view->state, &isolate)) {
-        action_on_node(d, COMMAND_ISOLATE, d->selected);
+    const struct command isolate = command_for(COMMAND_ISOLATE, set_of(d->selected_node));
+    if (!state_reflects_command(d->view->state, &isolate)) {
+        action_submit_to_node(d, COMMAND_ISOLATE, d->selected_node);
         return;
     }
 
-    for (uint8_t other = 0; other < d->view->nodes; other++) {
-        if (other == d->selected)
+    for (uint8_t other = 0; other < d->view->node_count; other++) {
+        if (other == d->selected_node)
             continue;
-        heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
+        heal[count++] =
+            (struct command){ .kind = COMMAND_HEAL, .from = d->selected_node, .to = other };
     }
 
     action_submit(d, heal, count);
@@ -57,7 +58,7 @@ void key_undo(struct dashboard *d) {
         return;
 
     const int count =
-        command_log_repair(d->command_log, d->view->state, d->now_us, &fault, repairs);
+        command_log_find_repair(d->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
         const bool is_wiped = !set_is_empty(state_wiped(d->view->state));
         status_message_error(d, "nothing to undo: %s",
@@ -65,19 +66,20 @@ void key_undo(struct dashboard *d) {
         return;
     }
 
-    const struct command undone = d->command_log->row[fault].command;
+    const struct command undone = d->command_log->rows[fault].command;
     action_submit(d, repairs, count);
 
     /* Point out that undoing a fault does not restore the old leader. */
     const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
     struct text message = status_message_begin(d);
-    text_add(&message, "undone: ");
+    text_append(&message, "undone: ");
     command_print(&undone, &message);
     /* A polled node's new role is unknown until the next poll. */
     if (command_kills(undone.kind) && !state->subject->is_polled)
-        text_addf(&message, "; %s %s", compact_names(repairs->nodes).data,
-                  set_count(repairs->nodes) > 1 ? "return as followers" : "returns as a follower");
+        text_appendf(&message, "; %s %s", compact_node_names(repairs->nodes).data,
+                     set_count(repairs->nodes) > 1 ? "return as followers"
+                                                   : "returns as a follower");
     if (leader != NODE_NONE && !subject_tui_of(state->subject)->hides_election)
-        text_addf(&message, "; %s still leads", node_name(leader));
+        text_appendf(&message, "; %s still leads", node_name(leader));
 }

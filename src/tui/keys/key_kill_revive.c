@@ -14,35 +14,36 @@
 #include "tui/subject_tui.h"
 
 void key_kill_or_pause(struct dashboard *d) {
-    const struct state_node *node = dashboard_selected(d);
-    const bool is_paused = set_has(state_resumable(d->view->state), d->selected);
-    if (!node->live && targets_revive(d) != d->selected)
-        status_message_error(d, "%s has not started yet", node_name(d->selected));
+    const struct state_node *node = dashboard_selected_state(d);
+    const bool is_paused = set_has(state_resumable(d->view->state), d->selected_node);
+    if (!node->live && targets_revive(d) != d->selected_node)
+        status_message_error(d, "%s has not started yet", node_name(d->selected_node));
     else if (!node->live)
-        status_message_error(d, "%s is down%s: r revives it", node_name(d->selected),
-                             d->key == 'k' ? " already" : "");
-    else if (d->key == 'k')
-        action_on_node(d, COMMAND_KILL, d->selected);
+        status_message_error(d, "%s is down%s: r revives it", node_name(d->selected_node),
+                             d->last_key == 'k' ? " already" : "");
+    else if (d->last_key == 'k')
+        action_submit_to_node(d, COMMAND_KILL, d->selected_node);
     else
-        action_on_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected);
+        action_submit_to_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected_node);
 }
 
 void key_revive(struct dashboard *d) {
     const uint8_t node = targets_revive(d);
     if (node != NODE_NONE)
-        action_on_node(d, COMMAND_REVIVE, node);
-    else if (dashboard_selected(d)->paused_by_command)
-        status_message_error(d, "%s is paused, not down: s resumes it", node_name(d->selected));
+        action_submit_to_node(d, COMMAND_REVIVE, node);
+    else if (dashboard_selected_state(d)->paused_by_command)
+        status_message_error(d, "%s is paused, not down: s resumes it",
+                             node_name(d->selected_node));
     else
         status_message_error(d, "no node is down");
 }
 
 void key_kill_leader(struct dashboard *d) {
     const uint8_t leader = targets_leader(d);
-    if (pending_would_wait(d))
+    if (pending_should_queue(d))
         pending_add(d, PENDING_KILL);
     else if (leader != NODE_NONE)
-        action_on_node(d, COMMAND_KILL, leader);
+        action_submit_to_node(d, COMMAND_KILL, leader);
     else
         status_message_error(d, "%s",
                              subject_phrase(d->view->header.subject, PHRASE_NO_LEADER_TO_KILL));

@@ -16,10 +16,10 @@
 /* Selects the best aligned, then nearest, panel in the direction of the unit vector (down,
  * right). */
 static void select_towards(struct dashboard *d, int down, int right) {
-    const uint8_t from = d->selected;
+    const uint8_t from = d->selected_node;
     int best_cost = INT_MAX;
 
-    for (uint8_t node = 0; node < d->view->nodes; node++) {
+    for (uint8_t node = 0; node < d->view->node_count; node++) {
         const int rows = d->panel_at[node].row - d->panel_at[from].row;
         const int cols = d->panel_at[node].col - d->panel_at[from].col;
         const int ahead = rows * down + cols * right;
@@ -28,33 +28,33 @@ static void select_towards(struct dashboard *d, int down, int right) {
         const int cost = offset * CELLS_COLS_MAX + ahead;
         if (ahead > 0 && cost < best_cost) {
             best_cost = cost;
-            d->selected = node;
+            d->selected_node = node;
         }
     }
 
-    if (d->selected == from)
+    if (d->selected_node == from)
         status_message_error(d, "no node in that direction; Tab selects the next one");
 }
 
 void key_select(struct dashboard *d) {
-    const int down = (d->key == CODE_DOWN) - (d->key == CODE_UP);
-    const int right = (d->key == CODE_RIGHT) - (d->key == CODE_LEFT);
+    const int down = (d->last_key == CODE_DOWN) - (d->last_key == CODE_UP);
+    const int right = (d->last_key == CODE_RIGHT) - (d->last_key == CODE_LEFT);
     if (dashboard_is_home(d) && (down != 0 || right != 0))
         select_towards(d, down, right);
     else
-        key_to_node(d, &d->selected);
+        key_to_node(d, &d->selected_node);
 }
 
-void key_page(struct dashboard *d) {
+void key_toggle_page(struct dashboard *d) {
     /* Only page keys are bound to this handler, so the search always succeeds.  F1 is an alias of
      * ?. */
     const struct page *const *at = d->page_set->pages;
     int codes[KEY_CODES_MAX];
-    const int code = d->key == CODE_F1 ? '?' : d->key;
-    while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code)
+    const int code = d->last_key == CODE_F1 ? '?' : d->last_key;
+    while ((*at)->key.label == NULL || key_get_codes(&(*at)->key, codes) == 0 || codes[0] != code)
         at++;
 
-    if (*at == page_full(d))
+    if (*at == page_current_full(d))
         d->page_name = HOME_PAGE_NAME;
     else if (*at == page_on_top(d))
         page_close(d);
@@ -78,5 +78,5 @@ void key_quit(struct dashboard *d) {
 
 void key_redraw(struct dashboard *d) {
     (void)d;
-    display_redraw();
+    display_invalidate();
 }

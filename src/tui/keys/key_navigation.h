@@ -6,7 +6,7 @@
 /* Selects a node by digit, by Tab or S-Tab, or by arrow direction. */
 void key_select(struct dashboard *d);
 /* Opens the page bound to the pressed key, or closes it if it is already open. */
-void key_page(struct dashboard *d);
+void key_toggle_page(struct dashboard *d);
 /* Closes the topmost sheet or dialog, or else returns to the main page. */
 void key_close(struct dashboard *d);
 /* Quits the dashboard, if the display allows it. */

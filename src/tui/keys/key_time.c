@@ -15,12 +15,12 @@
 
 #define PAUSED_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
 
-void key_speed(struct dashboard *d) {
+void key_change_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
                                        SPEED_MAX_PERMILLE };
     /* `now` is the effective speed, even if automatic.  `slower` and `faster` stay 0 at the ends of
      * the list; do not pass that to speed_set(), where 0 means automatic. */
-    const uint32_t now = speed_now(d);
+    const uint32_t now = speed_current_permille(d);
     uint32_t slower = 0, faster = 0;
 
     for (size_t i = 0; i < COUNT_OF(speeds); i++) {
@@ -30,24 +30,24 @@ void key_speed(struct dashboard *d) {
             faster = speeds[i];
     }
 
-    const uint32_t next = d->key == '+' ? faster : slower;
-    if (d->key == '=')
+    const uint32_t next = d->last_key == '+' ? faster : slower;
+    if (d->last_key == '=')
         speed_set(d, 0);
     else if (next != 0)
         speed_set(d, next);
     else
-        status_message_error(d, d->key == '+' ? "10× is as fast as it goes"
-                                              : "0.01× is as slow as it goes");
+        status_message_error(d, d->last_key == '+' ? "10× is as fast as it goes"
+                                                   : "0.01× is as slow as it goes");
 }
 
 void key_jump(struct dashboard *d) {
-    const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
-    const bool forward = d->key == '.' || d->key == '>';
+    const enum jump_target to = d->last_key == ',' || d->last_key == '.' ? JUMP_EVENT : JUMP_MARK;
+    const bool forward = d->last_key == '.' || d->last_key == '>';
     const char *noun = to == JUMP_MARK ? "mark" : "event";
     if (playhead_jump(d->playhead, to, forward, d->present_us))
         dashboard_update_view(d);
     else if (!forward)
-        status_message_no_earlier(d, text_temp("no earlier %s", noun));
+        status_message_error_no_earlier(d, text_temp("no earlier %s", noun));
     else if (!d->playhead->is_past)
         status_message_error(d, "this is the present; , goes back in time");
     else if (d->is_live)
@@ -63,7 +63,7 @@ void key_pause(struct dashboard *d) {
         if (head->is_playing && !d->is_live && head->t_us >= head->last_us)
             playhead_seek(head, 0);
         /* Playback measures real time from here. */
-        d->playback_us = d->real_us;
+        d->last_playback_us = d->real_now_us;
         dashboard_update_view(d);
     } else if (d->lesson.has_paused_clock) {
         status_message_error(d, PAUSED_BY_LESSON);

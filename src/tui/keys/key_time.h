@@ -10,4 +10,4 @@ void key_step(struct dashboard *d);
 /* Jumps to the previous or next event (, and .) or timeline mark (< and >). */
 void key_jump(struct dashboard *d);
 /* Changes the speed: + is faster, - is slower, and = is automatic. */
-void key_speed(struct dashboard *d);
+void key_change_speed(struct dashboard *d);

@@ -16,14 +16,14 @@ void suspend_process(struct dashboard *d) {
         speed_set_paused(d, false);
 
     /* A terminating signal may have arrived while the process was stopped. */
-    const int signal = display_take_signals().terminating;
-    dashboard_end_by_signal(d, signal);
+    const int signal = display_take_signals().terminating_signal;
+    dashboard_exit_on_signal(d, signal);
     if (signal == 0)
         display_resume(); /* after such a signal the terminal belongs to the shell */
     d->needs_redraw = true;
 }
 
-void suspend_by_key(struct dashboard *d) {
+void suspend_handle_key(struct dashboard *d) {
     if (display_has_terminal())
         suspend_process(d);
     else

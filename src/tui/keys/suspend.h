@@ -7,4 +7,4 @@
  * meanwhile. */
 void suspend_process(struct dashboard *d);
 /* Handles ^Z: suspends the process, or shows an error if there is no terminal. */
-void suspend_by_key(struct dashboard *d);
+void suspend_handle_key(struct dashboard *d);

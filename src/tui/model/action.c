@@ -27,7 +27,7 @@ bool action_prepare(struct dashboard *d) {
 void action_submit(struct dashboard *d, const struct command *commands, int count) {
     REQUIRE(!d->playhead->is_past);
 
-    lesson_before_action(d, commands, count);
+    lesson_check_commands(d, commands, count);
     for (int i = 0; i < count; i++)
         journal_add_command(d, &commands[i]);
     engine_submit(&d->session->engine, commands, count);
@@ -42,7 +42,7 @@ void action_submit(struct dashboard *d, const struct command *commands, int coun
     ingest_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
 }
 
-void action_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
+void action_submit_to_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
     struct command command = command_for(kind, set_of(node));
     action_submit(d, &command, 1);
 }

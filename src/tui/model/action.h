@@ -15,4 +15,4 @@ bool action_prepare(struct dashboard *d);
 /* Submits commands to take effect at the same instant.  The view must be at the present. */
 void action_submit(struct dashboard *d, const struct command *commands, int count);
 /* Submits one command for one node, like action_submit(). */
-void action_on_node(struct dashboard *d, enum command_kind kind, uint8_t node);
+void action_submit_to_node(struct dashboard *d, enum command_kind kind, uint8_t node);

@@ -43,15 +43,15 @@ static void add_row(struct command_log *self, int64_t t_us, enum command_log_kin
     self->is_truncated |= self->count == COMMAND_LOG_ROWS_MAX;
     if (self->is_truncated)
         return;
-    struct command_log_entry *row = &self->row[self->count++];
-    *row = (struct command_log_entry){ t_us, .kind = kind };
+    struct command_log_row *row = &self->rows[self->count++];
+    *row = (struct command_log_row){ t_us, .kind = kind };
     text_copy(row->text, sizeof row->text, text);
 }
 
 /* Returns the timeout of a saved expectation, rounded up to whole seconds.  It is the recovery
  * bound (a generous guess for real-time subjects) plus the time for all nodes to join a changing
  * membership, or took_us if that is longer. */
-static struct short_text deadline(const struct state *state, int64_t took_us) {
+static struct short_text expectation_timeout(const struct state *state, int64_t took_us) {
     const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
     int64_t us = state->subject->runs_in_real_time ? 20 * timers->vote_timeout_us
@@ -65,7 +65,8 @@ static struct short_text deadline(const struct state *state, int64_t took_us) {
 /* Appends a row that expects `condition`, which has just come true, within a deadline. */
 static void add_outcome(struct command_log *self, const struct state *state,
                         const char *condition) {
-    const struct short_text span = deadline(state, state->now_us - self->commanded_us);
+    const struct short_text span =
+        expectation_timeout(state, state->now_us - self->last_command_us);
     add_row(self, state->now_us, LOGGED_OUTCOME,
             text_temp("expect %s within %s", condition, span.data));
 }
@@ -77,15 +78,15 @@ static void add_violation(struct command_log *self, const struct state *state,
     if (self->is_truncated)
         return;
 
-    self->row[self->count - 1].kind = LOGGED_VIOLATION;
-    self->row[self->count - 1].property = property;
+    self->rows[self->count - 1].kind = LOGGED_VIOLATION;
+    self->rows[self->count - 1].property = property;
 }
 
 /* Logs an expectation for each incident step that began with the newest event. */
 static void add_incident(struct command_log *self, const struct incident *incident,
                          const struct state *state) {
     int first = incident->count;
-    while (first > 0 && incident->steps[first - 1].first_event >= self->events)
+    while (first > 0 && incident->steps[first - 1].first_event >= self->event_count)
         first--;
 
     for (int i = first; i < incident->count; i++) {
@@ -106,28 +107,28 @@ static void add_incident(struct command_log *self, const struct incident *incide
     }
 }
 
-void command_log_event(struct command_log *self, const struct event *event,
-                       const struct view *after) {
+void command_log_handle_event(struct command_log *self, const struct event *event,
+                              const struct view *after) {
     const struct state *state = after->state;
     if (!state->subject->runs_in_real_time)
         add_incident(self, &after->incident, state); /* real-time runs are not reproducible */
-    self->events = state->events;
+    self->event_count = state->event_count;
 
-    const struct roles roles = role_tracker_on_event(&self->tracker, event, state);
-    if (event->kind == EVENT_COMMAND && !command_has(&event->command, IS_IMPLICIT)) {
+    const struct roles roles = role_tracker_handle_event(&self->tracker, event, state);
+    if (event->kind == EVENT_COMMAND && !command_has_trait(&event->command, IS_IMPLICIT)) {
         add_row(self, event->t_us, LOGGED_COMMAND, "");
-        self->commanded_us = event->t_us;
+        self->last_command_us = event->t_us;
         if (!self->is_truncated) {
-            self->row[self->count - 1].command = event->command;
-            self->row[self->count - 1].roles = roles;
+            self->rows[self->count - 1].command = event->command;
+            self->rows[self->count - 1].roles = roles;
         }
     } else if (event->kind == EVENT_EXPECT) {
         add_row(self, event->t_us, event->met ? LOGGED_MET : LOGGED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         /* An expected violation is logged through its expectation. */
-        if ((self->violated >> event->property & 1u) == 0 && !event->expected)
+        if ((self->violated_properties >> event->property & 1u) == 0 && !event->expected)
             add_violation(self, state, event->property);
-        self->violated |= UINT32_C(1) << event->property;
+        self->violated_properties |= UINT32_C(1) << event->property;
     }
 }
 
@@ -135,7 +136,7 @@ void command_log_event(struct command_log *self, const struct event *event,
 
 /* Returns the magnitude of a message, clock or disk fault in the command's unit (1 for a disk that
  * fails or hangs).  Returns 0 for other rows, and for repairs such as `loss 0%`. */
-static int64_t magnitude(const struct command_log_entry *row) {
+static int64_t magnitude(const struct command_log_row *row) {
     const struct command *command = &row->command;
     if (row->kind != LOGGED_COMMAND)
         return 0;
@@ -147,8 +148,8 @@ static int64_t magnitude(const struct command_log_entry *row) {
 /* Returns true if a row between `fault` and `end` repairs the fault: a command of the same kind
  * with magnitude 0 that covers its link or all its nodes. */
 static bool is_repaired(const struct command_log *self, int fault, int end) {
-    const struct command *injected = &self->row[fault].command;
-    for (const struct command_log_entry *row = &self->row[fault + 1]; row < &self->row[end];
+    const struct command *injected = &self->rows[fault].command;
+    for (const struct command_log_row *row = &self->rows[fault + 1]; row < &self->rows[end];
          row++) {
         const struct command *later = &row->command;
         if (row->kind != LOGGED_COMMAND || later->kind != injected->kind || magnitude(row) != 0)
@@ -168,8 +169,8 @@ static struct cuts cuts_before(const struct command_log *self, int end, uint8_t 
     struct cuts cuts;
     cuts_init(&cuts, nodes);
     for (int i = 0; i < end; i++) {
-        if (self->row[i].kind == LOGGED_COMMAND)
-            cuts_apply(&cuts, &self->row[i].command);
+        if (self->rows[i].kind == LOGGED_COMMAND)
+            cuts_apply(&cuts, &self->rows[i].command);
     }
 
     return cuts;
@@ -189,8 +190,8 @@ static int heal(const struct command_log *self, int fault, const struct state *s
 
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
-            const bool forward = !cuts_reach(&now, x, y) && cuts_reach(&before, x, y);
-            const bool backward = !cuts_reach(&now, y, x) && cuts_reach(&before, y, x);
+            const bool forward = !cuts_can_reach(&now, x, y) && cuts_can_reach(&before, x, y);
+            const bool backward = !cuts_can_reach(&now, y, x) && cuts_can_reach(&before, y, x);
             if (!forward && !backward)
                 continue;
 
@@ -207,8 +208,8 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     return count;
 }
 
-bool command_log_inverse(const struct subject *subject, const struct command *fault,
-                         struct command *out) {
+bool command_log_invert_fault(const struct subject *subject, const struct command *fault,
+                              struct command *out) {
     const struct subject_tui *tui = subject_tui_of(subject);
     if (fault->kind == COMMAND_UNPLUG)
         *out = command_for(COMMAND_PLUG, fault->nodes);
@@ -217,7 +218,8 @@ bool command_log_inverse(const struct subject *subject, const struct command *fa
     else if (command_kills(fault->kind) || fault->kind == COMMAND_SHUTDOWN)
         *out = command_for(COMMAND_REVIVE, fault->nodes);
     else
-        return fault->kind == COMMAND_CUSTOM && tui->undo != NULL && tui->undo(fault, out);
+        return fault->kind == COMMAND_CUSTOM && tui->invert_fault != NULL &&
+               tui->invert_fault(fault, out);
 
     return true;
 }
@@ -231,7 +233,7 @@ static bool restrict_to_needed(const struct state *state, struct command *repair
     else if (repair->kind == COMMAND_REVIVE)
         repair->nodes = set_intersect(repair->nodes, state_revivable(state));
     else
-        return !state_reflects(state, repair);
+        return !state_reflects_command(state, repair);
 
     return !set_is_empty(repair->nodes);
 }
@@ -240,15 +242,15 @@ static bool restrict_to_needed(const struct state *state, struct command *repair
  * active fault.  `state` reflects the rows before `end`. */
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
-    const struct command *injected = &self->row[fault].command;
-    if (command_log_inverse(state->subject, injected, out))
+    const struct command *injected = &self->rows[fault].command;
+    if (command_log_invert_fault(state->subject, injected, out))
         return restrict_to_needed(state, out);
 
     /* The other commands that cut links are cut, hold, partition and isolate. */
-    if (command_has(injected, CUTS_LINKS))
+    if (command_has_trait(injected, CUTS_LINKS))
         return heal(self, fault, state, out);
 
-    if (magnitude(&self->row[fault]) == 0 || is_repaired(self, fault, end))
+    if (magnitude(&self->rows[fault]) == 0 || is_repaired(self, fault, end))
         return 0;
 
     /* The repair is the same command with magnitude 0. */
@@ -263,15 +265,16 @@ static int repair(const struct command_log *self, int fault, int end, const stru
     return 1;
 }
 
-int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
-                       int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
+int command_log_find_repair(const struct command_log *self, const struct state *state,
+                            int64_t now_us, int *fault,
+                            struct command out[COMMAND_LOG_REPAIRS_MAX]) {
     /* Ignore rows after now_us, since the screen may show the past. */
     int end = self->count;
-    while (end > 0 && self->row[end - 1].t_us > now_us)
+    while (end > 0 && self->rows[end - 1].t_us > now_us)
         end--;
 
     for (*fault = end - 1; *fault >= 0; --*fault) {
-        if (self->row[*fault].kind != LOGGED_COMMAND)
+        if (self->rows[*fault].kind != LOGGED_COMMAND)
             continue;
         const int count = repair(self, *fault, end, state, out);
         if (count > 0)
@@ -291,14 +294,14 @@ static const char *guarantee_prefix(const struct command_log *self,
                                     const struct trace_header *header, int end,
                                     const struct cuts *cuts) {
     const struct timers *timers = &header->elect.timers;
-    if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
+    if (header->elect.broken_rules.bits != 0 || header->engine == ENGINE_CHECK ||
         timers_first_violation(timers) != INEQUALITY_COUNT)
         return NOT_GUARANTEED;
 
     for (int i = 0; i < end; i++) {
-        const int64_t amount = magnitude(&self->row[i]);
+        const int64_t amount = magnitude(&self->rows[i]);
         /* The timers allow for clocks that are wrong by drift_ppm, in either direction. */
-        const int64_t allowed = self->row[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
+        const int64_t allowed = self->rows[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
         if ((amount > allowed || -amount > allowed) && !is_repaired(self, i, end))
             return NOT_GUARANTEED;
     }
@@ -310,12 +313,12 @@ static const char *guarantee_prefix(const struct command_log *self,
  * within one lease. */
 static void write_outcome(const struct command_log *self, int i, const struct trace_header *header,
                           FILE *out) {
-    const struct command_log_entry *row = &self->row[i];
+    const struct command_log_row *row = &self->rows[i];
     int next = i + 1;
-    while (next < self->count && self->row[next].kind != LOGGED_COMMAND)
+    while (next < self->count && self->rows[next].kind != LOGGED_COMMAND)
         next++;
     if (row->kind == LOGGED_STABLE && next < self->count &&
-        self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
+        self->rows[next].t_us <= row->t_us + header->elect.timers.lease_us)
         return;
 
     const struct cuts cuts = cuts_before(self, i, header->elect.nodes);
@@ -323,7 +326,7 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
 }
 
 /* Writes a violation's expectation commented out, so that the violation fails the scenario. */
-static void write_violation(const struct command_log_entry *row, FILE *out) {
+static void write_violation(const struct command_log_row *row, FILE *out) {
     print(out,
           "# Here %s was violated.  This scenario fails for as long as that happens.\n"
           "# To make it pass only if that happens, remove the # from the next line.\n"
@@ -336,13 +339,13 @@ static void write_violation(const struct command_log_entry *row, FILE *out) {
 static void write_wait_for_violation(const struct command_log *self, const struct state *state,
                                      const struct trace_header *header, bool has_overlap,
                                      FILE *out) {
-    int64_t until_us = has_overlap ? state->now_us : TIME_PAST;
+    int64_t until_us = has_overlap ? state->now_us : TIME_DISTANT_PAST;
     for (int i = 0; i < self->count; i++) {
-        if (self->row[i].kind == LOGGED_VIOLATION)
-            until_us = time_max(until_us, self->row[i].t_us + US_PER_S / 2);
+        if (self->rows[i].kind == LOGGED_VIOLATION)
+            until_us = time_max(until_us, self->rows[i].t_us + US_PER_S / 2);
     }
 
-    if (until_us <= self->commanded_us)
+    if (until_us <= self->last_command_us)
         return;
 
     const int64_t seconds = reproduce_scenario_us(state, header, until_us) / US_PER_S + 1;
@@ -351,12 +354,12 @@ static void write_wait_for_violation(const struct command_log *self, const struc
 }
 
 /* Returns the subject's parameters for saving this run, or the defaults. */
-static struct saved_run describe_saved(const struct trace_header *header,
-                                       const struct state *state) {
+static struct saved_run_params describe_saved(const struct trace_header *header,
+                                              const struct state *state) {
     const struct subject_tui *tui = subject_tui_of(header->subject);
-    struct saved_run saved = { 0 };
-    if (tui->describe_saved != NULL) {
-        tui->describe_saved(state, &saved);
+    struct saved_run_params saved = { 0 };
+    if (tui->describe_saved_run != NULL) {
+        tui->describe_saved_run(state, &saved);
         return saved;
     }
 
@@ -369,21 +372,21 @@ static struct saved_run describe_saved(const struct trace_header *header,
 /* Nodes that report their roles may lead at the same time unless `overlap` is set.  If the run had
  * a split brain that was not a violation, sets a limit in *settings that it exceeds, and returns
  * true. */
-static bool forbid_split_brain(const struct command_log *self, const struct saved_run *saved,
+static bool forbid_split_brain(const struct command_log *self, const struct saved_run_params *saved,
                                struct settings *settings) {
     const uint32_t two_leaders = 1u << PROPERTY_ELECTION_SAFETY | 1u << PROPERTY_SINGLE_LEADER;
-    if (saved->overlap_us == 0 || (self->violated & two_leaders) != 0)
+    if (saved->overlap_us == 0 || (self->violated_properties & two_leaders) != 0)
         return false;
 
     settings->programs.overlap_us = saved->overlap_us;
-    settings->specified |= SETTING_BIT(OVERLAP);
+    settings->specified_mask |= SETTING_BIT(OVERLAP);
     return true;
 }
 
 /* Returns the prefix that comments a row out, or "" if the row can be rerun.  A met expectation is
  * written at the time it was decided, which is too late for a `for` condition.  The text may come
  * from an untrusted trace, so it is parsed first. */
-static const char *comment_prefix(const struct command_log_entry *row) {
+static const char *comment_prefix(const struct command_log_row *row) {
     struct statement statement;
     struct statement_error error;
     if (row->kind != LOGGED_MET)
@@ -400,12 +403,12 @@ static const char *comment_prefix(const struct command_log_entry *row) {
 static void write_end(const struct command_log *self, const struct state *state,
                       const struct trace_header *header, FILE *out) {
     const enum quorum_policy policy = header->elect.policy;
-    const struct node_set awake = state_running(state);
+    const struct node_set running = state_running(state);
     struct node_set group = SET_EMPTY;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const struct node_set mutual = set_intersect(cuts_mutual(&state->cuts, i), awake);
-        if (set_has(awake, i) && set_count(mutual) > set_count(group))
+        const struct node_set mutual = set_intersect(cuts_two_way_peers(&state->cuts, i), running);
+        if (set_has(running, i) && set_count(mutual) > set_count(group))
             group = mutual;
     }
 
@@ -413,7 +416,7 @@ static void write_end(const struct command_log *self, const struct state *state,
     const bool quorum = !set_is_empty(group) &&
                         quorum_reached(policy, state->elect.nodes, state_live(state), group);
     const char *among =
-        quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).data) : "";
+        quorum && !set_equal(group, running) ? text_temp(" in %s", short_set(group).data) : "";
 
     /* Without a quorum, the next election may produce two leaders in one term.  An election is
      * still to come if the group has not agreed on a leader. */
@@ -421,26 +424,26 @@ static void write_end(const struct command_log *self, const struct state *state,
         policy == QUORUM_NONE && state_agreed_leader(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
           is_undecided ? NOT_GUARANTEED : guarantee_prefix(self, header, self->count, &state->cuts),
-          quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
+          quorum ? "agreement" : "no leader", among, expectation_timeout(state, 0).data);
 }
 
-void command_log_write(const struct command_log *self, const struct state *state,
-                       const struct trace_header *header, const char *name, FILE *out) {
+void command_log_write_scenario(const struct command_log *self, const struct state *state,
+                                const struct trace_header *header, const char *name, FILE *out) {
     struct settings settings;
     struct text lines = text_local(1200);
     settings_from_header(header, &settings);
     text_copy(settings.name, sizeof settings.name, name);
-    settings.specified |= SETTING_BIT(NAME);
-    const struct saved_run saved = describe_saved(header, state);
+    settings.specified_mask |= SETTING_BIT(NAME);
+    const struct saved_run_params saved = describe_saved(header, state);
     const bool has_overlap = forbid_split_brain(self, &saved, &settings);
     settings_print(&settings, &lines);
     ENSURE(!lines.truncated);
-    print(out, "# Recorded in the dashboard of %s", header->program);
+    print(out, "# Recorded in the dashboard of %s", header->tool_version);
     if (header->scenario[0] != '\0')
         print(out, ", which ran %s", header->scenario);
 
     struct text command = text_local(8 * PROGRAM_BYTES);
-    reproduce_describe_file(header, "FILE", 0, &command);
+    reproduce_format_file_command(header, "FILE", 0, &command);
     print(out, ".\n# Run it again: %s\n", command.data);
     if (has_overlap)
         fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
@@ -452,7 +455,7 @@ void command_log_write(const struct command_log *self, const struct state *state
     fputs("\n", out);
 
     for (int i = 0; i < self->count; i++) {
-        const struct command_log_entry *row = &self->row[i];
+        const struct command_log_row *row = &self->rows[i];
         if (row->kind == LOGGED_OUTCOME || row->kind == LOGGED_STABLE) {
             write_outcome(self, i, header, out);
             continue;
@@ -468,18 +471,18 @@ void command_log_write(const struct command_log *self, const struct state *state
         if (row->kind == LOGGED_COMMAND)
             roles_print(&row->roles, &row->command, header, &text);
         else
-            text_add(&text, row->text);
+            text_append(&text, row->text);
 
         ENSURE(!text.truncated);
-        print_lines(out, roles_warning(&row->roles, header).line);
+        print_lines(out, roles_format_warning(&row->roles, header).line);
         print(out, "%s%s %s\n", comment_prefix(row), short_duration(t_us).data, text.data);
     }
 
     if (self->is_truncated)
         print(out, "# more was done; only %d lines are kept\n", self->count);
     write_wait_for_violation(self, state, header, has_overlap, out);
-    if (subject_tui_of(header->subject)->describe_saved == NULL)
+    if (subject_tui_of(header->subject)->describe_saved_run == NULL)
         write_end(self, state, header, out);
     else if (saved.expects_leader)
-        print(out, "+0s expect leader within %s\n", deadline(state, 0).data);
+        print(out, "+0s expect leader within %s\n", expectation_timeout(state, 0).data);
 }

@@ -51,7 +51,7 @@ bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
     d->comparison = comparison;
 
     struct text label = text_local(STATUS_MESSAGE_BYTES);
-    comparison_label(comparison, COMPARISON_SECOND, &label);
+    comparison_append_label(comparison, COMPARISON_SECOND, &label);
     status_message_info(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
     return true;
 }
@@ -59,7 +59,7 @@ bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
 bool compare_mode_choose(struct dashboard *d, const struct settings *overrides) {
     const bool opened = compare_mode_open(d, overrides);
     if (opened || is_too_late(d))
-        d->next->comparison = *overrides;
+        d->next_run->comparison = *overrides;
     return opened;
 }
 
@@ -69,13 +69,13 @@ static bool equals_main(const struct dashboard *d, const struct settings *overri
     const struct trace_header *main_header = &d->session->header;
     /* The first run cannot be a restart.  Only overrides of just the program, or just the quorum,
      * are compared. */
-    if (d->next->number == 1 || main_header->subject->runs_in_real_time)
+    if (d->next_run->number == 1 || main_header->subject->runs_in_real_time)
         return false;
-    if (overrides->specified == SETTING_BIT(PROGRAM))
+    if (overrides->specified_mask == SETTING_BIT(PROGRAM))
         return text_equal(overrides->programs.command, main_header->programs.command);
 
-    return overrides->specified == SETTING_BIT(QUORUM) && main_header->subject->has_known_quorum &&
-           overrides->quorum == main_header->elect.policy;
+    return overrides->specified_mask == SETTING_BIT(QUORUM) &&
+           main_header->subject->has_known_quorum && overrides->quorum == main_header->elect.policy;
 }
 
 bool compare_mode_toggle(struct dashboard *d) {
@@ -91,8 +91,9 @@ bool compare_mode_toggle(struct dashboard *d) {
                 d, "the second cluster is hidden but keeps running; :beside off stops it");
     } else if (shown != NULL) {
         compare_mode_close(d);
-    } else if (d->next->comparison.specified != 0 && !equals_main(d, &d->next->comparison)) {
-        compare_mode_open(d, &d->next->comparison);
+    } else if (d->next_run->comparison.specified_mask != 0 &&
+               !equals_main(d, &d->next_run->comparison)) {
+        compare_mode_open(d, &d->next_run->comparison);
     } else if (subject->runs_in_real_time) {
         return false;
     } else { /* default: the opposite quorum, or the built-in election for programs */
@@ -100,7 +101,7 @@ bool compare_mode_toggle(struct dashboard *d) {
         settings_init(&overrides);
         /* An empty program command means the built-in election.  The opposite of QUORUM_NONE is
          * QUORUM_ACTIVE. */
-        overrides.specified =
+        overrides.specified_mask =
             subject->has_known_quorum ? SETTING_BIT(QUORUM) : SETTING_BIT(PROGRAM);
         overrides.quorum = main_header->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         compare_mode_open(d, &overrides);
@@ -116,6 +117,6 @@ const char *compare_mode_program_name(int i) {
     if (i <= programs)
         return example_programs[i - 1].name;
 
-    const struct builtin *entry = catalog_entry(i - 1 - programs);
+    const struct builtin *entry = catalog_entry_at(i - 1 - programs);
     return entry != NULL ? entry->name : NULL;
 }

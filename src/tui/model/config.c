@@ -38,9 +38,9 @@ static void read_speed(struct reader *in, uint32_t *permille) {
     reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
 
-bool config_parse(const char *line, size_t length, struct preferences *out,
-                  struct statement_error *error) {
-    struct preferences preferences = *out;
+bool config_parse_line(const char *line, size_t length, struct user_config *out,
+                       struct statement_error *error) {
+    struct user_config config = *out;
     struct reader in;
     /* The file never names nodes, so any node count will do. */
     reader_init(&in, line, length, NODES_MAX);
@@ -49,9 +49,9 @@ bool config_parse(const char *line, size_t length, struct preferences *out,
         if (theme < 0)
             reader_fail(&in);
         else
-            preferences.theme = (enum theme)theme;
+            config.theme = (enum theme)theme;
     } else if (reader_word(&in, "speed")) {
-        read_speed(&in, &preferences.speed_permille);
+        read_speed(&in, &config.speed_permille);
     } else if (reader_has_word(&in)) {
         reader_fail(&in);
     }
@@ -61,35 +61,34 @@ bool config_parse(const char *line, size_t length, struct preferences *out,
         return false;
     }
 
-    *out = preferences;
+    *out = config;
     return true;
 }
 
 void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]) {
     struct xdg_file file;
     struct text message = text_init(warning, STATUS_MESSAGE_BYTES);
-    struct preferences preferences = { .theme = THEME_NEUTRAL };
-    xdg_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
+    struct user_config config = { .theme = THEME_NEUTRAL };
+    xdg_file_set_path(&file, "XDG_CONFIG_HOME", "/.config", "config");
     const char *read_error = xdg_file_read(&file), *at = file.bytes;
     if (read_error != NULL)
-        text_addf(&message, "cannot read %s: %s", file.path, read_error);
+        text_appendf(&message, "cannot read %s: %s", file.path, read_error);
 
     for (size_t number = 1, length; at < file.end; number++) {
         struct statement_error error;
         const char *text = text_next_line(&at, file.end, &length);
-        if (!config_parse(text, length, &preferences, &error) && message.length == 0)
-            text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
+        if (!config_parse_line(text, length, &config, &error) && message.length == 0)
+            text_appendf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
     }
 
     /* The default theme does not count as a choice.  A speed of 0 is automatic. */
-    if (!options->has_theme &&
-        preferences.theme != THEME_NEUTRAL) { /* otherwise the display chooses */
+    if (!options->has_theme && config.theme != THEME_NEUTRAL) { /* otherwise the display chooses */
         options->has_theme = true;
-        options->theme = preferences.theme;
+        options->theme = config.theme;
     }
 
     if (!options->has_speed) {
         options->has_speed = true;
-        options->speed_permille = preferences.speed_permille;
+        options->speed_permille = config.speed_permille;
     }
 }

@@ -15,15 +15,15 @@
 
 #pragma once
 
-struct preferences {
+struct user_config {
     enum theme theme;
     uint32_t speed_permille; /* of the cluster's clock; 0: automatic */
 };
 
 /* Applies one line, given without its line break.  On an error, leaves *out unchanged, sets *error
  * and returns false. */
-bool config_parse(const char *line, size_t length, struct preferences *out,
-                  struct statement_error *error);
+bool config_parse_line(const char *line, size_t length, struct user_config *out,
+                       struct statement_error *error);
 /* Fills in the unset options from the file's valid lines.  `warning` receives the first error as
  * "FILE:LINE:COLUMN: ...", or "". */
 void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]);

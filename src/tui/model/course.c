@@ -17,9 +17,9 @@ enum { NO_LESSON = -1 };
 
 /* Returns the built-in scenario that this run was opened with, or NULL. */
 static const struct builtin *opened_builtin(const struct dashboard *d) {
-    if (!d->is_live || next_run_source(d->next) == NULL)
+    if (!d->is_live || next_run_source(d->next_run) == NULL)
         return NULL;
-    return builtin_find(next_run_source(d->next));
+    return builtin_find(next_run_source(d->next_run));
 }
 
 /* Returns the index of the lesson that this run was opened with, or NO_LESSON. */
@@ -39,7 +39,7 @@ static int following_lesson(const struct dashboard *d) {
 void course_describe_position(const struct dashboard *d, struct text *out) {
     const int current = current_lesson(d);
     if (current != NO_LESSON)
-        text_addf(out, "lesson %d of %d", current + 1, lesson_count());
+        text_appendf(out, "lesson %d of %d", current + 1, lesson_count());
 }
 
 /* ---- the last page ---------------------------------------------------------------------- */
@@ -47,12 +47,12 @@ void course_describe_position(const struct dashboard *d, struct text *out) {
 /* Returns true if all the scenario's lines have run, even if its last page is still shown.  A
  * stopped or interrupted scenario is not complete. */
 static bool is_complete(const struct runner *runner) {
-    const int left = runner->count - runner->index;
-    if (runner->count == 0 || runner->is_interrupted)
+    const int left = runner->line_count - runner->line_index;
+    if (runner->line_count == 0 || runner->is_interrupted)
         return false;
     /* An `end` that only waits for the page to be turned counts as done. */
     return left == 0 ||
-           (left == 1 && runner->lines[runner->index].statement.kind == STATEMENT_END &&
+           (left == 1 && runner->lines[runner->line_index].statement.kind == STATEMENT_END &&
             runner_awaits_page_turn(runner));
 }
 
@@ -72,9 +72,9 @@ bool course_is_next_ready(const struct dashboard *d) {
 static void describe_end(struct text *out) {
     const int missing = progress_next_lesson();
     if (missing < 0)
-        text_add(out, "you have finished the course");
+        text_append(out, "you have finished the course");
     else
-        text_addf(out, "the last lesson; %s is not done yet", builtins[missing].name);
+        text_appendf(out, "the last lesson; %s is not done yet", builtins[missing].name);
 }
 
 bool course_describe_last_page(const struct dashboard *d, struct text *out) {
@@ -84,10 +84,10 @@ bool course_describe_last_page(const struct dashboard *d, struct text *out) {
     const int next = following_lesson(d);
     if (next == NO_LESSON) {
         describe_end(out);
-        text_add(out, "  (Enter closes this text)");
+        text_append(out, "  (Enter closes this text)");
     } else {
-        text_addf(out, "Enter begins lesson %d: %s  (Esc stays here)", next + 1,
-                  builtins[next].name);
+        text_appendf(out, "Enter begins lesson %d: %s  (Esc stays here)", next + 1,
+                     builtins[next].name);
     }
     return true;
 }
@@ -98,7 +98,7 @@ void course_begin(struct dashboard *d) {
     next_run_open(d, progress_lesson_to_begin());
 }
 
-void course_continue(struct dashboard *d) {
+void course_handle_unclaimed_enter_key(struct dashboard *d) {
     if (course_is_next_ready(d)) {
         next_run_open(d, builtins[following_lesson(d)].name);
         return;
@@ -110,7 +110,7 @@ void course_continue(struct dashboard *d) {
     d->status_is_echo = true; /* expires quickly, since it may soon be stale */
 }
 
-bool course_enter(struct dashboard *d) {
+bool course_handle_enter_key(struct dashboard *d) {
     if (!is_on_last_page(d))
         return false;
 
@@ -122,14 +122,14 @@ bool course_enter(struct dashboard *d) {
 
     struct text message = status_message_begin(d);
     describe_end(&message);
-    text_add(&message, "; L has more to try");
+    text_append(&message, "; L has more to try");
     return false; /* the caller still has to turn the page */
 }
 
 void course_update_progress(struct dashboard *d) {
     const struct runner *runner = &d->session->runner;
     struct runner_page page;
-    if (d->next->is_starting)
+    if (d->next_run->is_starting)
         return; /* d->next already describes the next run */
     const bool has_page = dashboard_lesson_page(d, &page);
     /* Continue only if all lines have run or the last page is shown. */
@@ -140,7 +140,7 @@ void course_update_progress(struct dashboard *d) {
     const struct builtin *builtin =
         is_initial_scenario ? opened_builtin(d) : builtin_find(d->started.name);
     if (builtin != NULL)
-        progress_add(builtin);
+        progress_mark_finished(builtin);
 
     d->is_scenario_finished |= is_initial_scenario;
 }

@@ -20,7 +20,7 @@ const char *dashboard_readonly_reason(const struct dashboard *d) {
 }
 
 bool dashboard_has_logs(const struct dashboard *d) {
-    return subject_node_appearance(d->view->state, d->selected, d->now_us).log_name != NULL;
+    return subject_node_appearance(d->view->state, d->selected_node, d->now_us).log_name != NULL;
 }
 
 bool dashboard_may_act(struct dashboard *d) {
@@ -35,7 +35,7 @@ int64_t dashboard_newest_us(const struct dashboard *d) {
     return time_max(newest, d->now_us);
 }
 
-size_t dashboard_shown_events(const struct dashboard *d) {
+size_t dashboard_shown_event_count(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
     return playhead->is_past ? playhead->event_count : playhead->history.count;
 }
@@ -54,7 +54,7 @@ bool dashboard_shows_lesson(const struct dashboard *d) {
     return dashboard_lesson_page(d, &page);
 }
 
-void dashboard_end_by_signal(struct dashboard *d, int signal) {
+void dashboard_exit_on_signal(struct dashboard *d, int signal) {
     if (signal == 0)
         return;
     d->should_exit = true;

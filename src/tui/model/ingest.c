@@ -27,16 +27,16 @@ static bool consume_event(struct dashboard *d) {
     const int64_t shown_us = d->playhead->t_us;
     const enum engine_status result = session_next(d->session, ENGINE_POLL, &event);
     if (d->playhead->t_us != shown_us) /* the history dropped the displayed time */
-        status_message_if_dropped(d, shown_us);
+        status_message_warn_if_dropped(d, shown_us);
 
     d->is_up_to_date = result == ENGINE_IDLE;
     if (result == ENGINE_EVENT) {
-        command_log_event(d->command_log, &event, dashboard_present(d));
+        command_log_handle_event(d->command_log, &event, dashboard_present(d));
         d->needs_redraw = true;
         /* Do not announce expectations while a trace is being loaded. */
         if (event.kind == EVENT_EXPECT && !d->is_loading) {
             struct text statement = text_local(2 * EVENT_TEXT_BYTES);
-            event_add_statement(event.statement, &d->session->header.elect.timers, &statement);
+            event_append_statement(event.statement, &d->session->header.elect.timers, &statement);
 
             if (!event.met)
                 status_message_error(d, "not met: %s", statement.data);
@@ -65,14 +65,14 @@ static bool consume_event(struct dashboard *d) {
 }
 
 void ingest_events(struct dashboard *d) {
-    d->polled_us = d->real_us;
+    d->last_poll_us = d->real_now_us;
     for (int i = 0; i < EVENTS_PER_BATCH && consume_event(d); i++)
         continue;
 
     /* Without events, redraw only if something moves or a paused clock shows the exact time. */
     const int64_t now_us = d->has_ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
-        d->needs_redraw |= d->is_paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
+        d->needs_redraw |= d->is_paused || d->real_now_us - d->last_draw_us >= STILL_FRAME_US ||
                            view_has_message_in_flight(dashboard_present(d), d->present_us);
 
     d->present_us = time_max(now_us, dashboard_present(d)->state->now_us);
@@ -85,7 +85,7 @@ void ingest_events(struct dashboard *d) {
         breakpoint_check(d, d->present_us);
 }
 
-bool ingest_comparison(struct dashboard *d) {
+bool ingest_comparison_events(struct dashboard *d) {
     struct comparison *comparison = compare_mode_cluster(d);
     /* The comparison cluster must not run past the time up to which the main cluster's commands are
      * known. */

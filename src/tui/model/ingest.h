@@ -9,4 +9,4 @@ struct dashboard;
 void ingest_events(struct dashboard *d);
 /* Advances the comparison cluster to the main cluster's time.  Call it before each frame.  Returns
  * false if it has not caught up yet. */
-bool ingest_comparison(struct dashboard *d);
+bool ingest_comparison_events(struct dashboard *d);

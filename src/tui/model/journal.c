@@ -23,7 +23,7 @@ enum journal_kind { JOURNAL_KEY, JOURNAL_COMMAND, JOURNAL_CHECKPOINT };
 
 struct journal_entry {
     enum journal_kind kind;
-    int line;         /* index of the scenario line */
+    int line_index;   /* index of the scenario line */
     int64_t delay_us; /* since the scenario reached that line */
     int64_t t_us;     /* cluster time */
     struct short_text key;
@@ -51,7 +51,7 @@ static bool append(const struct dashboard *d, struct journal_entry entry) {
     if (journal.count == ENTRIES_MAX)
         return false;
 
-    entry.line = d->session->runner.index;
+    entry.line_index = d->session->runner.line_index;
     entry.delay_us = d->present_us - d->session->runner.done_us;
     entry.t_us = d->present_us;
     journal.entry[journal.count++] = entry;
@@ -69,9 +69,9 @@ void journal_add_command(const struct dashboard *d, const struct command *comman
 void journal_add_checkpoint(const struct dashboard *d) {
     const bool added = append(d, (struct journal_entry){ .kind = JOURNAL_CHECKPOINT });
     journal.checkpoint.count = added ? journal.count : 0;
-    journal.checkpoint.lines = d->session->runner.count;
-    journal.checkpoint.nodes = d->view->nodes;
-    journal.checkpoint.selected = d->selected;
+    journal.checkpoint.lines = d->session->runner.line_count;
+    journal.checkpoint.nodes = d->view->node_count;
+    journal.checkpoint.selected = d->selected_node;
     journal.checkpoint.speed_permille = d->speed_permille;
     journal.checkpoint.view = d->lesson.view;
 }
@@ -90,8 +90,8 @@ void journal_request_replay(void) {
 
 void journal_begin_run(const struct dashboard *d) {
     /* The lesson's file has been read again, and may have been edited. */
-    const bool matches = journal.checkpoint.lines == d->session->runner.count &&
-                         journal.checkpoint.nodes == d->view->nodes;
+    const bool matches = journal.checkpoint.lines == d->session->runner.line_count &&
+                         journal.checkpoint.nodes == d->view->node_count;
     journal.mode = journal.mode == REPLAY_REQUESTED && matches ? REPLAYING : RECORDING;
     journal.count = 0;
 }
@@ -111,15 +111,15 @@ bool journal_replay_step(struct dashboard *d, int64_t *until_us) {
     struct journal_entry *entry = &journal.entry[journal.count];
     const int64_t now_us = d->present_us, due_us = runner->done_us + entry->delay_us;
     *until_us = time_min(now_us + US_PER_MS, now_us < entry->t_us ? entry->t_us : TIME_NEVER);
-    if (runner->index < entry->line)
+    if (runner->line_index < entry->line_index)
         return now_us < entry->t_us + timers_recovery_us(&d->session->header.elect.timers);
-    if (runner->index == entry->line && now_us < due_us) {
+    if (runner->line_index == entry->line_index && now_us < due_us) {
         *until_us = page.is_automatic ? time_min(*until_us, due_us) : due_us;
         return true;
     }
 
-    if (entry->kind == JOURNAL_KEY && runner->index == entry->line)
-        (void)runner_on_key(runner, entry->key.data);
+    if (entry->kind == JOURNAL_KEY && runner->line_index == entry->line_index)
+        (void)runner_handle_key(runner, entry->key.data);
     else if (entry->kind == JOURNAL_COMMAND)
         engine_submit(&d->session->engine, &entry->command, 1);
 
@@ -134,7 +134,7 @@ bool journal_end_replay(struct dashboard *d) {
     if (journal.count < journal.checkpoint.count)
         return false;
 
-    d->selected = journal.checkpoint.selected;
+    d->selected_node = journal.checkpoint.selected;
     d->speed_permille = journal.checkpoint.speed_permille;
     d->lesson.view = journal.checkpoint.view;
     return true;

@@ -28,12 +28,13 @@
 
 /* Makes the lesson expect this comparison cluster, or none if it is NULL. */
 static void adopt_comparison(struct lesson *lesson, const struct comparison *second) {
-    struct text label = text_init(lesson->view.label, sizeof lesson->view.label);
+    struct text label =
+        text_init(lesson->view.comparison_label, sizeof lesson->view.comparison_label);
     lesson->view.has_comparison = second != NULL;
     if (second == NULL)
         return;
     lesson->view.comparison = second->overrides;
-    comparison_label(second, COMPARISON_SECOND, &label);
+    comparison_append_label(second, COMPARISON_SECOND, &label);
 }
 
 /* Returns true if the comparison cluster differs from the expected one.  Always false for real-time
@@ -43,10 +44,10 @@ static bool comparison_differs(const struct dashboard *d) {
     if (d->session->header.subject->runs_in_real_time)
         return false;
     if (d->comparison != NULL)
-        comparison_label(d->comparison, COMPARISON_SECOND, &label);
+        comparison_append_label(d->comparison, COMPARISON_SECOND, &label);
 
     return (d->comparison != NULL) != d->lesson.view.has_comparison ||
-           !text_equal(label.data, d->lesson.view.label);
+           !text_equal(label.data, d->lesson.view.comparison_label);
 }
 
 void lesson_drop_comparison(struct dashboard *d) {
@@ -66,19 +67,19 @@ bool lesson_describe_off_track(const struct dashboard *d, struct text *out) {
     if (!dashboard_lesson_page(d, &page))
         return false;
     if (d->session->runner.is_interrupted && page.awaits == PAGE_RIDDLE) {
-        text_addf(out, "not solved yet: keep trying; Enter %s",
-                  journal_can_replay(d) ? "undoes your attempt" : "starts the lesson again");
+        text_appendf(out, "not solved yet: keep trying; Enter %s",
+                     journal_can_replay(d) ? "undoes your attempt" : "starts the lesson again");
     } else if (d->session->runner.is_interrupted) {
-        text_addf(out, "Enter %s your experiment: ",
-                  journal_can_replay(d) ? "returns to this page and undoes"
-                                        : "starts the lesson again after");
+        text_appendf(out, "Enter %s your experiment: ",
+                     journal_can_replay(d) ? "returns to this page and undoes"
+                                           : "starts the lesson again after");
         command_print(&lesson->interrupted_by, out);
     } else if (d->playhead->is_past && !lesson->view.is_past) {
-        text_add(out, "this is the past: Enter returns to the lesson");
+        text_append(out, "this is the past: Enter returns to the lesson");
     } else if (!text_equal(d->page_name, lesson->view.page_name) || comparison_differs(d)) {
-        text_add(out, "the lesson is about another view: Enter returns to it");
+        text_append(out, "the lesson is about another view: Enter returns to it");
     } else if (is_blocked(d, &page)) {
-        text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
+        text_append(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
 
     return out->data[0] != '\0';
@@ -117,7 +118,7 @@ static void restart(struct dashboard *d) {
     struct settings simulated;
     settings_init(&simulated);
     simulated.engine = ENGINE_SIM;
-    simulated.specified = SETTING_BIT(ENGINE);
+    simulated.specified_mask = SETTING_BIT(ENGINE);
     if (next_run_restart(d, &simulated))
         journal_request_replay();
 }
@@ -134,7 +135,7 @@ void lesson_resume(struct dashboard *d) {
         status_message_error(d, "your page was not reached; the lesson continues from here");
 }
 
-void lesson_return(struct dashboard *d) {
+void lesson_return_to_page(struct dashboard *d) {
     struct runner_page page;
     if (d->session->runner.is_interrupted) {
         restart(d);
@@ -152,7 +153,7 @@ void lesson_adopt_view(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     lesson->view.page_name = d->page_name;
     lesson->view.is_past = d->playhead->is_past;
-    /* A pause made by a page is not part of the view; hold_clock() ends it. */
+    /* A pause made by a page is not part of the view; set_clock_paused() ends it. */
     lesson->view.is_paused = d->is_paused && !lesson->has_paused_clock;
     adopt_comparison(lesson, d->comparison);
 }
@@ -160,7 +161,7 @@ void lesson_adopt_view(struct dashboard *d) {
 /* ---- page changes ---- */
 
 /* Pauses the clock for a lesson page, or resumes it if a page had paused it. */
-static void hold_clock(struct dashboard *d, bool should_pause) {
+static void set_clock_paused(struct dashboard *d, bool should_pause) {
     if (should_pause ? !d->is_paused : d->lesson.has_paused_clock) {
         speed_set_paused(d, should_pause);
         d->needs_redraw = true;
@@ -168,7 +169,7 @@ static void hold_clock(struct dashboard *d, bool should_pause) {
     d->lesson.has_paused_clock = should_pause;
 }
 
-void lesson_before_action(struct dashboard *d, const struct command *commands, int count) {
+void lesson_check_commands(struct dashboard *d, const struct command *commands, int count) {
     struct runner *runner = &d->session->runner;
     if (!dashboard_shows_lesson(d) || d->lesson.is_handling_key)
         return;
@@ -180,7 +181,7 @@ void lesson_before_action(struct dashboard *d, const struct command *commands, i
         journal_add_checkpoint(d);
         runner_interrupt(runner);
         d->lesson.interrupted_by = commands[i];
-        hold_clock(d, false); /* the command needs a running clock to show its effect */
+        set_clock_paused(d, false); /* the command needs a running clock to show its effect */
     }
 }
 
@@ -192,15 +193,16 @@ static void select_requested_node(struct dashboard *d) {
                                         ? requested[0].nodes
                                         : SET_EMPTY;
 
-    for (uint8_t node = 0; node < d->view->nodes; node++) {
+    for (uint8_t node = 0; node < d->view->node_count; node++) {
         requested[0].nodes = set_of(node);
-        if (set_has(targets, node) && !state_reflects(dashboard_present(d)->state, &requested[0]))
+        if (set_has(targets, node) &&
+            !state_reflects_command(dashboard_present(d)->state, &requested[0]))
             left = set_with(left, node);
     }
 
     /* Select only when the set changes, so that the user can still select another node. */
     if (!set_is_empty(left) && !set_equal(left, d->lesson.requested_nodes))
-        d->selected = set_first(left);
+        d->selected_node = set_first(left);
     d->lesson.requested_nodes = left;
 }
 
@@ -212,7 +214,7 @@ void lesson_update(struct dashboard *d) {
         return;
 
     if (!dashboard_lesson_page(d, &page)) {
-        hold_clock(d, false);
+        set_clock_paused(d, false);
         lesson->page = NULL;
         return;
     }
@@ -239,7 +241,7 @@ void lesson_update(struct dashboard *d) {
 
     lesson->page = &runner->lines[runner->page];
     const bool waits_for_user =
-        page.awaits == PAGE_KEY || page.awaits == PAGE_COMMAND || page.awaits == PAGE_GUESS;
-    hold_clock(d, runner->this_page.pauses_clock && waits_for_user);
+        page.awaits == PAGE_KEY || page.awaits == PAGE_COMMAND || page.awaits == PAGE_CHOICE;
+    set_clock_paused(d, runner->this_page.pauses_clock && waits_for_user);
     select_requested_node(d);
 }

@@ -43,7 +43,7 @@ static struct settings with_visible_hops(const struct settings *given,
     struct settings all, out = *given;
     settings_init(&all);
     if (scenario != NULL)
-        all = scenario->header;
+        all = scenario->settings;
     settings_override(&all, given);
     if (settings_have(&all, SETTING_HOP) || !subject_select(&all)->has_known_rules)
         return out;
@@ -56,13 +56,13 @@ static struct settings with_visible_hops(const struct settings *given,
         /* The shortest legal heartbeat is the time allowed for one round.  That is longest with
          * QUORUM_NONE, where all other nodes may be down, so it works for every policy. */
         if (!settings_have(&all, SETTING_HEARTBEAT))
-            timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
+            timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).round_us;
 
         const struct timers derived = timers_derive(all.nodes, all.quorum, &timers);
         if (!all.unsafe && timers_first_violation(&derived) != INEQUALITY_COUNT)
             continue;
 
-        out.specified |= SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT);
+        out.specified_mask |= SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT);
         out.timers.hop_us = hop_us;
         out.timers.heartbeat_us = timers.heartbeat_us;
         break;
@@ -76,24 +76,25 @@ static struct settings with_visible_hops(const struct settings *given,
  * built-in scenario defaults to the majority quorum that the course teaches. */
 static void adapt_to_example(struct settings *settings, const struct scenario *scenario,
                              const struct builtin *builtin) {
-    const struct settings *header = &scenario->header;
+    const struct settings *header = &scenario->settings;
     /* A dummy header with the maximum number of nodes, so that only the subject can make a line
      * unsupported. */
     struct trace_header run = { .subject = subject_select(settings), .elect.nodes = NODES_MAX };
     const struct subject_tui *tui = subject_tui_of(run.subject);
-    if (tui->assume_setup != NULL)
-        tui->assume_setup(&run);
+    if (tui->fill_most_capable_header != NULL)
+        tui->fill_most_capable_header(&run);
 
     /* Lessons, and scenarios that name a program or a comparison cluster, need their own nodes. */
-    const bool has_own_nodes = builtin != NULL && (builtin - builtins < lesson_count() ||
-                                                   settings_have(header, SETTING_PROGRAM) ||
-                                                   scenario->comparison_line > 0);
+    const bool needs_specific_nodes = builtin != NULL && (builtin - builtins < lesson_count() ||
+                                                          settings_have(header, SETTING_PROGRAM) ||
+                                                          scenario->comparison_line > 0);
     struct statement_error error;
-    settings->specified &= ~(header->specified & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
+    settings->specified_mask &=
+        ~(header->specified_mask & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
 
-    if (has_own_nodes || scenario_validate(scenario, &run, &error, 1) > 0) {
-        settings->specified &= ~SETTINGS_OF_NODES;
-        settings->programs = (struct programs){ 0 };
+    if (needs_specific_nodes || scenario_validate(scenario, &run, &error, 1) > 0) {
+        settings->specified_mask &= ~SETTINGS_OF_NODES;
+        settings->programs = (struct program_config){ 0 };
     }
 
     /* The majority is only for the built-in election, and only if the scenario sets no quorum. */
@@ -102,7 +103,7 @@ static void adapt_to_example(struct settings *settings, const struct scenario *s
         return;
 
     settings->quorum = QUORUM_MAJORITY;
-    settings->specified |= SETTING_BIT(QUORUM);
+    settings->specified_mask |= SETTING_BIT(QUORUM);
 }
 
 /* ---- preparing a run -------------------------------------------------------------------- */
@@ -139,7 +140,7 @@ static bool prepare(struct next_run *self) {
     if (scenario != NULL && self->is_from_examples && !self->is_restart)
         adapt_to_example(&self->options.settings, scenario, builtin);
     const struct settings settings = with_visible_hops(&self->options.settings, scenario);
-    if (!setup_header(&settings, scenario, source, &self->header, diagnostics))
+    if (!setup_build_header(&settings, scenario, source, &self->header, diagnostics))
         return false;
 
     /* --at applies to the first run, and needs the simulator to reach that time reproducibly. */
@@ -163,13 +164,13 @@ static bool prepare(struct next_run *self) {
         self->has_comparison = comparison_parse(&self->comparison, scenario->comparison, &error);
         /* Build the comparison cluster's header only to detect errors early. */
         struct settings overrides = self->comparison;
-        if (diagnostics->exit == EXIT_PASS &&
+        if (diagnostics->exit_code == EXIT_PASS &&
             !comparison_make_header(&self->header, &overrides, &header, &comparison_error))
             diagnostics_add(diagnostics, EXIT_USAGE, scenario->comparison_line,
                             scenario->comparison_column, comparison_error.text);
     }
 
-    return diagnostics->exit == EXIT_PASS;
+    return diagnostics->exit_code == EXIT_PASS;
 }
 
 /* Makes the scenario `name` the only one in this run's options. */
@@ -183,9 +184,9 @@ static void choose_name(struct next_run *self, const char *name) {
 
 /* Chooses the example scenario `name`.  Keeps only the user's seed, engine and program. */
 static void choose_example(struct next_run *self, const char *name) {
-    struct settings kept = self->chosen;
-    kept.specified &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
-                      (settings_have_command(&kept) ? SETTINGS_OF_NODES : 0);
+    struct settings kept = self->chosen_settings;
+    kept.specified_mask &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
+                           (settings_have_command(&kept) ? SETTINGS_OF_NODES : 0);
     settings_init(&self->options.settings);
     settings_override(&self->options.settings, &kept);
     settings_init(&self->comparison);
@@ -197,24 +198,24 @@ static void choose_example(struct next_run *self, const char *name) {
 
 /* Creates this run's directory for node logs.  Returns the result of log_dir_open(). */
 static enum err open_log_dir(struct next_run *self, struct err_info *info) {
-    const struct log_dir logs = { self->options.keep, self->options.force };
+    const struct log_dir logs = { self->options.log_dir, self->options.force };
     struct text name = text_local(NAME_BYTES + sizeof "-2147483647-logs");
-    text_add(&name, self->scenario != NULL ? self->header.scenario : "dashboard");
+    text_append(&name, self->scenario != NULL ? self->header.scenario : "dashboard");
     if (self->number > 1)
-        text_addf(&name, "-%d", self->number);
-    text_add(&name, "-logs");
+        text_appendf(&name, "-%d", self->number);
+    text_append(&name, "-logs");
 
     return log_dir_open(logs, name.data, &self->header, info);
 }
 
-int next_run_first(struct next_run *self, const struct tui_options *command_line) {
+int next_run_prepare_first(struct next_run *self, const struct tui_options *command_line) {
     struct statement_error error;
     struct err_info info;
     *self = (struct next_run){
         .command_line = command_line,
         .options = *command_line,
         .number = 1,
-        .chosen = command_line->settings,
+        .chosen_settings = command_line->settings,
         .has_comparison = command_line->compare != NULL,
     };
     settings_init(&self->comparison);
@@ -237,32 +238,33 @@ int next_run_first(struct next_run *self, const struct tui_options *command_line
 
 /* Writes `name` with the run's number appended (NAME-2) to `path`, and returns it.  Returns NULL if
  * `name` is NULL. */
-static const char *number_output(const struct next_run *self, const char *name, struct text path) {
+static const char *numbered_output_path(const struct next_run *self, const char *name,
+                                        struct text path) {
     if (name == NULL)
         return NULL;
 
-    text_addf(&path, "%s-%d", name, self->number);
+    text_appendf(&path, "%s-%d", name, self->number);
     return path.data;
 }
 
 /* Performs every step that can fail, and only then ends the current run.  On failure, restores
  * d->next to *before, shows the error and returns false. */
 static bool start_run(struct dashboard *d, const struct next_run *before) {
-    struct next_run *next = d->next;
+    struct next_run *next = d->next_run;
     struct err_info error;
     next->number++;
-    next->options.trace =
-        number_output(next, next->command_line->trace, text_init(next->trace, sizeof next->trace));
+    next->options.trace_path = numbered_output_path(
+        next, next->command_line->trace_path, text_init(next->trace_path, sizeof next->trace_path));
 
     bool is_ok = prepare(next);
-    error = next->diagnostics.first;
+    error = next->diagnostics.first_error;
     if (is_ok && subject_session_of(next->header.subject)->open_logs != NULL)
         is_ok = open_log_dir(next, &error) == ERR_NONE;
     /* Open and close the trace file now to check that it is writable. */
-    if (is_ok && next->options.trace != NULL) {
-        FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace,
+    if (is_ok && next->options.trace_path != NULL) {
+        FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace_path,
                                  OUTPUT_TRACE, &error);
-        is_ok = file != NULL && output_close(file, next->trace, &error) == ERR_NONE;
+        is_ok = file != NULL && output_close(file, next->trace_path, &error) == ERR_NONE;
     }
 
     if (is_ok) {
@@ -278,7 +280,7 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
 
 /* Returns true if the run may be replaced.  Shows an error for a recording or --readonly. */
 static bool may_replace_run(struct dashboard *d) {
-    if (d->next->command_line->is_replay)
+    if (d->next_run->command_line->is_replay)
         return status_message_error(d, "this is a recording: ringleader SCENARIO");
     /* With --readonly, dashboard_may_act() shows the error. */
     return !d->is_readonly || dashboard_may_act(d);
@@ -287,13 +289,13 @@ static bool may_replace_run(struct dashboard *d) {
 bool next_run_open(struct dashboard *d, const char *name) {
     if (!may_replace_run(d) || !scenario_control_check_name(d, name))
         return false;
-    const struct next_run before = *d->next;
-    choose_example(d->next, name);
+    const struct next_run before = *d->next_run;
+    choose_example(d->next_run, name);
     return start_run(d, &before);
 }
 
 bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
-    struct next_run *next = d->next;
+    struct next_run *next = d->next_run;
     /* d->started keeps its scenario after it ends, so check that it is still running. */
     const bool is_running_scenario =
         d->started.scenario != NULL && dashboard_is_running_scenario(d);
@@ -307,23 +309,23 @@ bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
     struct settings *settings = &next->options.settings;
     const bool changes_program = overrides != NULL && settings_have(overrides, SETTING_PROGRAM);
     settings->seed = d->session->header.seed;
-    settings->specified |= SETTING_BIT(SEED);
+    settings->specified_mask |= SETTING_BIT(SEED);
 
     /* Subject-specific settings do not apply to the built-in election or the example programs. */
     if (changes_program && (!settings_have_command(overrides) ||
                             example_program_find(overrides->programs.command) != NULL))
-        settings->specified &= ~SETTINGS_CUSTOM_MASK;
+        settings->specified_mask &= ~SETTINGS_CUSTOM_MASK;
     if (overrides != NULL)
         settings_override(settings, overrides);
     if (changes_program)
-        settings->specified &=
-            overrides->specified | settings_supported_by(subject_select(settings));
+        settings->specified_mask &=
+            overrides->specified_mask | settings_supported_by(subject_select(settings));
 
     /* Examples opened later also run this program. */
     if (changes_program) {
-        next->chosen.programs = settings->programs;
-        next->chosen.specified &= ~SETTINGS_OF_NODES;
-        next->chosen.specified |= settings->specified & SETTINGS_OF_NODES;
+        next->chosen_settings.programs = settings->programs;
+        next->chosen_settings.specified_mask &= ~SETTINGS_OF_NODES;
+        next->chosen_settings.specified_mask |= settings->specified_mask & SETTINGS_OF_NODES;
     }
 
     next->is_restart = true;

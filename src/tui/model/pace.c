@@ -38,7 +38,7 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
 
 /* Returns whether an election worth showing is under way: there is a candidate or pre-candidate,
  * or a pre-vote, a release or a new leader's first heartbeat is in flight. */
-static bool is_election(const struct state *state, int64_t now_us) {
+static bool is_election_running(const struct state *state, int64_t now_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const enum node_status status = state_status(state, i, now_us);
         if ((status == STATUS_PRE_CANDIDATE || status == STATUS_CANDIDATE) &&
@@ -120,20 +120,21 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
     return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;
 }
 
-struct pace pace_of(const struct state *state, int64_t now_us, bool may_speed_up,
-                    int64_t shown_us) {
+struct pace pace_compute(const struct state *state, int64_t now_us, bool may_speed_up,
+                         int64_t hop_real_us) {
     const int64_t hop_us = state->elect.timers.hop_us;
     /* The minimum speed assumes PACE_HOP_US, and is lower for longer hops. */
-    const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
-    /* At this speed a hop takes shown_us; it is kept between the slowest and real time. */
-    uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
+    const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / hop_real_us;
+    /* At this speed a hop takes hop_real_us; it is kept between the slowest and real time. */
+    uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / hop_real_us, slowest), NORMAL);
     if (!state->subject->has_known_rules)
         slow = speed_of_programs(state, now_us, slow);
 
     struct pace pace = { slow, TIME_NEVER, slow };
 
     /* Before the first event, all nodes are about to start an election. */
-    if (!state->subject->has_known_rules || state->events == 0 || is_election(state, now_us))
+    if (!state->subject->has_known_rules || state->event_count == 0 ||
+        is_election_running(state, now_us))
         return pace;
 
     const int64_t next_us = next_pre_vote_us(state, now_us);
@@ -150,6 +151,6 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool may_speed_up
     for (int i = 0; i < state->in_flight_count; i++)
         idle &= state->in_flight[i].due_us <= now_us;
 
-    pace.permille = idle ? DOUBLE_SPEED : NORMAL;
+    pace.speed_permille = idle ? DOUBLE_SPEED : NORMAL;
     return pace;
 }

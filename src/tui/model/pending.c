@@ -36,18 +36,18 @@ static uint8_t ready_leader(const struct dashboard *d) {
  * node may be enough. */
 static bool can_elect_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    if (!situation_has_started(state))
+    if (!situation_any_node_started(state))
         return true;
     if (set_is_empty(state_running(state)))
         return false;
 
     const struct subject_tui *tui = subject_tui_of(state->subject);
     if (tui->choose_targets != NULL)
-        return tui->choose_targets(state, d->now_us, d->selected).can_elect_leader;
+        return tui->choose_targets(state, d->now_us, d->selected_node).can_elect_leader;
     if (!state->subject->has_known_quorum)
         return true;
 
-    return state_is_quorum(state, state_connected(state)) || state_quorum_is_pending(state);
+    return state_is_quorum(state, state_main_component(state)) || state_quorum_is_pending(state);
 }
 
 /* Returns true if the present is shown, outside a lesson, and the user may act. */
@@ -56,7 +56,7 @@ static bool is_interactive(const struct dashboard *d) {
            dashboard_readonly_reason(d) == NULL;
 }
 
-bool pending_would_wait(const struct dashboard *d) {
+bool pending_should_queue(const struct dashboard *d) {
     if (!is_interactive(d))
         return false;
     if (ready_leader(d) != NODE_NONE)
@@ -66,8 +66,8 @@ bool pending_would_wait(const struct dashboard *d) {
 }
 
 static void begin_wait(struct dashboard *d) {
-    d->pending.since_us = d->present_us;
-    d->pending.seen_us = TIME_NEVER;
+    d->pending.waiting_since_us = d->present_us;
+    d->pending.leader_seen_us = TIME_NEVER;
 }
 
 void pending_add(struct dashboard *d, enum pending_fault fault) {
@@ -80,7 +80,7 @@ void pending_add(struct dashboard *d, enum pending_fault fault) {
 
     if (self->count == 0)
         begin_wait(d);
-    self->fault[self->count++] = fault;
+    self->faults[self->count++] = fault;
 }
 
 bool pending_cancel(struct dashboard *d) {
@@ -95,16 +95,16 @@ bool pending_cancel(struct dashboard *d) {
 /* Dequeues the first fault and injects it into `leader`. */
 static void inject_first(struct dashboard *d, uint8_t leader) {
     struct pending *self = &d->pending;
-    const enum pending_fault fault = self->fault[0];
+    const enum pending_fault fault = self->faults[0];
     self->count--;
-    memmove(self->fault, self->fault + 1, (size_t)self->count * sizeof *self->fault);
+    memmove(self->faults, self->faults + 1, (size_t)self->count * sizeof *self->faults);
     begin_wait(d);
 
     struct command command = command_for(COMMAND_KILL, set_of(leader));
     if (fault == PENDING_PARTITION) {
         command = command_for(COMMAND_PARTITION, SET_EMPTY);
         command.group[0] = targets_minority(d);
-        command.group[1] = set_minus(set_all(d->view->nodes), command.group[0]);
+        command.group[1] = set_minus(set_all(d->view->node_count), command.group[0]);
         command.group_count = 2;
     }
 
@@ -123,14 +123,14 @@ void pending_update(struct dashboard *d) {
 
     const uint8_t leader = ready_leader(d);
     if (leader != NODE_NONE) {
-        self->seen_us = time_min(self->seen_us, d->real_us);
-        if (d->real_us - self->seen_us >= SHOWN_US)
+        self->leader_seen_us = time_min(self->leader_seen_us, d->real_now_us);
+        if (d->real_now_us - self->leader_seen_us >= SHOWN_US)
             inject_first(d, leader);
         return;
     }
 
-    self->seen_us = TIME_NEVER;
-    const bool is_late = d->present_us - self->since_us > LEADER_TIMEOUT_S * US_PER_S;
+    self->leader_seen_us = TIME_NEVER;
+    const bool is_late = d->present_us - self->waiting_since_us > LEADER_TIMEOUT_S * US_PER_S;
     const struct subject *subject = d->view->header.subject;
     if (!can_elect_leader(d)) {
         self->count = 0;
@@ -145,17 +145,17 @@ void pending_update(struct dashboard *d) {
 void pending_describe(const struct dashboard *d, struct text *out) {
     const struct pending *self = &d->pending;
     const uint8_t leader = ready_leader(d);
-    const char *verb = self->fault[0] == PENDING_KILL ? "kill" : "partition";
+    const char *verb = self->faults[0] == PENDING_KILL ? "kill" : "partition";
     const char *noun = subject_phrase(d->view->header.subject, PHRASE_LEADER);
 
     if (leader != NODE_NONE)
-        text_addf(out, "about to %s the new %s %s", verb, noun, node_name(leader));
+        text_appendf(out, "about to %s the new %s %s", verb, noun, node_name(leader));
     else
-        text_addf(out, "waiting for a %s to %s", noun, verb);
+        text_appendf(out, "waiting for a %s to %s", noun, verb);
 
     if (self->count > 1)
-        text_addf(out, ", then %d more", self->count - 1);
+        text_appendf(out, ", then %d more", self->count - 1);
     if (leader == NODE_NONE && d->is_paused)
-        text_add(out, "; Space starts the clock");
-    text_add(out, "; Esc cancels");
+        text_append(out, "; Space starts the clock");
+    text_append(out, "; Esc cancels");
 }

@@ -11,7 +11,7 @@
 void playback_seek(struct dashboard *d, int64_t t_us) {
     d->playhead->is_playing = false;
     playhead_seek(d->playhead, t_us);
-    status_message_if_dropped(d, t_us);
+    status_message_warn_if_dropped(d, t_us);
     dashboard_update_view(d);
 }
 
@@ -40,11 +40,11 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
 }
 
 void playback_advance(struct dashboard *d) {
-    int64_t real_us = time_min(d->real_us - d->playback_us, PLAYBACK_STEP_MAX_US);
-    d->playback_us = d->real_us;
+    int64_t real_us = time_min(d->real_now_us - d->last_playback_us, PLAYBACK_STEP_MAX_US);
+    d->last_playback_us = d->real_now_us;
     while (real_us > 0 && d->playhead->is_past && d->playhead->is_playing) {
         /* A breakpoint needs steps of 1 ms; automatic speed needs a quarter of a hop. */
-        const uint32_t permille = speed_now(d);
+        const uint32_t permille = speed_current_permille(d);
         const int64_t fine_us =
             d->breakpoint.is_armed ? 0 : d->view->header.elect.timers.hop_us / 4;
         /* step_us is the real time for one step, of at least 1 ms of cluster time, at this
@@ -58,12 +58,12 @@ void playback_advance(struct dashboard *d) {
         advance_playhead(d, step_us * permille / 1000);
         d->needs_redraw = true;
         dashboard_update_view(d);
-        if (!breakpoint_is_hit(&d->breakpoint, d->view->state, d->now_us))
+        if (!breakpoint_poll(&d->breakpoint, d->view->state, d->now_us))
             continue;
 
         /* The step may have overshot.  Seeking back also stops the playback, which ends this
          * loop. */
-        playback_seek(d, d->breakpoint.true_us);
+        playback_seek(d, d->breakpoint.hit_us);
         breakpoint_report_hit(d);
     }
 }

@@ -39,7 +39,7 @@ static enum mark mark_of(const struct event *event) {
             return MARK_KILL;
         if (command == COMMAND_PAUSE || (command == COMMAND_DISK && event->command.hangs))
             return MARK_PAUSE;
-        if (command_has(&event->command, CUTS_LINKS))
+        if (command_has_trait(&event->command, CUTS_LINKS))
             return MARK_CUT;
         return MARK_OTHER;
     case EVENT_ROLE:
@@ -48,7 +48,7 @@ static enum mark mark_of(const struct event *event) {
         /* Only a won election and the end of a lease are marked. */
         if (event->role == ROLE_LEADER && event->reason == REASON_QUORUM_VOTED)
             return MARK_LEADER;
-        return event->reason == REASON_LEASE_EXPIRED ? MARK_LAPSE : MARK_COUNT;
+        return event->reason == REASON_LEASE_EXPIRED ? MARK_LEASE_EXPIRED : MARK_COUNT;
     default:
         return MARK_COUNT;
     }
@@ -121,16 +121,16 @@ void playhead_close(struct playhead *self) {
     history_close(&self->history);
 }
 
-void playhead_add(struct playhead *self, const struct event *event) {
+void playhead_add_event(struct playhead *self, const struct event *event) {
     const enum mark kind = mark_of(event);
     if (self->first_violation == SIZE_MAX && kind == MARK_VIOLATION)
         self->first_violation = self->history.count;
-    summary_intervals_advance(&self->marks.intervals, history_newest(&self->history)->state,
+    summary_intervals_advance(&self->marks.intervals, history_newest_view(&self->history)->state,
                               event->t_us);
     history_add(&self->history, event);
     self->last_us = event->t_us;
 
-    if (self->is_past && self->event_count < self->history.first)
+    if (self->is_past && self->event_count < self->history.first_retained)
         playhead_seek(self, 0);
 
     if (kind == MARK_COUNT)
@@ -140,15 +140,15 @@ void playhead_add(struct playhead *self, const struct event *event) {
     self->marks.kinds[event->t_us / self->marks.bin_us] |= (uint8_t)(1u << kind);
 }
 
-void playhead_marks_until(const struct playhead *self, int64_t now_us, struct marks *out) {
-    const struct state *state = history_newest(&self->history)->state;
+void playhead_copy_marks(const struct playhead *self, int64_t now_us, struct marks *out) {
+    const struct state *state = history_newest_view(&self->history)->state;
     *out = self->marks;
     if (state_is_ready(state))
         summary_intervals_end(&out->intervals, state, time_max(now_us, state->now_us));
 }
 
 static void on_event(struct event_sink *sink, const struct event *event) {
-    playhead_add((struct playhead *)sink, event); /* the sink is the first member */
+    playhead_add_event((struct playhead *)sink, event); /* the sink is the first member */
 }
 
 void playhead_subscribe(struct playhead *self, struct session *session) {
@@ -197,22 +197,23 @@ static bool belongs_to(const struct event *next, const struct event *event) {
            next->node == event->node && next->t_us == event->t_us;
 }
 
-bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
+bool playhead_jump(struct playhead *self, enum jump_target target, bool forward,
+                   int64_t present_us) {
     const struct history *history = &self->history;
-    const unsigned kinds = to == JUMP_MARK ? HISTORY_CHANGES : HISTORY_CHANGES | HISTORY_LOSSES;
+    const unsigned kinds = target == JUMP_MARK ? HISTORY_CHANGES : HISTORY_CHANGES | HISTORY_LOSSES;
     struct event event, next;
 
     size_t at = self->is_past ? self->event_count : history_count_until(history, present_us);
     /* The last jump may have covered two events, so go back to before the first. */
-    if (!forward && at > history->first) /* skip the event that is shown */
-        at = self->is_past && self->event_count == self->mark_end ? self->mark : at - 1;
+    if (!forward && at > history->first_retained) /* skip the event that is shown */
+        at = self->is_past && self->event_count == self->jump_end ? self->jump_event : at - 1;
 
     /* Going forward the search includes `at`, so a rejected event is stepped over by adding 1. */
     for (;; at += forward) {
         at = history_find(history, kinds, at, forward ? HISTORY_FORWARD : HISTORY_BACKWARD, &event);
         if (at == history->count)
             return false;
-        if (to == JUMP_EVENT || is_target(&event))
+        if (target == JUMP_EVENT || is_target(&event))
             break;
     }
 
@@ -221,9 +222,9 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
     self->is_past = true;
     self->is_playing = false;
     self->t_us = event.t_us;
-    self->mark = at;
-    self->mark_end = at + 1 + with_next;
-    self->event_count = self->mark_end;
+    self->jump_event = at;
+    self->jump_end = at + 1 + with_next;
+    self->event_count = self->jump_end;
     return true;
 }
 
@@ -234,7 +235,7 @@ static size_t start_of_step(const struct history *history, size_t at) {
     struct event event, last;
     history_get(history, at, &last);
     /* Each iteration starts with event `at` in `event`, then loads the previous one. */
-    for (event = last; at > history->first; at--) {
+    for (event = last; at > history->first_retained; at--) {
         if (event.kind == EVENT_COMMAND)
             break;
         if (event.kind == EVENT_DELIVER && event.message != MESSAGE_ACKNOWLEDGEMENT)
@@ -252,7 +253,7 @@ static size_t start_of_step(const struct history *history, size_t at) {
     return at;
 }
 
-bool playhead_before_violation(struct playhead *self) {
+bool playhead_seek_before_violation(struct playhead *self) {
     const struct history *history = &self->history;
     struct event event;
     size_t at = self->first_violation;
@@ -265,7 +266,7 @@ bool playhead_before_violation(struct playhead *self) {
     /* Go back to the last event that is not a verdict.  Fail at the oldest event, since nothing
      * earlier can be shown. */
     do { /* verdicts come after their cause */
-        if (at-- <= history->first + 1)
+        if (at-- <= history->first_retained + 1)
             return false;
         history_get(history, at, &event);
     } while (event.kind == EVENT_VIOLATION || event.kind == EVENT_EXPECT);
@@ -273,7 +274,7 @@ bool playhead_before_violation(struct playhead *self) {
     if (!livelock)
         at = start_of_step(history, at);
     /* A note marks the start of the cycle. */
-    for (size_t i = at; livelock && i-- > history->first;) {
+    for (size_t i = at; livelock && i-- > history->first_retained;) {
         history_get(history, i, &event);
         if (event.kind != EVENT_COMMAND || event.command.kind != COMMAND_NOTE)
             continue;
@@ -281,7 +282,7 @@ bool playhead_before_violation(struct playhead *self) {
         break;
     }
 
-    if (at == history->first)
+    if (at == history->first_retained)
         return false;
 
     self->is_past = true;
@@ -305,6 +306,7 @@ const struct view *playhead_view(struct playhead *self) {
 }
 
 const char *playhead_no_earlier_message(const struct playhead *self, const char *message) {
-    return self->history.first == 0 ? message
-                                    : "earlier events are no longer kept; --set memory keeps more";
+    return self->history.first_retained == 0
+               ? message
+               : "earlier events are no longer kept; --set memory keeps more";
 }

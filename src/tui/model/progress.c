@@ -33,7 +33,7 @@ static const char *read_progress(struct text *others) {
         struct text name = text_local(NAME_BYTES);
         size_t length;
         const char *line = text_next_line(&at, progress.end, &length);
-        text_add_n(&name, line, length);
+        text_append_n(&name, line, length);
 
         const struct builtin *scenario = builtin_find(name.data);
         if (scenario != NULL)
@@ -41,31 +41,31 @@ static const char *read_progress(struct text *others) {
         if (scenario != NULL || others == NULL)
             continue;
 
-        text_add_n(others, line, length);
-        text_add(others, "\n");
+        text_append_n(others, line, length);
+        text_append(others, "\n");
     }
 
     return error;
 }
 
 void progress_read(const struct tui_options *options) {
-    const char *path = options->progress;
+    const char *path = options->progress_path;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
 
     if (path != NULL)
         text_copy(progress.path, sizeof progress.path, path);
-    else if (options->keys == NULL)
-        xdg_file_find(&progress, "XDG_STATE_HOME", "/.local/state", "done");
+    else if (options->key_script == NULL)
+        xdg_file_set_path(&progress, "XDG_STATE_HOME", "/.local/state", "done");
     read_progress(NULL);
 }
 
-bool progress_has(const struct builtin *scenario) {
+bool progress_is_finished(const struct builtin *scenario) {
     return done[scenario - builtins];
 }
 
 int progress_next_lesson(void) {
     for (int i = 0; i < lesson_count(); i++) {
-        if (!progress_has(&builtins[i]))
+        if (!progress_is_finished(&builtins[i]))
             return i;
     }
     return -1;
@@ -90,9 +90,9 @@ static const char *write_progress(const char *path, int flags, const struct text
     return close(fd) == 0 && is_complete ? NULL : strerror(errno);
 }
 
-void progress_add(const struct builtin *scenario) {
+void progress_mark_finished(const struct builtin *scenario) {
     /* Append, because another dashboard may also be writing the file. */
-    if (progress_has(scenario))
+    if (progress_is_finished(scenario))
         return;
 
     done[scenario - builtins] = true;
@@ -103,8 +103,8 @@ void progress_add(const struct builtin *scenario) {
     struct text line = text_local(NAME_BYTES + 2);
     /* A hand-edited file may not end with a newline. */
     if (progress.end > progress.bytes && progress.end[-1] != '\n')
-        text_add(&line, "\n");
-    text_addf(&line, "%s\n", scenario->name);
+        text_append(&line, "\n");
+    text_appendf(&line, "%s\n", scenario->name);
     write_progress(progress.path, O_APPEND, &line);
 }
 

@@ -31,15 +31,15 @@ bool scenario_control_start(struct dashboard *d, const char *name) {
         return false;
 
     struct scenario *scenario = setup_load(name, &diagnostics);
-    if (scenario == NULL || !session_set_scenario(d->session, scenario, &diagnostics.first)) {
+    if (scenario == NULL || !session_set_scenario(d->session, scenario, &diagnostics.first_error)) {
         free(scenario);
-        return status_message_error(d, "%s", diagnostics.first.text);
+        return status_message_error(d, "%s", diagnostics.first_error.text);
     }
 
     free(d->started.scenario);
     d->started.scenario = scenario;
     text_copy(d->started.name, sizeof d->started.name, name);
-    status_message_info(d, "%s begins; Esc ends it", scenario->header.name);
+    status_message_info(d, "%s begins; Esc ends it", scenario->settings.name);
     d->status_is_echo = true;
     ingest_events(d); /* reach the first page before the next key */
     return true;

@@ -36,7 +36,7 @@ static uint32_t lesson_permille(const struct dashboard *d) {
 static int64_t shown_hop_us(const struct dashboard *d, const struct state *state) {
     if (lesson_permille(d) < 1000)
         return PACE_SLOW_HOP_US;
-    if (d->session->runner.count > 0 || d->playhead->is_past)
+    if (d->session->runner.line_count > 0 || d->playhead->is_past)
         return PACE_HOP_US;
 
     const bool is_awaited = state->elections == 0 || d->pending.count > 0;
@@ -46,7 +46,7 @@ static int64_t shown_hop_us(const struct dashboard *d, const struct state *state
 
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
                                   int64_t now_us, bool may_speed_up) {
-    return pace_of(state, now_us, may_speed_up, shown_hop_us(d, state));
+    return pace_compute(state, now_us, may_speed_up, shown_hop_us(d, state));
 }
 
 /* Returns the desired clock speed: real time if the subject needs it, else the user's setting, else
@@ -64,26 +64,26 @@ static struct pace desired_pace(const struct dashboard *d) {
     if (adapts)
         pace = automatic_pace(d, dashboard_present(d)->state, d->present_us, simulated);
     if (adapts && d->comparison != NULL) { /* use the slower of the two clusters */
-        const struct state *state = history_newest(&d->comparison->history)->state;
+        const struct state *state = history_newest_view(&d->comparison->history)->state;
         const struct pace other = automatic_pace(d, state, d->present_us, simulated);
-        if (other.permille < pace.permille ||
-            (other.permille == pace.permille && other.change_us < pace.change_us))
+        if (other.speed_permille < pace.speed_permille ||
+            (other.speed_permille == pace.speed_permille && other.change_us < pace.change_us))
             pace = other;
     }
 
     const uint32_t permille_max = lesson_permille(d);
-    if (pace.permille > permille_max)
-        pace.permille = permille_max;
-    if (pace.next_permille > permille_max)
-        pace.next_permille = permille_max;
+    if (pace.speed_permille > permille_max)
+        pace.speed_permille = permille_max;
+    if (pace.next_speed_permille > permille_max)
+        pace.next_speed_permille = permille_max;
 
     return pace;
 }
 
 void speed_apply(struct dashboard *d) {
     d->pace = desired_pace(d);
-    engine_set_speed(&d->session->engine, d->pace.permille, d->pace.change_us,
-                     d->pace.next_permille);
+    engine_set_speed(&d->session->engine, d->pace.speed_permille, d->pace.change_us,
+                     d->pace.next_speed_permille);
 }
 
 void speed_update(struct dashboard *d) {
@@ -92,13 +92,14 @@ void speed_update(struct dashboard *d) {
     struct pace *current = &d->pace;
     /* The engine has already applied the planned change. */
     if (current->change_us <= d->present_us)
-        *current = (struct pace){ current->next_permille, TIME_NEVER, current->next_permille };
+        *current =
+            (struct pace){ current->next_speed_permille, TIME_NEVER, current->next_speed_permille };
     const struct pace pace = desired_pace(d);
     const bool soon =
         current->change_us != TIME_NEVER && current->change_us - d->present_us < SOON_US;
-    d->needs_redraw |= pace.permille != current->permille;
+    d->needs_redraw |= pace.speed_permille != current->speed_permille;
     /* Apply a new speed, an earlier change, or a postponed change that is now near. */
-    if (pace.permille != current->permille || pace.change_us < current->change_us ||
+    if (pace.speed_permille != current->speed_permille || pace.change_us < current->change_us ||
         (soon && pace.change_us != current->change_us))
         speed_apply(d);
 }
@@ -124,23 +125,23 @@ void speed_set(struct dashboard *d, uint32_t permille) {
         status_message_info(d, "the speed is automatic: the clock slows down during an election");
 }
 
-uint32_t speed_now(const struct dashboard *d) {
+uint32_t speed_current_permille(const struct dashboard *d) {
     if (!d->playhead->is_past)
-        return d->pace.permille;
+        return d->pace.speed_permille;
     if (d->playback_speed_permille != 0)
         return d->playback_speed_permille;
     return runs_in_real_time(d) ? 1000
-                                : automatic_pace(d, d->view->state, d->now_us, true).permille;
+                                : automatic_pace(d, d->view->state, d->now_us, true).speed_permille;
 }
 
 void speed_describe(const struct dashboard *d, struct text *out) {
-    uint32_t permille = speed_now(d);
+    uint32_t permille = speed_current_permille(d);
     if (permille != 1000)
-        text_add(out, permille < 1000 ? "slow " : "fast ");
+        text_append(out, permille < 1000 ? "slow " : "fast ");
     /* SPEED_MIN_PERMILLE is one hundredth.  Automatic speed can be lower, and must not read 0. */
     if (permille >= SPEED_MIN_PERMILLE)
         permille -= permille % 10;
-    text_addf(out, "%s×", short_decimal(permille, 1000).data);
+    text_appendf(out, "%s×", short_decimal(permille, 1000).data);
 }
 
 /* ---- pausing and stepping --------------------------------------------------------------- */
@@ -158,7 +159,7 @@ int64_t speed_step_us(const struct dashboard *d) {
     const int64_t hop_us = state->elect.timers.hop_us;
     const struct pace pace = automatic_pace(d, state, d->now_us, true);
     /* The pace exceeds real time only in a long leaderless wait, which ends at change_us. */
-    if (pace.permille > 1000)
+    if (pace.speed_permille > 1000)
         return time_max(hop_us, time_minus(pace.change_us, d->now_us));
 
     const uint8_t leader = state_leader(state, d->now_us);

@@ -13,7 +13,7 @@ struct dashboard;
  * that is not allowed. */
 void speed_set(struct dashboard *d, uint32_t permille);
 /* Returns the speed at which the displayed time advances when it is not stopped. */
-uint32_t speed_now(const struct dashboard *d);
+uint32_t speed_current_permille(const struct dashboard *d);
 /* Appends the current speed, such as "slow 0.1×", rounded down to hundredths if it is at least
  * 0.01. */
 void speed_describe(const struct dashboard *d, struct text *out);

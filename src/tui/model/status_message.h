@@ -8,10 +8,10 @@
 
 struct dashboard;
 
-/* Shows a message, formatted as by text_addf(). */
+/* Shows a message, formatted as by text_appendf(). */
 void status_message_info(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Shows an error, formatted as by text_addf().  Always returns false. */
+/* Shows an error, formatted as by text_appendf().  Always returns false. */
 bool status_message_error(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Clears the status message and returns its buffer for the caller to fill. */
@@ -20,6 +20,6 @@ struct text status_message_begin(struct dashboard *d);
 void status_message_clear(struct dashboard *d);
 /* Shows the error `message`, or a note that earlier events were dropped from the history.  Always
  * returns false. */
-bool status_message_no_earlier(struct dashboard *d, const char *message);
+bool status_message_error_no_earlier(struct dashboard *d, const char *message);
 /* Shows a message if the playhead could not reach t_us because the history has dropped it. */
-void status_message_if_dropped(struct dashboard *d, int64_t t_us);
+void status_message_warn_if_dropped(struct dashboard *d, int64_t t_us);

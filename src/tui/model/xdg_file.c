@@ -10,8 +10,8 @@
 
 #include "core/base/text.h"
 
-void xdg_file_find(struct xdg_file *self, const char *variable, const char *fallback,
-                   const char *name) {
+void xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
+                       const char *name) {
     const char *dir = getenv(variable);
     struct text path = text_init(self->path, sizeof self->path);
     if (dir != NULL && *dir == '/') /* XDG says to ignore a relative path */
@@ -21,8 +21,8 @@ void xdg_file_find(struct xdg_file *self, const char *variable, const char *fall
     if (dir == NULL || *dir != '/')
         return;
 
-    text_add(&path, dir);
-    text_addf(&path, "%s/ringleader/%s", fallback, name);
+    text_append(&path, dir);
+    text_appendf(&path, "%s/ringleader/%s", fallback, name);
     if (path.truncated)
         self->path[0] = '\0';
 }

@@ -13,8 +13,8 @@ struct xdg_file {
 
 /* Sets the path to ringleader/`name` under the environment variable `variable`, or else under $HOME
  * followed by `fallback`.  The path is "" if neither variable is absolute, or it is too long. */
-void xdg_file_find(struct xdg_file *self, const char *variable, const char *fallback,
-                   const char *name);
+void xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
+                       const char *name);
 /* Reads the whole file.  Returns NULL or an error message.  A missing file counts as empty, and a
  * pipe does not block. */
 const char *xdg_file_read(struct xdg_file *self);

@@ -10,7 +10,7 @@
 #include "tui/pages/scene.h"
 
 static const char *glyph_of(const struct scene *scene, const struct bar_mark *mark) {
-    return scene->d->ascii && mark->ascii != NULL ? mark->ascii : mark->glyph;
+    return scene->d->is_ascii && mark->ascii != NULL ? mark->ascii : mark->glyph;
 }
 
 void bars_draw_one(const struct scene *scene, uint8_t node, struct rect rect) {
@@ -18,7 +18,7 @@ void bars_draw_one(const struct scene *scene, uint8_t node, struct rect rect) {
     if (rect.cols <= 0)
         return;
     if (bars->empty_reason[node] != NULL) {
-        cells_text(scene->cells, rect, 0, 0, STYLE_DIM, bars->empty_reason[node]);
+        cells_put_text(scene->cells, rect, 0, 0, STYLE_DIM, bars->empty_reason[node]);
         return;
     }
 
@@ -28,25 +28,26 @@ void bars_draw_one(const struct scene *scene, uint8_t node, struct rect rect) {
     const int64_t cell_us = bars->span_us / rect.cols, last = now_us / cell_us;
     const int64_t first = time_max(last - rect.cols + 1, 0);
     for (int64_t i = first; i <= last; i++) {
-        const int index = bars->mark(scene->view, node, i * cell_us, (i + 1) * cell_us, now_us);
+        const int index =
+            bars->choose_mark(scene->view, node, i * cell_us, (i + 1) * cell_us, now_us);
         const struct bar_mark *mark = &bars->marks[index];
-        cells_text(scene->cells, rect, 0, (int)(i - first), mark->style, glyph_of(scene, mark));
+        cells_put_text(scene->cells, rect, 0, (int)(i - first), mark->style, glyph_of(scene, mark));
     }
 }
 
 /* Draws the title, and the meanings of as many marks as fit. */
 static void draw_legend(const struct scene *scene, struct rect rect) {
     enum { GAP_COLS = 2 };
-    int col = cells_text(scene->cells, rect, 0, 0, STYLE_DIM, scene->bars.title) + GAP_COLS;
+    int col = cells_put_text(scene->cells, rect, 0, 0, STYLE_DIM, scene->bars.title) + GAP_COLS;
 
     for (int i = 0; i < BAR_MARKS_MAX; i++) {
         const struct bar_mark *mark = &scene->bars.marks[i];
-        if (mark->meaning == NULL)
+        if (mark->legend == NULL)
             continue;
 
-        const char *entry = text_temp("%s %s", glyph_of(scene, mark), mark->meaning);
+        const char *entry = text_temp("%s %s", glyph_of(scene, mark), mark->legend);
         if (col + text_columns(entry) <= rect.cols)
-            col += cells_text(scene->cells, rect, 0, col, mark->style, entry) + GAP_COLS;
+            col += cells_put_text(scene->cells, rect, 0, col, mark->style, entry) + GAP_COLS;
     }
 }
 
@@ -72,13 +73,13 @@ void bars_draw(const struct scene *scene, struct rect rect) {
         if (node == BAR_EXTRA ? bars->extra_name == NULL : !set_has(bars->nodes, node))
             continue;
 
-        cells_text(scene->cells, rect, row, 0, STYLE_TITLE,
-                   node == BAR_EXTRA ? bars->extra_name : node_name(node));
+        cells_put_text(scene->cells, rect, row, 0, STYLE_TITLE,
+                       node == BAR_EXTRA ? bars->extra_name : node_name(node));
         bars_draw_one(scene, node,
                       (struct rect){ rect.row + row, rect.col + name_cols, 1, bar_cols });
         if (has_counts)
             draw_text_truncated(scene->cells, rect, row, name_cols + bar_cols + 1, COUNT_COLS - 1,
-                                bars->count[node].style, bars->count[node].text);
+                                bars->counters[node].style, bars->counters[node].text);
         row++;
     }
 }

@@ -23,18 +23,18 @@ enum {
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */
 };
 
-struct arrow *diagram_arrow(struct diagram *self, const struct event *event) {
+struct arrow *diagram_find_arrow(struct diagram *self, const struct event *event) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
         return NULL;
     int count = self->arrow_count;
-    while (count > 0 && self->arrow[count - 1].sent.id != event->id)
+    while (count > 0 && self->arrows[count - 1].sent.id != event->id)
         count--;
-    return count > 0 ? &self->arrow[count - 1] : NULL;
+    return count > 0 ? &self->arrows[count - 1] : NULL;
 }
 
 /* If the event delivers or drops the message of an arrow, records when and how that arrow ends. */
 static void end_arrow(struct diagram *self, const struct event *event) {
-    struct arrow *arrow = event->kind != EVENT_SEND ? diagram_arrow(self, event) : NULL;
+    struct arrow *arrow = event->kind != EVENT_SEND ? diagram_find_arrow(self, event) : NULL;
     if (arrow == NULL)
         return;
     if (event->kind == EVENT_DELIVER) {
@@ -57,7 +57,7 @@ static void add_arrow(struct diagram *self, struct state_message sent) {
     if (self->arrow_count == DIAGRAM_ITEMS_MAX)
         self->is_truncated = true;
     else
-        self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
+        self->arrows[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
 /* Returns true if the event is drawn across all lanes: a command, a violation or a failed
@@ -81,7 +81,7 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
         self->is_truncated = true;
     else
-        self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, glyph };
+        self->marks[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, glyph };
 }
 
 /* Records each node's status in `state` for the rows from `row` on that end by t_us, the time of
@@ -134,12 +134,12 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     /* Look below the window for the ends of messages that have not ended in it. */
     bool pending = false;
     for (int i = 0; i < self->arrow_count; i++)
-        pending |= self->arrow[i].outcome == ARROW_IN_FLIGHT;
+        pending |= self->arrows[i].outcome == ARROW_IN_FLIGHT;
     for (const size_t from = at; pending && at < end && at < from + BELOW_MAX; at++)
         end_arrow(self, history_get(history, at, &event));
 
     /* Assume that a message still in flight takes one hop, and arrives after now_us. */
-    for (struct arrow *arrow = self->arrow; arrow < self->arrow + self->arrow_count; arrow++) {
+    for (struct arrow *arrow = self->arrows; arrow < self->arrows + self->arrow_count; arrow++) {
         if (arrow->outcome != ARROW_IN_FLIGHT)
             continue;
         arrow->end_us = time_max(arrow->sent.sent_us + state.elect.timers.hop_us, self->now_us + 1);
@@ -159,14 +159,14 @@ static bool is_on_lane(const struct subject *subject, const struct event *event,
     return node == (arrived ? event->node : event->from);
 }
 
-bool diagram_step(const struct history *history, size_t end, uint8_t node, bool shows_acks,
-                  bool forward, size_t *number) {
-    const struct subject *subject = history_newest(history)->header.subject;
+bool diagram_find_adjacent_event(const struct history *history, size_t end, uint8_t node,
+                                 bool shows_acks, bool forward, size_t *number) {
+    const struct subject *subject = history_newest_view(history)->header.subject;
     struct event event;
     size_t at = *number;
     for (int scanned = 0; scanned < SCAN_MAX; scanned++) {
         /* Going back from beyond `end` would land on events after the playhead. */
-        const bool at_limit = forward ? at + 1 >= end : at <= history->first || at > end;
+        const bool at_limit = forward ? at + 1 >= end : at <= history->first_retained || at > end;
         if (at_limit)
             break;
 

@@ -35,7 +35,7 @@ struct arrow {
 
 /* An event that is not a message. */
 struct diagram_mark {
-    size_t number; /* index in the history */
+    size_t event_index; /* index in the history */
     int64_t t_us;
     uint8_t node; /* NODE_NONE for the whole cluster */
     struct glyph glyph;
@@ -53,8 +53,8 @@ struct diagram {
         enum node_status status;
         bool has_active_vote;
     } cell[NODES_MAX][DIAGRAM_ROWS_MAX]; /* state at the end of each row */
-    struct arrow arrow[DIAGRAM_ITEMS_MAX];
-    struct diagram_mark mark[DIAGRAM_ITEMS_MAX];
+    struct arrow arrows[DIAGRAM_ITEMS_MAX];
+    struct diagram_mark marks[DIAGRAM_ITEMS_MAX];
 };
 
 /* Fills in arrows, marks and cells for the window given by top_us, row_us, now_us, rows and
@@ -63,9 +63,9 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
                   struct history_cursor *cache);
 /* Returns the arrow of the message that the event sends, delivers or drops, or NULL if it is not in
  * the window. */
-struct arrow *diagram_arrow(struct diagram *self, const struct event *event);
+struct arrow *diagram_find_arrow(struct diagram *self, const struct event *event);
 
 /* Moves *number to the previous or next event drawn on the node's lane.  Returns false if there is
  * none nearby. */
-bool diagram_step(const struct history *history, size_t end, uint8_t node, bool shows_acks,
-                  bool forward, size_t *number);
+bool diagram_find_adjacent_event(const struct history *history, size_t end, uint8_t node,
+                                 bool shows_acks, bool forward, size_t *number);

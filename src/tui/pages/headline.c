@@ -21,7 +21,7 @@
  * STYLE_WARN if there are none. */
 static enum style describe_candidates(const struct scene *self, struct text *out) {
     struct node_set all = SET_EMPTY;
-    for (uint8_t node = 0; node < self->view->nodes; node++) {
+    for (uint8_t node = 0; node < self->view->node_count; node++) {
         if (self->status[node] == STATUS_CANDIDATE)
             all = set_with(all, node);
     }
@@ -31,10 +31,10 @@ static enum style describe_candidates(const struct scene *self, struct text *out
 
     const bool is_single = set_count(all) == 1;
     const uint32_t term = self->state->node[set_first(all)].term;
-    text_addf(out, "◆ %s %s\n", short_letters(all).data,
-              is_single ? "is a candidate" : "are candidates");
+    text_appendf(out, "◆ %s %s\n", short_letters(all).data,
+                 is_single ? "is a candidate" : "are candidates");
     if (is_single && term != TERM_NONE)
-        text_addf(out, "in term %s\n", compact_term(term).data);
+        text_appendf(out, "in term %s\n", compact_term(term).data);
 
     return STYLE_CANDIDATE;
 }
@@ -47,9 +47,9 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     /* Negative, so that a pre-candidate with no votes can be chosen. */
     int best_votes = -1;
 
-    for (uint8_t node = 0; node < self->view->nodes; node++) {
+    for (uint8_t node = 0; node < self->view->node_count; node++) {
         const bool is_candidate = self->status[node] == STATUS_CANDIDATE;
-        const int votes = is_candidate ? state_votes(state, state_votes_for(state, node)) : 0;
+        const int votes = is_candidate ? state_count_votes(state, state_votes_for(state, node)) : 0;
         if (!is_candidate && self->status[node] != STATUS_PRE_CANDIDATE)
             continue;
         if (votes <= best_votes || !state_reaches_quorum(state, node))
@@ -59,43 +59,44 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
         best_votes = votes;
     }
 
-    if (best == NODE_NONE || !state_is_quorum(state, state_connected(state)))
+    if (best == NODE_NONE || !state_is_quorum(state, state_main_component(state)))
         return STYLE_WARN;
     if (self->status[best] == STATUS_PRE_CANDIDATE)
-        text_addf(out, "◇ %s starts a pre-vote\nno votes yet\n", node_name(best));
+        text_appendf(out, "◇ %s starts a pre-vote\nno votes yet\n", node_name(best));
     else if (self->votes_needed == 0)
-        text_addf(out, "◆ %s announces itself\n\n", node_name(best));
+        text_appendf(out, "◆ %s announces itself\n\n", node_name(best));
     else
-        text_addf(out, "◆ %s requests votes\n%s, %u needed\n", node_name(best),
-                  panel_format_votes(state, state_votes_for(state, best)).data, self->votes_needed);
+        text_appendf(out, "◆ %s requests votes\n%s, %u needed\n", node_name(best),
+                     panel_format_votes(state, state_votes_for(state, best)).data,
+                     self->votes_needed);
 
     return appearance_of_status[self->status[best]].style;
 }
 
 /* Appends why the built-in election has no candidate: no connected quorum, unexpired votes, or a
  * pending timeout. */
-static void describe_obstacle(const struct scene *self, struct text *out) {
-    const struct node_set side = state_connected(self->state);
+static void describe_no_candidate(const struct scene *self, struct text *out) {
+    const struct node_set side = state_main_component(self->state);
     const struct state_node *first = NULL; /* the node whose vote expires first */
-    for (uint8_t i = 0; i < self->view->nodes; i++) {
+    for (uint8_t i = 0; i < self->view->node_count; i++) {
         const struct state_node *node = &self->state->node[i];
         if (set_has(side, i) && (first == NULL || node->vote_until_us < first->vote_until_us))
             first = node;
     }
 
     if (state_quorum_is_pending(self->state)) {
-        text_add(out, "membership is changing\n");
+        text_append(out, "membership is changing\n");
     } else if (!state_is_quorum(self->state, side)) {
-        text_addf(out, "no quorum: %s\n", panel_format_votes(self->state, side).data);
+        text_appendf(out, "no quorum: %s\n", panel_format_votes(self->state, side).data);
     } else if (first == NULL || first->vote_until_us <= self->now_us) {
-        text_add(out, "an election begins soon\n");
+        text_append(out, "an election begins soon\n");
     } else {
         if (first->voted_for == NODE_NONE)
-            text_add(out, "no node may vote\n");
+            text_append(out, "no node may vote\n");
         else
-            text_addf(out, "the votes for %s expire\n", node_name(first->voted_for));
-        text_addf(out, "%s %s\n", first->voted_for == NODE_NONE ? "for another" : "in",
-                  panel_format_time(first->vote_until_us - self->now_us).data);
+            text_appendf(out, "the votes for %s expire\n", node_name(first->voted_for));
+        text_appendf(out, "%s %s\n", first->voted_for == NODE_NONE ? "for another" : "in",
+                     panel_format_time(first->vote_until_us - self->now_us).data);
     }
 }
 
@@ -116,15 +117,15 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     if (set_is_empty(leaders)) {
         const enum style style =
             (self->runs_programs ? describe_candidates : describe_best_candidate)(self, out);
-        text_addf(out, "no leader for %s\n",
-                  panel_format_outage(self->now_us - self->availability.since_us).data);
-        if (!situation_has_started(state))
-            text_add(out, "the nodes are starting\n");
+        text_appendf(out, "no leader for %s\n",
+                     panel_format_outage(self->now_us - self->availability.since_us).data);
+        if (!situation_any_node_started(state))
+            text_append(out, "the nodes are starting\n");
         else if (set_is_empty(state_live(state)))
-            text_add(out, "all nodes are down\n");
+            text_append(out, "all nodes are down\n");
         /* STYLE_WARN means that no candidate was found. */
         else if (style == STYLE_WARN && !self->runs_programs)
-            describe_obstacle(self, out);
+            describe_no_candidate(self, out);
 
         return style;
     }
@@ -134,50 +135,51 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     const struct node_set split = summary_split_brain_at(state, self->now_us);
     if (!set_is_empty(split)) {
         /* The metrics row shows the duration. */
-        text_addf(out, "SPLIT BRAIN\n%s %s lead\n", compact_names(split).data,
-                  set_count(split) == 2 ? "both" : "all");
+        text_appendf(out, "SPLIT BRAIN\n%s %s lead\n", compact_node_names(split).data,
+                     set_count(split) == 2 ? "both" : "all");
         return STYLE_BAD;
     }
 
     const struct short_text since =
         panel_format_time(self->now_us - leading_since_us(state, leaders));
 
-    if (state->has_many_leaders) {
+    if (state->is_multi_primary) {
         const bool are_apart = state_leaders_conflict(state, leaders);
-        text_addf(out, "★ %s\n%s\n", compact_names(leaders).data,
-                  are_apart                ? "are not all connected"
-                  : set_count(leaders) > 1 ? "are primaries"
-                                           : "is the only primary");
+        text_appendf(out, "★ %s\n%s\n", compact_node_names(leaders).data,
+                     are_apart                ? "are not all connected"
+                     : set_count(leaders) > 1 ? "are primaries"
+                                              : "is the only primary");
         return are_apart ? STYLE_WARN : STYLE_LEADER;
     }
 
     /* An old leader that has not yet seen the newer term is not a violation. */
     if (leaders_are_several(leaders) && state->subject->reports_roles &&
         situation_has_only_stale_leaders(state, leaders)) {
-        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", compact_names(leaders).data,
-                  since.data);
+        text_appendf(out, "★ %s lead\nin different terms\nfor %s\n",
+                     compact_node_names(leaders).data, since.data);
         return STYLE_WARN;
     }
 
     if (leaders_are_several(leaders)) {
-        text_addf(out, "★ %s\nclaim to lead\nfor %s\n", compact_names(leaders).data, since.data);
+        text_appendf(out, "★ %s\nclaim to lead\nfor %s\n", compact_node_names(leaders).data,
+                     since.data);
         return STYLE_WARN;
     }
 
     if (!self->runs_programs && self->votes_needed > 0 && !state_reaches_quorum(state, leader)) {
-        text_addf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n", node_name(leader),
-                  panel_format_time(node->lease_until_us - self->now_us).data,
-                  panel_format_votes(state, state_component(state, leader)).data,
-                  self->votes_needed);
+        text_appendf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n",
+                     node_name(leader), panel_format_time(node->lease_until_us - self->now_us).data,
+                     panel_format_votes(state, state_component(state, leader)).data,
+                     self->votes_needed);
         return STYLE_WARN;
     }
 
     /* A single healthy leader.  For the built-in election, show the term of its lease. */
     const uint32_t term = self->runs_programs ? node->term : node->lease_term;
-    text_addf(out, "★ %s leads\n", node_name(leader));
+    text_appendf(out, "★ %s leads\n", node_name(leader));
     if (!self->runs_programs || term != TERM_NONE)
-        text_addf(out, "term %s\n", compact_term(term).data);
+        text_appendf(out, "term %s\n", compact_term(term).data);
 
-    text_addf(out, "for %s\n", since.data);
+    text_appendf(out, "for %s\n", since.data);
     return STYLE_LEADER;
 }

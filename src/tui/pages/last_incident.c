@@ -10,7 +10,7 @@
 struct incident last_incident_of_view(const struct dashboard *d, const struct view *view,
                                       int64_t now_us) {
     struct incident incident = view->incident;
-    incident_on_time(&incident, view->state, now_us);
+    incident_handle_time(&incident, view->state, now_us);
     const int count = incident.count;
     incident.count = 0;
 

@@ -24,22 +24,22 @@
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40, PAGE_BYTES = PAGE_LINES_MAX * EVENT_TEXT_BYTES };
 
-void lesson_pane_add_text(const struct runner_page *page, struct text *out) {
+void lesson_pane_append_text(const struct runner_page *page, struct text *out) {
     struct text lines = text_local(PAGE_BYTES);
     for (int i = 0; i < page->line_count; i++)
-        text_addf(&lines, "%s%s", i > 0 ? " " : "", page->line[i]);
+        text_appendf(&lines, "%s%s", i > 0 ? " " : "", page->line[i]);
 
-    if (touch_is_on())
-        touch_drop_parentheticals(lines.data, out);
+    if (touch_is_enabled())
+        touch_strip_key_parentheticals(lines.data, out);
     else
-        text_add(out, lines.data);
+        text_append(out, lines.data);
 }
 
 /* Writes text word by word, wrapping as needed. */
 static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     for (; *at != '\0'; at += strspn(at, " ")) {
         struct text word = text_local(EVENT_TEXT_BYTES);
-        text_add_n(&word, at, strcspn(at, " "));
+        text_append_n(&word, at, strcspn(at, " "));
         at += strcspn(at, " ");
         pen_write(pen, style, word.data, 1);
     }
@@ -48,31 +48,31 @@ static void write_wrapped(struct pen *pen, enum style style, const char *at) {
 /* Draws a page's text and choices, and returns the rows needed.  Only measures if `cells` is NULL.
  * Keeps the author's line breaks if every line fits, except on a touch screen, where key hints are
  * removed. */
-static int lesson_draw(const struct runner_page *page, struct cells *cells, struct rect rect,
-                       enum style style) {
+static int draw_page_text(const struct runner_page *page, struct cells *cells, struct rect rect,
+                          enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
-    bool fits = !touch_is_on();
+    bool fits = !touch_is_enabled();
     for (int i = 0; i < page->line_count; i++)
         fits &= text_columns(page->line[i]) <= rect.cols;
 
     if (fits) {
         for (int i = 0; cells != NULL && i < page->line_count; i++)
-            cells_text(cells, rect, i, 0, style, page->line[i]);
+            cells_put_text(cells, rect, i, 0, style, page->line[i]);
         pen.row = page->line_count;
     } else {
         struct text joined = text_local(PAGE_BYTES);
-        lesson_pane_add_text(page, &joined);
+        lesson_pane_append_text(page, &joined);
         write_wrapped(&pen, style, joined.data);
     }
 
-    pen_break(&pen);
+    pen_new_line(&pen);
 
     /* Each choice gets a row of its own if there are enough; a click on it presses its digit. */
     const bool row_each = pen.row + page->choice_count <= rect.rows;
     for (int i = 0; i < page->choice_count; i++) {
         /* A choice has 4 columns before its text: an indent of 2, its digit and a blank. */
         if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols)
-            pen_break(&pen);
+            pen_new_line(&pen);
         pen.col += 2;
         if (cells != NULL)
             cells_begin_clickable(cells, CLICK_KEY, (uint32_t)('1' + i));
@@ -83,7 +83,7 @@ static int lesson_draw(const struct runner_page *page, struct cells *cells, stru
             cells_end_clickable(cells);
     }
 
-    pen_break(&pen);
+    pen_new_line(&pen);
     return pen.row;
 }
 
@@ -97,7 +97,8 @@ int lesson_pane_rows(const struct dashboard *d) {
 
     /* On a narrow screen, reserve the rows that the same amount of text needs. */
     const int default_rows = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, default_rows, cols }, STYLE_PLAIN);
+    int needed =
+        draw_page_text(&page, NULL, (struct rect){ 0, 0, default_rows, cols }, STYLE_PLAIN);
 
     /* A phone has spare rows for the prompt and the feedback to wrap. */
     if (cols < LINE_COLS && d->rows >= TALL_ROWS)
@@ -107,59 +108,59 @@ int lesson_pane_rows(const struct dashboard *d) {
 
 /* Returns the key's current footer label, or else its name. */
 static struct short_text label_of_key(const struct dashboard *d, int code) {
-    const struct key *keys[KEYS_MAX];
-    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    const struct key_binding *keys[KEYS_MAX];
+    const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
         if (keys[i]->footer_text != NULL && keymap_footer_code(d, keys[i]) == code)
             return short_format("%s", keys[i]->footer_text);
     }
 
-    const struct key *key = keymap_find(d, code);
+    const struct key_binding *key = keymap_find(d, code);
     return key != NULL && key->footer_text != NULL ? short_format("%s", key->footer_text)
-                                                   : code_name(code);
+                                                   : key_code_name(code);
 }
 
-void lesson_pane_name_button(const struct dashboard *d, const struct runner_page *page,
-                             struct text *out) {
+void lesson_pane_append_button_label(const struct dashboard *d, const struct runner_page *page,
+                                     struct text *out) {
     enum { BUTTON_COLS = 12 };
     if (page->awaits == PAGE_COMMAND && text_columns(page->text) <= BUTTON_COLS)
-        text_add(out, page->text);
+        text_append(out, page->text);
     else if (page->awaits == PAGE_COMMAND)
-        text_add_n(out, page->text, strcspn(page->text, " "));
+        text_append_n(out, page->text, strcspn(page->text, " "));
     else if (page->awaits == PAGE_KEY && !text_equal(page->text, "Enter"))
-        text_add(out, label_of_key(d, code_by_name(page->text, strlen(page->text))).data);
+        text_append(out, label_of_key(d, key_code_by_name(page->text, strlen(page->text))).data);
     else
-        text_add(out, LESSON_CONTINUE);
+        text_append(out, LESSON_CONTINUE);
 }
 
 /* Appends a prompt adapted for a touch screen: without key hints, and with the button's label
  * instead of "Enter". */
-static void add_for_touch(const char *prompt, struct text *out) {
+static void append_for_touch(const char *prompt, struct text *out) {
     struct text plain = text_local(TEXT_BYTES);
-    touch_drop_parentheticals(prompt, &plain);
+    touch_strip_key_parentheticals(prompt, &plain);
 
     const char *enter = strstr(plain.data, "Enter");
     if (enter == NULL) {
-        text_add(out, plain.data);
+        text_append(out, plain.data);
         return;
     }
 
-    text_add_n(out, plain.data, (size_t)(enter - plain.data));
-    text_addf(out, "\"" LESSON_CONTINUE "\"%s", enter + strlen("Enter"));
+    text_append_n(out, plain.data, (size_t)(enter - plain.data));
+    text_appendf(out, "\"" LESSON_CONTINUE "\"%s", enter + strlen("Enter"));
 }
 
 /* Appends the tap that the page asks for.  Returns false if the page only waits for the cluster. */
 static bool describe_tap(const struct dashboard *d, const struct runner_page *page,
                          struct text *out) {
     struct text button = text_local(TEXT_BYTES);
-    lesson_pane_name_button(d, page, &button);
+    lesson_pane_append_button_label(d, page, &button);
 
-    if (page->awaits == PAGE_GUESS)
-        text_add(out, "what do you think? tap an answer");
+    if (page->awaits == PAGE_CHOICE)
+        text_append(out, "what do you think? tap an answer");
     else if (page->awaits == PAGE_RIDDLE)
-        text_addf(out, "your turn: try any button, or tap \"%s\" for a hint", button.data);
+        text_appendf(out, "your turn: try any button, or tap \"%s\" for a hint", button.data);
     else if (page->awaits == PAGE_KEY || page->awaits == PAGE_COMMAND)
-        text_addf(out, "tap \"%s\"", button.data);
+        text_appendf(out, "tap \"%s\"", button.data);
     else
         return false;
 
@@ -175,37 +176,37 @@ static bool describe_prompt(const struct dashboard *d, const struct runner_page 
         return true;
     if (course_describe_last_page(d, out))
         return false;
-    if (touch_is_on() && describe_tap(d, page, out))
+    if (touch_is_enabled() && describe_tap(d, page, out))
         return false;
 
     switch (page->awaits) {
     case PAGE_NOTHING:
-        text_add(out, "...");
+        text_append(out, "...");
         break;
     case PAGE_KEY:
         if (text_equal(page->text, "Enter"))
-            text_add(out, "Enter to continue");
+            text_append(out, "Enter to continue");
         else
-            text_addf(out, "your turn: press %s  (Enter does it for you)", page->text);
+            text_appendf(out, "your turn: press %s  (Enter does it for you)", page->text);
         break;
     case PAGE_COMMAND:
-        text_addf(out, "your turn: %s  (Enter does it for you)", page->text);
+        text_appendf(out, "your turn: %s  (Enter does it for you)", page->text);
         break;
     case PAGE_EVENT:
         /* A page without text belongs to a plain scenario, not a lesson. */
         if (page->line_count == 0)
-            text_addf(out, "until: %s", page->text);
+            text_appendf(out, "until: %s", page->text);
         else if (page->is_automatic)
-            text_add(out, "watch ...");
+            text_append(out, "watch ...");
         else
-            text_addf(out, "until: %s  (Enter skips it)", page->text);
+            text_appendf(out, "until: %s  (Enter skips it)", page->text);
         break;
-    case PAGE_GUESS:
-        text_addf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
-                  page->choice_count == 2 ? "or" : "to", page->choice_count);
+    case PAGE_CHOICE:
+        text_appendf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
+                     page->choice_count == 2 ? "or" : "to", page->choice_count);
         break;
     case PAGE_RIDDLE:
-        text_add(out, "your turn, with any keys  (Enter gives a hint)");
+        text_append(out, "your turn, with any keys  (Enter gives a hint)");
         break;
     }
 
@@ -217,14 +218,14 @@ bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_
     struct text prompt = text_local(TEXT_BYTES);
     const bool off_track = describe_prompt(d, page, &prompt);
 
-    if (touch_is_on())
-        add_for_touch(prompt.data, out);
+    if (touch_is_enabled())
+        append_for_touch(prompt.data, out);
     else
-        text_add(out, prompt.data);
+        text_append(out, prompt.data);
     return off_track;
 }
 
-bool lesson_pane_explains(const struct dashboard *d) {
+bool lesson_pane_replaces_hints(const struct dashboard *d) {
     struct runner_page page;
     /* Pages do not describe real-time subjects, and a puzzle page cannot predict the screen. */
     return dashboard_lesson_page(d, &page) && page.awaits != PAGE_RIDDLE &&
@@ -236,23 +237,23 @@ bool lesson_pane_explains(const struct dashboard *d) {
 static struct rect draw_title(const struct dashboard *d, const struct runner_page *page,
                               struct cells *cells, struct rect rect) {
     enum { FRAME_COLS = 8 }; /* columns around the two texts */
-    const char *leave = touch_is_on() ? "" : "Esc ends it";
+    const char *exit_hint = touch_is_enabled() ? "" : "Esc ends it";
     struct text position = text_local(TEXT_BYTES);
 
     /* A scenario started with `:play` is not part of the course. */
     if (d->started.scenario == NULL)
         course_describe_position(d, &position);
-    text_addf(&position, "%spage %d of %d", position.length > 0 ? ", " : "", page->step,
-              page->steps);
+    text_appendf(&position, "%spage %d of %d", position.length > 0 ? ", " : "", page->step,
+                 page->steps);
 
     /* On a narrow screen, drop the name first, then the key hint. */
-    const char *title = text_temp("%s: %s", dashboard_scenario(d)->header.name, position.data);
-    if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
+    const char *title = text_temp("%s: %s", dashboard_scenario(d)->settings.name, position.data);
+    if (text_columns(title) + text_columns(exit_hint) + FRAME_COLS > rect.cols)
         title = position.data;
-    if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
-        leave = "";
+    if (text_columns(title) + text_columns(exit_hint) + FRAME_COLS > rect.cols)
+        exit_hint = "";
 
-    return draw_frame(cells, rect, FRAME_TOP_LINE, STYLE_KEY, title, leave);
+    return draw_border(cells, rect, BORDER_TOP_LINE, STYLE_KEY, title, exit_hint);
 }
 
 /* Draws the prompt in the last row of `rect`, and any feedback.  Both may use the `spare` empty
@@ -267,9 +268,9 @@ static void draw_prompt(const struct dashboard *d, const struct runner_page *pag
      * starts at `col`, 3 blanks later. */
     const int rows = spare > 0 && text_columns(text.data) > rect.cols - 4 ? 2 : 1;
     const int row = rect.rows - rows, col = 6 + text_columns(text.data);
-    cells_text(cells, rect, row, 1, style, "▸");
-    draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
-               text.data);
+    cells_put_text(cells, rect, row, 1, style, "▸");
+    draw_wrapped_text(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0,
+                      style, text.data);
 
     const char *feedback = runner->this_page.note;
     const enum style feedback_style = runner->this_page.is_failure ? STYLE_WARN : STYLE_GOOD;
@@ -281,7 +282,7 @@ static void draw_prompt(const struct dashboard *d, const struct runner_page *pag
         /* Use two rows if the feedback wraps and two are spare. */
         rect.rows = row;
         const bool two = spare > rows && text_columns(feedback) > rect.cols - 2;
-        draw_lines(cells, rect, row - (two ? 2 : 1), feedback_style, feedback);
+        draw_wrapped_text(cells, rect, row - (two ? 2 : 1), feedback_style, feedback);
     } else if (rows == 1 && col < rect.cols - 2) {
         draw_text_truncated(cells, rect, row, col, rect.cols - col - 1, feedback_style, feedback);
     }
@@ -304,11 +305,11 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     const enum style style = is_dimmed ? STYLE_DIM : STYLE_SELECTED;
     struct rect shown = text_area;
     const bool fits =
-        lesson_draw(&page, NULL, text_area, style) <= text_area.rows || page.line_count == 0;
+        draw_page_text(&page, NULL, text_area, style) <= text_area.rows || page.line_count == 0;
     if (!fits && shown.rows > 0)
         shown.rows--;
 
-    const int used = lesson_draw(&page, cells, shown, style);
+    const int used = draw_page_text(&page, cells, shown, style);
     draw_prompt(d, &page, cells, rect, shown.rows - used);
     if (fits)
         return;
@@ -317,5 +318,5 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     const char *enlarge =
         text_area.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = text_area.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
-    cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
+    cells_put_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
 }

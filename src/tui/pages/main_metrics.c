@@ -18,8 +18,8 @@
 /* Returns true if a command was issued up to the displayed time. */
 static bool has_had_command(const struct dashboard *d) {
     const struct command_log *log = d->command_log;
-    for (int i = 0; i < log->count && log->row[i].t_us <= d->now_us; i++) {
-        if (log->row[i].kind == LOGGED_COMMAND && log->row[i].command.kind != COMMAND_NOTE)
+    for (int i = 0; i < log->count && log->rows[i].t_us <= d->now_us; i++) {
+        if (log->rows[i].kind == LOGGED_COMMAND && log->rows[i].command.kind != COMMAND_NOTE)
             return true;
     }
 
@@ -34,7 +34,7 @@ static bool has_just_begun(const struct summary *summary, enum summary_metric me
 
 /* Returns true if the metrics should be shown.  After a fault, even "no downtime" is
  * informative. */
-static bool is_worth_showing(const struct scene *self, const struct summary *summary) {
+static bool should_show_metrics(const struct scene *self, const struct summary *summary) {
     if (summary->leadership == LEADERSHIP_NEVER)
         return false;
 
@@ -49,18 +49,18 @@ static bool is_worth_showing(const struct scene *self, const struct summary *sum
 /* Appends one metric.  If `is_detailed`, also notes that the failover is the longest of several,
  * that the downtime may still rise (when writes turn out to be lost), and where the downtime was
  * measured. */
-static void describe(const struct summary *summary, enum summary_metric metric, bool is_detailed,
-                     struct text *out) {
-    if (is_detailed && metric == SUMMARY_FAILOVER && summary->failovers > 1)
-        text_add(out, "longest ");
+static void describe_metric(const struct summary *summary, enum summary_metric metric,
+                            bool is_detailed, struct text *out) {
+    if (is_detailed && metric == SUMMARY_FAILOVER && summary->failover_count > 1)
+        text_append(out, "longest ");
 
     summary_describe_metric(summary, metric, out);
 
     const bool can_rise = metric == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary);
     if (is_detailed && (can_rise || has_just_begun(summary, metric)))
-        text_add(out, " so far");
+        text_append(out, " so far");
     if (is_detailed && metric == SUMMARY_DOWNTIME && summary->downtime_place != NULL)
-        text_addf(out, " (%s)", summary->downtime_place);
+        text_appendf(out, " (%s)", summary->downtime_place);
 }
 
 /* Lays the metrics out left to right, wrapping between them, and draws them unless `cells` is NULL.
@@ -74,7 +74,7 @@ static int lay_out(const struct summary *summary, bool is_detailed, struct rect 
 
     for (enum summary_metric metric = 0; metric < end; metric++) {
         struct text text = text_local(64);
-        describe(summary, metric, is_detailed, &text);
+        describe_metric(summary, metric, is_detailed, &text);
         const int cols = text_columns(text.data);
         if (col > 0 && col + gap + cols > rect.cols) {
             row++;
@@ -85,10 +85,10 @@ static int lay_out(const struct summary *summary, bool is_detailed, struct rect 
             metric >= SUMMARY_SPLIT_BRAIN &&
             (summary_value(summary, metric) > 0 || has_just_begun(summary, metric));
         if (col > 0 && cells != NULL)
-            cells_text(cells, rect, row, col, STYLE_FRAME, SEPARATOR);
+            cells_put_text(cells, rect, row, col, STYLE_FRAME, SEPARATOR);
         col += col > 0 ? gap : 0;
         if (cells != NULL)
-            cells_text(cells, rect, row, col, is_alarming ? STYLE_BAD : STYLE_TITLE, text.data);
+            cells_put_text(cells, rect, row, col, is_alarming ? STYLE_BAD : STYLE_TITLE, text.data);
         col += cols;
     }
 
@@ -101,7 +101,7 @@ void main_metrics_draw(const struct scene *self, struct rect rect) {
     /* A visibly growing time needs no "ongoing" marker. */
     for (enum summary_metric metric = 0; metric < SUMMARY_TIME_METRIC_COUNT; metric++)
         summary.is_ongoing[metric] = has_just_begun(&summary, metric);
-    if (rect.rows <= 0 || !is_worth_showing(self, &summary))
+    if (rect.rows <= 0 || !should_show_metrics(self, &summary))
         return;
 
     /* Omit the details if they would need another row. */
@@ -111,11 +111,12 @@ void main_metrics_draw(const struct scene *self, struct rect rect) {
         return;
     }
 
-    /* draw_lines() leaves a margin of one column on each side, which `rect` has already. */
+    /* draw_wrapped_text() leaves a margin of one column on each side, which `rect` has already. */
     struct text brief = text_local(120);
     const bool has_alarm = summary.split_brain_us > 0 || summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ||
                            summary.lost_writes > 0;
     summary_describe(&summary, SUMMARY_SHORT | SUMMARY_WITH_LOST, &brief);
-    draw_lines(self->cells, (struct rect){ rect.row, rect.col - 1, rect.rows, rect.cols + 2 }, 0,
-               has_alarm ? STYLE_BAD : STYLE_TITLE, brief.data);
+    draw_wrapped_text(self->cells,
+                      (struct rect){ rect.row, rect.col - 1, rect.rows, rect.cols + 2 }, 0,
+                      has_alarm ? STYLE_BAD : STYLE_TITLE, brief.data);
 }

@@ -46,7 +46,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
                      bool is_held) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     const struct ring_layout *layout = &self->layout;
-    const int cut = layout->cut[place];
+    const int cut = layout->cut_index[place];
     const struct ring_layout_cell at = layout->path[cut];
 
     /* A corner counts as the end of the edge before it.  Cells are tall, so a vertical gap has
@@ -55,7 +55,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
     const int gap = down[edge] != 0 && !at.is_corner ? 1 : 2;
 
     for (int i = cut - gap; i <= cut + gap; i++) {
-        if (i >= layout->first[place] && i < layout->first[place + 1])
+        if (i >= layout->link_start[place] && i < layout->link_start[place + 1])
             put(self, layout->path[i], ' ', STYLE_LINK);
     }
 
@@ -72,17 +72,17 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
 
 void main_ring_draw_links(const struct scene *self) {
     const struct ring_layout *layout = &self->layout;
-    for (uint8_t node = 0; node < self->view->nodes; node++) {
+    for (uint8_t node = 0; node < self->view->node_count; node++) {
         const uint8_t next = self->view->header.elect.next[node];
         const int place = scene_place(self, node);
 
         /* The state has the actual cuts; self->cuts is the dialog's preview. */
         const bool forward_ok = state_reaches(self->state, node, next);
         const bool back_ok = state_reaches(self->state, next, node);
-        const bool changes = forward_ok != cuts_reach(&self->cuts, node, next) ||
-                             back_ok != cuts_reach(&self->cuts, next, node);
+        const bool changes = forward_ok != cuts_can_reach(&self->cuts, node, next) ||
+                             back_ok != cuts_can_reach(&self->cuts, next, node);
 
-        for (int i = layout->first[place]; i < layout->first[place + 1]; i++) {
+        for (int i = layout->link_start[place]; i < layout->link_start[place + 1]; i++) {
             const struct ring_layout_cell at = layout->path[i];
             const uint32_t straight = (changes ? U"╌┊╌┊" : U"─│─│")[at.edge];
             put(self, at, at.is_corner ? U"╭╮╯╰"[at.edge] : straight,
@@ -94,7 +94,7 @@ void main_ring_draw_links(const struct scene *self) {
                              (back_ok || cuts_is_held(&self->state->cuts, next, node));
 
         if (changes)
-            put(self, layout->path[layout->cut[place]], '?', STYLE_KEY);
+            put(self, layout->path[layout->cut_index[place]], '?', STYLE_KEY);
         else if (!forward_ok || !back_ok)
             draw_cut(self, place, forward_ok, back_ok, is_held);
     }
@@ -145,7 +145,7 @@ static void choose_route(const struct scene *self, const struct state_message *f
     ring_layout_route_along(layout, from, to, RING_LAYOUT_ANTICLOCKWISE, cut_back, &back);
     const bool is_intact = out->first_cut < 0;
     const bool is_back_intact = back.first_cut < 0;
-    if (is_intact == is_back_intact ? back.links < out->links : is_back_intact)
+    if (is_intact == is_back_intact ? back.link_count < out->link_count : is_back_intact)
         *out = back;
 }
 
@@ -167,13 +167,14 @@ static bool place_message(const struct scene *self, const struct state_message *
                           enum drop_reason reason, struct ring_message *out) {
     const int64_t transit_us = flight->due_us - flight->sent_us;
     const int64_t elapsed_us = self->now_us - flight->sent_us;
-    const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
+    const int64_t hop_us = self->view->header.elect.timers.hop_us,
+                  speed = speed_current_permille(self->d);
     /* A hop takes less than READABLE_US of real time. */
     const bool too_fast =
         !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
     /* Skip messages with an endpoint outside the ring, messages to the sender itself, and hop
      * acknowledgements. */
-    if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
+    if (flight->from >= self->view->node_count || flight->to >= self->view->node_count)
         return false;
     if (flight->from == flight->to ||
         (!self->runs_programs && flight->message == MESSAGE_ACKNOWLEDGEMENT))
@@ -188,7 +189,7 @@ static bool place_message(const struct scene *self, const struct state_message *
     /* The message stops at the receiver, before a cut, or halfway. */
     const struct ring_layout_route *route = &out->route;
     choose_route(self, flight, &out->route);
-    const int end = route->count - 1;
+    const int end = route->cell_count - 1;
     /* Dropped at a cut, or still travelling towards one. */
     const bool is_blocked =
         reason == DROP_PARTITION ||
@@ -249,7 +250,7 @@ static bool place_message(const struct scene *self, const struct state_message *
 static bool is_clear(const struct scene *self, int row, int col, int cols) {
     for (int i = col - 1; i <= col + cols; i++) {
         /* Outside the scene this is 0, which is not clear.  Box drawing ends just before '▀'. */
-        const uint32_t rune = cells_at(self->cells, self->rect, row, i);
+        const uint32_t rune = cells_get_rune(self->cells, self->rect, row, i);
         if (rune != ' ' && rune != U'·' && (rune < U'─' || rune >= U'▀'))
             return false;
     }
@@ -270,7 +271,7 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
             put(self, at, (at.is_corner ? U"┏┓┛┗" : U"━┃━┃")[at.edge], message->style);
         } else if (at.row != last.row || abs(at.col - last.col) >= 3) {
             last = at;
-            if (cells_at(self->cells, self->rect, at.row, at.col) == ' ' &&
+            if (cells_get_rune(self->cells, self->rect, at.row, at.col) == ' ' &&
                 is_clear(self, at.row, at.col - 1, 3))
                 put(self, at, U'·', message->style);
         }
@@ -290,11 +291,11 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
          * may lie on a node's panel, which is drawn later and would cover it. */
         const int col = at.col - cols / 2 + (i % 2 == 0 ? i / 2 : -(i + 1) / 2);
         if (!is_clear(self, at.row, col, cols) ||
-            ring_layout_is_panel(&self->layout, at.row, col - margin) ||
-            ring_layout_is_panel(&self->layout, at.row, col + cols - 1 + margin))
+            ring_layout_is_in_panel(&self->layout, at.row, col - margin) ||
+            ring_layout_is_in_panel(&self->layout, at.row, col + cols - 1 + margin))
             continue;
 
-        cells_text(self->cells, self->rect, at.row, col, message->style, label);
+        cells_put_text(self->cells, self->rect, at.row, col, message->style, label);
         return true;
     }
 
@@ -308,7 +309,7 @@ static bool is_heartbeat(const struct scene *self, const struct state_message *f
         return false;
     const struct state_node *origin = &self->state->node[flight->origin];
     return state_is_leader(self->state, flight->origin, self->now_us) ||
-           (origin->role != ROLE_CANDIDATE && origin->lease_granted_us != TIME_PAST &&
+           (origin->role != ROLE_CANDIDATE && origin->lease_granted_us != TIME_DISTANT_PAST &&
             flight->origin_sent_us >= origin->lease_granted_us);
 }
 
@@ -318,9 +319,10 @@ static bool is_heartbeat(const struct scene *self, const struct state_message *f
 static void draw_message(const struct scene *self, const struct state_message *flight,
                          enum drop_reason reason, bool routine) {
     struct ring_message message;
-    message.is_routine = self->runs_programs &&
-                         (flight->routine ||
-                          view_is_routine(self->view, flight->from, flight->type, flight->sent_us));
+    message.is_routine =
+        self->runs_programs &&
+        (flight->routine ||
+         view_is_routine_message(self->view, flight->from, flight->type, flight->sent_us));
     if (message.is_routine != routine || !place_message(self, flight, reason, &message))
         return;
 
@@ -361,6 +363,6 @@ void main_ring_draw_messages(const struct scene *self) {
         for (int i = 0; i < self->state->in_flight_count; i++)
             draw_message(self, &self->state->in_flight[i], DROP_COUNT, routine);
         for (int i = view->drop_count; i-- > 0;)
-            draw_message(self, &view->drops[i].flight, view->drops[i].reason, routine);
+            draw_message(self, &view->drops[i].message, view->drops[i].reason, routine);
     }
 }

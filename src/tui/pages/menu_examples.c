@@ -50,7 +50,7 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
     *section = scenario->section;
     text_copy(sources[menu->count], PROMPT_LINE_BYTES, scenario->name);
     /* A touch screen shows titles only, since names are only useful for typing. */
-    if (touch_is_on() && scenario->title[0] != '\0')
+    if (touch_is_enabled() && scenario->title[0] != '\0')
         menu_add(menu, mark + strspn(mark, " "), scenario->title);
     else
         menu_add(menu, text_temp("%s %s", mark, scenario->name), scenario->title);
@@ -73,7 +73,7 @@ static void add_local_files(struct menu *menu, const char *search) {
         /* Skip all but readable regular files whose name fits. */
         if (strlen(path) >= PROMPT_LINE_BYTES || stat(path, &status) != 0 ||
             !S_ISREG(status.st_mode) ||
-            setup_read(path, line, sizeof line - 1, &length) != EXIT_PASS)
+            setup_read_file(path, line, sizeof line - 1, &length) != EXIT_PASS)
             continue;
 
         /* The title is the first line, if that is a comment. */
@@ -98,7 +98,7 @@ static void fill(struct menu *menu, const char *search) {
     int at = 0;
 
     for (int i = 0; i < builtin_count; i++) {
-        const bool done = progress_has(&builtins[i]);
+        const bool done = progress_is_finished(&builtins[i]);
         const char *mark = done ? "✓" : " ";
         if (!sys_has_processes() && text_equal(builtins[i].section, "exercises"))
             continue; /* they need a student's program */
@@ -116,7 +116,7 @@ static void fill(struct menu *menu, const char *search) {
     menu->cursor = at > 0 ? at : menu->count > 1;
 }
 
-void menu_examples(struct dashboard *d) {
+void menu_open_examples(struct dashboard *d) {
     menu_open(d, "examples: ✓ done, ▸ next", open_scenario, fill);
 }
 
@@ -136,7 +136,7 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     next_run_restart(d, &overrides);
 }
 
-void menu_elections(struct dashboard *d) {
+void menu_open_elections(struct dashboard *d) {
     /* choose_election() relies on the order of the rows. */
     struct menu *menu =
         menu_open(d, "restart with another election algorithm", choose_election, NULL);
@@ -152,7 +152,7 @@ static void choose_comparison(struct dashboard *d, const struct menu *menu) {
     /* The names are built in, so parse errors are not reported. */
     if (menu->cursor == menu->count - 1)
         prompt_begin(d, "beside ");
-    else if (comparison_parse(&overrides, menu->row[menu->cursor].name, &error))
+    else if (comparison_parse(&overrides, menu->rows[menu->cursor].name, &error))
         compare_mode_choose(d, &overrides);
 }
 
@@ -163,7 +163,7 @@ static void offer_simulated(struct menu *menu) {
     add_example_programs(menu);
 }
 
-void menu_comparison(struct dashboard *d) {
+void menu_open_comparison(struct dashboard *d) {
     const struct subject *subject = d->session->header.subject;
     const struct catalog *catalog = subject_session_of(subject)->catalog;
     struct menu *menu =

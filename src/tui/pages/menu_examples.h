@@ -4,10 +4,10 @@
 #include "tui/model/dashboard.h"
 
 /* Opens the menu of the built-in scenarios and of those in the working directory. */
-void menu_examples(struct dashboard *d);
+void menu_open_examples(struct dashboard *d);
 /* Opens the menu that restarts the cluster with another election algorithm. */
-void menu_elections(struct dashboard *d);
+void menu_open_elections(struct dashboard *d);
 
 /* Opens the menu of comparison clusters: the subject's catalog and, for a simulated cluster, the
  * quorum policies and example programs. */
-void menu_comparison(struct dashboard *d);
+void menu_open_comparison(struct dashboard *d);

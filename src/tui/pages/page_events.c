@@ -35,11 +35,11 @@ static uint64_t last_line_count; /* the view's line count at the last frame */
 
 /* Adds the description of a line.  A message is described once for all its receivers.  The
  * built-in election's messages are listed only when a node bypasses the ring. */
-static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
+static void append_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
     const char *leads = subject_phrase(view->header.subject, PHRASE_BECOMES_LEADER);
     if (leads != NULL && event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
-        text_addf(out, "%s %s", node_name(event->node), leads);
+        text_appendf(out, "%s %s", node_name(event->node), leads);
     } else if (event->kind != EVENT_SEND) {
         event_describe(event, &view->header.elect, out);
     } else {
@@ -51,7 +51,7 @@ static void add_line(const struct view *view, const struct view_line *line, stru
  * and is matched exactly. */
 static bool matches(const struct view *view, const struct view_line *line, const char *filter) {
     struct text text = text_local(LINE_BYTES);
-    add_line(view, line, &text);
+    append_line(view, line, &text);
     if (filter[0] >= 'A' && filter[0] <= 'Z' && filter[1] == '\0')
         return strchr(text.data, filter[0]) != NULL;
     return text_find(text.data, text.length, filter) >= 0;
@@ -85,7 +85,7 @@ static bool is_in_selected_step(const struct dashboard *d, const struct view_lin
 }
 
 /* Formats a time in seconds, "12.345", or from 10000 s on, where that is too long, "2:46:40". */
-static struct short_text time_of(int64_t t_us) {
+static struct short_text format_time(int64_t t_us) {
     const int64_t ms = time_max(t_us, 0) / US_PER_MS;
     if (ms >= 10000000)
         return compact_hours(t_us);
@@ -97,21 +97,22 @@ static struct short_text time_of(int64_t t_us) {
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
                       int row, struct cells *cells) {
     /* The time ends before TIME_COLS, and the glyph is 2 columns before the text.  `text_area`
-     * starts one column early, for the margin of draw_lines(). */
+     * starts one column early, for the margin of draw_wrapped_text(). */
     const struct rect text_area = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
                                     rect.cols - TEXT_COL + 1 };
     const struct glyph glyph = subject_glyph(view->header.subject, &line->event);
     const bool colours_text = glyph.style == STYLE_BAD || glyph.style == STYLE_TITLE ||
                               glyph.style == STYLE_LEADER || glyph.style == STYLE_DIM;
     struct text text = text_local(LINE_BYTES);
-    add_line(view, line, &text);
+    append_line(view, line, &text);
     if (line->repeat_count > 1)
-        text_addf(&text, "  ×%u, last %s", line->repeat_count, time_of(line->last_us).data);
+        text_appendf(&text, "  ×%u, last %s", line->repeat_count, format_time(line->last_us).data);
 
     if (cells != NULL) {
-        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).data);
-        cells_text(cells, rect, row, TEXT_COL - 2, glyph.style, glyph.symbol);
-        draw_lines(cells, text_area, row, colours_text ? glyph.style : STYLE_PLAIN, text.data);
+        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, format_time(line->event.t_us).data);
+        cells_put_text(cells, rect, row, TEXT_COL - 2, glyph.style, glyph.symbol);
+        draw_wrapped_text(cells, text_area, row, colours_text ? glyph.style : STYLE_PLAIN,
+                          text.data);
     }
 
     /* The rows that the text wraps into, without the two margins. */
@@ -155,7 +156,7 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
     const struct event_list list = events_matching(d->view, scroll_state->search.text);
-    const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
+    const struct rect outer = draw_centred_rect(layout->body, SHEET_COLS);
     /* Only the size is used. */
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
     const bool filtered = scroll_state->search.length > 0;
@@ -181,16 +182,17 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     scroll_state->top = top;
 
     if (filtered)
-        text_addf(&note, "/%s  %d of %d", scroll_state->search.text, list.count,
-                  view_log_count(d->view));
+        text_appendf(&note, "/%s  %d of %d", scroll_state->search.text, list.count,
+                     view_log_count(d->view));
     if (top > 0)
-        text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
+        text_appendf(&note, "%s%d newer below", filtered ? "  " : "", top);
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
     draw_list(d, &list, top, rect, cells);
     if (list.count == 0)
-        draw_text_truncated(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
-                            filtered ? touch_hint("no line contains this; Esc shows all again").data
-                                     : "nothing has happened yet");
+        draw_text_truncated(
+            cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
+            filtered ? touch_adapt_hint("no line contains this; Esc shows all again").data
+                     : "nothing has happened yet");
     /* While the filter is typed, show it in the message row. */
     if (search_is_open_on(d, &events_page))
         line_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);
@@ -202,8 +204,8 @@ static void describe_for_screen_reader(const struct dashboard *d, struct text *o
     const struct event_list list = events_matching(d->view, scroll_state->search.text);
     if (scroll_state->top >= list.count)
         return;
-    text_addf(out, "%s: ", short_time(list.line[scroll_state->top]->event.t_us).data);
-    add_line(d->view, list.line[scroll_state->top], out);
+    text_appendf(out, "%s: ", short_time(list.line[scroll_state->top]->event.t_us).data);
+    append_line(d->view, list.line[scroll_state->top], out);
 }
 
 /* Scrolls the sheet to the newest event of the selected step, if any. */
@@ -221,10 +223,10 @@ static bool open_events(struct dashboard *d) {
 static void scroll(struct dashboard *d) {
     struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
     /* draw() applies the real upper limit. */
-    scroll_state->top = clamp(scroll_state->top - key_lines(d), 0, INT16_MAX);
+    scroll_state->top = clamp(scroll_state->top - key_scroll_lines(d), 0, INT16_MAX);
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "/", search_open, "filter", .help = "show only lines that contain a text" },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .aliases = KEYS_SCROLL_ALIASES },
@@ -235,7 +237,7 @@ const struct page events_page = {
     .title = "Events",
     .kind = PAGE_SHEET,
     .passes_fault_keys = true,
-    .key = { "e", key_page, "events", "list every event", .rank = 6 },
+    .key = { "e", key_toggle_page, "events", "list every event", .rank = 6 },
     .keys = keys,
     .draw = draw,
     .open = open_events,

@@ -54,7 +54,7 @@ static void explain_role(struct dashboard *d, uint8_t node) {
     struct text cause = text_init(state.cause, sizeof state.cause);
     const bool leads = state_is_leader(d->view->state, node, d->now_us);
 
-    d->selected = node;
+    d->selected_node = node;
     state.node = node;
     state.shown_us = d->now_us;
     state.number = SIZE_MAX;
@@ -66,11 +66,11 @@ static void explain_role(struct dashboard *d, uint8_t node) {
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_no_earlier_message(d->playhead, none_yet));
     if (!explains_events(d))
-        text_addf(&title, "what has %s logged?", node_name(node));
+        text_appendf(&title, "what has %s logged?", node_name(node));
     else if (!d->view->header.subject->has_known_rules)
-        text_addf(&title, "what does %s report?", node_name(node));
+        text_appendf(&title, "what does %s report?", node_name(node));
     else
-        text_addf(&title, "why does %s%s lead?", node_name(node), leads ? "" : " not");
+        text_appendf(&title, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
 /* Explains event `number`.  The heading gives its time relative to the query. */
@@ -84,16 +84,16 @@ static void explain_event(struct dashboard *d, size_t number) {
     page_sheet_state(d, &explanation_page)->top = 0;
     state.number = number;
     /* Omit differences below a millisecond. */
-    text_addf(&heading, "at %s", compact_timestamp(event.t_us).data);
+    text_appendf(&heading, "at %s", compact_timestamp(event.t_us).data);
     if (apart_us >= US_PER_MS)
-        text_addf(&heading, ", %s later", short_time(apart_us).data);
+        text_appendf(&heading, ", %s later", short_time(apart_us).data);
     if (apart_us <= -US_PER_MS)
-        text_addf(&heading, ", %s earlier", short_time(-apart_us).data);
+        text_appendf(&heading, ", %s earlier", short_time(-apart_us).data);
 }
 
 /* Explains the node's role and its last event. */
 static void explain_node(struct dashboard *d, uint8_t node) {
-    const size_t end = dashboard_shown_events(d);
+    const size_t end = dashboard_shown_event_count(d);
     explain_role(d, node);
     if (end == 0 || !explains_events(d))
         return;
@@ -106,10 +106,10 @@ static void explain_node(struct dashboard *d, uint8_t node) {
 
 /* Explains a split brain: the leader with the latest term, and the last violation, if any. */
 static void explain_split_brain(struct dashboard *d, struct node_set leaders) {
-    const size_t end = dashboard_shown_events(d);
+    const size_t end = dashboard_shown_event_count(d);
     explain_role(d, state_leader(d->view->state, d->now_us));
     text_format(state.title, sizeof state.title, "why do %s lead at once?",
-                compact_names(leaders).data);
+                compact_node_names(leaders).data);
     size_t at = end;
 
     do {
@@ -126,8 +126,8 @@ static void explain_split_brain(struct dashboard *d, struct node_set leaders) {
  * node. */
 static bool open_explanation(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
-    const struct node_set electors = state_connected(d->view->state);
-    const bool is_obvious = explains_events(d) && !dashboard_selected(d)->live;
+    const struct node_set electors = state_main_component(d->view->state);
+    const bool is_obvious = explains_events(d) && !dashboard_selected_state(d)->live;
     state.shows_rule = false;
 
     /* Several leaders can be explained only by the rules of the built-in election. */
@@ -141,7 +141,7 @@ static bool open_explanation(struct dashboard *d) {
     else if (!set_is_empty(electors) && is_obvious)
         explain_node(d, set_first(electors));
     else
-        explain_node(d, d->selected);
+        explain_node(d, d->selected_node);
     return true;
 }
 
@@ -150,11 +150,11 @@ static bool open_explanation(struct dashboard *d) {
 static void add_in_full(const struct dashboard *d, struct sheet *sheet,
                         const struct explanation *explanation) {
     static const enum style styles[EXPLANATION_KIND_COUNT] = {
-        [EXPLANATION_HELD] = STYLE_GOOD,    [EXPLANATION_FAILED] = STYLE_BAD,
-        [EXPLANATION_BROKEN] = STYLE_BAD,   [EXPLANATION_RULE] = STYLE_KEY,
-        [EXPLANATION_WHEN] = STYLE_KEY,     [EXPLANATION_NOTE] = STYLE_WARN,
-        [EXPLANATION_WHAT_IF] = STYLE_WARN, [EXPLANATION_EFFECT] = STYLE_DIM,
-        [EXPLANATION_SOURCE] = STYLE_DIM,
+        [EXPLANATION_HELD] = STYLE_GOOD,     [EXPLANATION_FAILED] = STYLE_BAD,
+        [EXPLANATION_BROKEN] = STYLE_BAD,    [EXPLANATION_RULE] = STYLE_KEY,
+        [EXPLANATION_WHEN] = STYLE_KEY,      [EXPLANATION_NOTE] = STYLE_WARN,
+        [EXPLANATION_WHAT_IF] = STYLE_WARN,  [EXPLANATION_EFFECT] = STYLE_DIM,
+        [EXPLANATION_REFERENCE] = STYLE_DIM,
     };
     sheet->label_cols = 9;
 
@@ -162,13 +162,13 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet,
          line < explanation->line + explanation->count; line++) {
         /* Use glyphs instead of the ASCII labels where possible. */
         const char *label = explanation_kind_info[line->kind].label;
-        if (!d->ascii && line->kind == EXPLANATION_HELD)
+        if (!d->is_ascii && line->kind == EXPLANATION_HELD)
             label = "✓";
-        if (!d->ascii && line->kind == EXPLANATION_FAILED)
+        if (!d->is_ascii && line->kind == EXPLANATION_FAILED)
             label = "✗";
         /* The conclusion takes the whole width.  A line may have its own label. */
         if (line->kind == EXPLANATION_SUMMARY)
-            sheet_line(sheet, STYLE_TITLE, line->text);
+            sheet_add_line(sheet, STYLE_TITLE, line->text);
         else if (line->label[0] != '\0')
             sheet_add(sheet, STYLE_DIM, line->label, STYLE_PLAIN, line->text);
         else
@@ -186,11 +186,11 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet,
     for (const struct explanation_line *line = explanation.line;
          line < explanation.line + explanation.count; line++) {
         if (line->kind == EXPLANATION_SUMMARY)
-            sheet_line(sheet, STYLE_TITLE, line->text);
+            sheet_add_line(sheet, STYLE_TITLE, line->text);
         else if (line->kind == EXPLANATION_HELD)
-            sheet_add(sheet, STYLE_GOOD, d->ascii ? "+" : "✓", STYLE_PLAIN, line->text);
+            sheet_add(sheet, STYLE_GOOD, d->is_ascii ? "+" : "✓", STYLE_PLAIN, line->text);
         else if (line->kind == EXPLANATION_FAILED || line->kind == EXPLANATION_BROKEN)
-            sheet_add(sheet, STYLE_BAD, d->ascii ? "x" : "✗", STYLE_PLAIN, line->text);
+            sheet_add(sheet, STYLE_BAD, d->is_ascii ? "x" : "✗", STYLE_PLAIN, line->text);
         else
             sheet_add(sheet, STYLE_DIM, "", STYLE_PLAIN, line->text);
     }
@@ -202,20 +202,20 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     void (*const add)(const struct dashboard *, struct sheet *, const struct explanation *) =
         is_plain ? add_plain : add_in_full;
     sheet->title = state.title;
-    sheet->shrinks = d->cols > SHEET_COLS;
+    sheet->shrinks_to_fit = d->cols > SHEET_COLS;
 
     if (state.cause[0] != '\0') {
-        sheet_line(sheet, STYLE_TITLE, state.cause);
+        sheet_add_line(sheet, STYLE_TITLE, state.cause);
         sheet->row++;
     }
 
-    sheet_line(sheet, STYLE_DIM, text_temp("at %s", compact_timestamp(state.shown_us).data));
+    sheet_add_line(sheet, STYLE_DIM, text_temp("at %s", compact_timestamp(state.shown_us).data));
     add(d, sheet, &state.node_explanation);
     if (!explains_events(d))
         return;
 
     sheet->row++;
-    sheet_line(sheet, STYLE_DIM, state.event_heading);
+    sheet_add_line(sheet, STYLE_DIM, state.event_heading);
     add(d, sheet, &state.event_explanation);
 }
 
@@ -236,16 +236,17 @@ static bool has_event(struct dashboard *d) {
         return status_message_error(d,
                                     "the events of a real system are not explained; e lists them");
     return history_has(&d->playhead->history, state.number) ||
-           status_message_no_earlier(d, none_yet);
+           status_message_error_no_earlier(d, none_yet);
 }
 
 /* Explains the node's previous or next event: notable events for Left and Right, all events for
  * comma and full stop. */
 static void step_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
-    const bool forward = d->key == CODE_RIGHT || d->key == '.';
-    const enum explanation_filter steps =
-        d->key == ',' || d->key == '.' ? EXPLANATION_FILTER_ALL : EXPLANATION_FILTER_NOTABLE;
+    const bool forward = d->last_key == CODE_RIGHT || d->last_key == '.';
+    const enum explanation_filter steps = d->last_key == ',' || d->last_key == '.'
+                                              ? EXPLANATION_FILTER_ALL
+                                              : EXPLANATION_FILTER_NOTABLE;
     if (!has_event(d))
         return;
 
@@ -259,12 +260,12 @@ static void step_event(struct dashboard *d) {
     else if (forward)
         status_message_error(d, "nothing later happened to this node");
     else
-        status_message_no_earlier(d, "nothing earlier happened to this node");
+        status_message_error_no_earlier(d, "nothing earlier happened to this node");
 }
 
 /* Explains the node that the key selects. */
 static void step_node(struct dashboard *d) {
-    uint8_t node = d->selected;
+    uint8_t node = d->selected_node;
     if (key_to_node(d, &node))
         explain_node(d, node);
 }
@@ -277,14 +278,15 @@ static void seek_to_event(struct dashboard *d) {
     playback_seek(d, dashboard_event(d, state.number).t_us);
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "v", toggle_rule, "the rule",
-      "show or hide the rule that decided, with all of its conditions", .available = IF_BUILTIN },
+      "show or hide the rule that decided, with all of its conditions",
+      .availability = IF_BUILTIN },
     { "Enter", seek_to_event, "go there", .help = "show the cluster as it was then",
-      .available = IF_NOT_POLLED },
+      .availability = IF_NOT_POLLED },
     { "Left Right", step_event, "earlier, later",
       "the event before or after; , and . stop at each message, too", .aliases = ", .",
-      .available = IF_NOT_POLLED },
+      .availability = IF_NOT_POLLED },
     { "Tab 1-9", step_node, "node", "explain another node", .aliases = "0 S-Tab" },
     { 0 },
 };
@@ -294,8 +296,8 @@ const struct page explanation_page = {
     .title = "Why?",
     .kind = PAGE_SHEET,
     .passes_fault_keys = true,
-    .key = { "y", key_page, "why?", "explain why this happened", .rank = 2,
-             .available = IF_NOT_POLLED },
+    .key = { "y", key_toggle_page, "why?", "explain why this happened", .rank = 2,
+             .availability = IF_NOT_POLLED },
     .keys = keys,
     .fill = fill,
     .open = open_explanation,

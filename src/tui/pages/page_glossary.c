@@ -48,7 +48,7 @@ static void add_entry(struct help *help, const char *label, enum style style, co
     if (help->heading != NULL) {
         /* An empty line before each heading but the first. */
         help->sheet->row += help->found > 0;
-        sheet_line(help->sheet, STYLE_TITLE, help->heading);
+        sheet_add_line(help->sheet, STYLE_TITLE, help->heading);
         help->heading = NULL;
     }
 
@@ -68,7 +68,7 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
     struct help_line line;
     char heading[HELP_TEXT_BYTES];
 
-    for (const char *at = help_section(d, name); help_next_line(&at, &line);) {
+    for (const char *at = help_find_section(d, name); help_next_line(&at, &line);) {
         /* A heading is copied, because `line` is overwritten before add_entry() writes it. */
         if (line.style == STYLE_TITLE)
             help->heading = memcpy(heading, line.label, sizeof heading);
@@ -91,7 +91,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
         const char *title = property_title(i);
         /* UNCHECKED_NONE means that the property was checked or does not apply; the last test
          * distinguishes these. */
-        if (d->view->property[i].first_us != TIME_PAST)
+        if (d->view->property[i].first_us != TIME_DISTANT_PAST)
             add_entry(help, "violated", STYLE_BAD, d->view->property[i].detail);
         else if (unchecked.reason[i] != UNCHECKED_NONE)
             add_entry(help, "not checked", STYLE_DIM,
@@ -105,8 +105,8 @@ static void add_properties(const struct dashboard *d, struct help *help) {
 static void add_statements(struct help *help) {
     help->heading = "Statements, typed after : or in a scenario";
     const struct command_info *command;
-    for (int i = 0; (command = subjects_command(i)) != NULL; i++)
-        add_syntax(help, command->word, command->syntax, command->help);
+    for (int i = 0; (command = subjects_command_at(i)) != NULL; i++)
+        add_syntax(help, command->keyword, command->syntax, command->help);
     /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
     for (int i = 0; statement_help[i][0] != NULL; i++) {
         const char *syntax = statement_help[i][0];
@@ -116,7 +116,7 @@ static void add_statements(struct help *help) {
 
     help->heading = "Conditions of expect, wait and until";
     const struct condition_info *condition;
-    for (int i = 0; (condition = subjects_condition(i)) != NULL; i++)
+    for (int i = 0; (condition = subjects_condition_at(i)) != NULL; i++)
         add_syntax(help, condition->keyword, condition->syntax, condition->help);
 }
 
@@ -147,7 +147,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
     sheet->note = short_format("%d of %d match", help.found, help.entries);
     if (help.found == 0)
-        sheet_line(sheet, STYLE_WARN, text_temp("nothing here contains \"%s\"", sheet->highlight));
+        sheet_add_line(sheet, STYLE_WARN,
+                       text_temp("nothing here contains \"%s\"", sheet->highlight));
 }
 
 /* Draws the sheet, with the search in its title. */
@@ -158,7 +159,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool typing = search_is_open_on(d, &glossary_page), searching = search->length > 0;
     struct sheet sheet = {
         .title = typing || searching ? text_temp("%s%s", prompt, search->text) : "glossary",
-        .outer = draw_narrowed(layout->body, SHEET_COLS),
+        .outer = draw_centred_rect(layout->body, SHEET_COLS),
         .margin = 1,
         .label_cols = cells->cols < NARROW_COLS ? 12 : 17,
         .highlight = searching ? search->text : NULL,
@@ -176,7 +177,7 @@ bool glossary_open(struct dashboard *d, const char *search) {
     return true;
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "/", search_open, "search", .help = "show only lines that contain a text" },
     { 0 },
 };

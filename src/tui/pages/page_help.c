@@ -32,13 +32,13 @@ enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
 /* Returns the first line of the section for this kind of run, else of the general section, else
  * NULL. */
 static const char *find_section(const struct builtin *file, const char *name, const char *kind) {
-    const char *at = strstr(file->bytes, text_temp("[%s: %s]\n", name, kind));
+    const char *at = strstr(file->contents, text_temp("[%s: %s]\n", name, kind));
     if (at == NULL)
-        at = strstr(file->bytes, text_temp("[%s]\n", name));
+        at = strstr(file->contents, text_temp("[%s]\n", name));
     return at != NULL ? strchr(at, '\n') + 1 : NULL;
 }
 
-const char *help_section(const struct dashboard *d, const char *name) {
+const char *help_find_section(const struct dashboard *d, const char *name) {
     const struct subject *subject = d->view->header.subject;
     const struct builtin *subject_help = subject_tui_of(subject)->help;
     const char *at = subject_help != NULL ? find_section(subject_help, name, subject->name) : NULL;
@@ -52,7 +52,7 @@ const char *help_section(const struct dashboard *d, const char *name) {
 static void read_until(const char **at, const char *ends, char out[HELP_TEXT_BYTES]) {
     /* The text must fit into `out`: *at moves on only by what was copied. */
     struct text text = text_init(out, HELP_TEXT_BYTES);
-    text_add_n(&text, *at, strcspn(*at, ends));
+    text_append_n(&text, *at, strcspn(*at, ends));
     *at += text.length + ((*at)[text.length] != '\n');
     while (text.length > 0 && out[text.length - 1] == ' ')
         out[--text.length] = '\0';
@@ -93,7 +93,7 @@ enum key_group {
     GROUPS
 };
 
-static enum key_group group_of(const struct key *key) {
+static enum key_group group_of(const struct key_binding *key) {
     key_handler *const press = key->press;
     if (key->rank == 0)
         return GROUP_PAGE_KEYS;
@@ -101,20 +101,20 @@ static enum key_group group_of(const struct key *key) {
         return key->rank < 0 ? GROUP_REPAIRS : GROUP_FAULTS;
     if (press == key_select)
         return GROUP_NODES;
-    if (press == key_page)
+    if (press == key_toggle_page)
         return GROUP_PAGES;
-    if (press == key_pause || press == key_step || press == key_jump || press == key_speed ||
+    if (press == key_pause || press == key_step || press == key_jump || press == key_change_speed ||
         press == playback_go_to_present)
         return GROUP_TIME;
     return GROUP_OTHER;
 }
 
-static void add_key(struct sheet *sheet, const struct key *key) {
+static void add_key(struct sheet *sheet, const struct key_binding *key) {
     sheet_add(sheet, STYLE_KEY, key->label, STYLE_PLAIN, key->help);
 }
 
 /* Adds the first half of the keys on the left, and the others beside them. */
-static void add_in_columns(struct sheet *sheet, const struct key *const *keys, int count) {
+static void add_in_columns(struct sheet *sheet, const struct key_binding *const *keys, int count) {
     const int rows = (count + 1) / 2;
     struct sheet right = *sheet;
     right.margin += COLUMN_COLS;
@@ -125,8 +125,8 @@ static void add_in_columns(struct sheet *sheet, const struct key *const *keys, i
 /* Adds the keys that work on `page`: its own first, one per row, then the shared keys, in two
  * columns if there is space. */
 static void add_keys(const struct dashboard *d, const struct page *page, struct sheet *sheet) {
-    const struct key *keys[KEYS_MAX], *in_columns[KEYS_MAX];
-    const int count = keymap_of_page(d->page_set, page, keys);
+    const struct key_binding *keys[KEYS_MAX], *in_columns[KEYS_MAX];
+    const int count = keymap_list_keys(d->page_set, page, keys);
     const bool has_columns = page->kind == PAGE_FULL && sheet->outer.cols == HELP_COLS;
     int in_columns_count = 0;
 
@@ -148,12 +148,12 @@ static void add_keys(const struct dashboard *d, const struct page *page, struct 
 
 /* Returns the page below the help, which is always the top page. */
 static const struct page *page_below(const struct dashboard *d) {
-    return d->overlay_count > 1 ? d->overlay[d->overlay_count - 2] : page_full(d);
+    return d->overlay_count > 1 ? d->overlays[d->overlay_count - 2] : page_current_full(d);
 }
 
 static void add_legend(const struct dashboard *d, const char *section, struct sheet *sheet) {
     struct help_line line;
-    for (const char *at = help_section(d, section); help_next_line(&at, &line);)
+    for (const char *at = help_find_section(d, section); help_next_line(&at, &line);)
         sheet_add(sheet, line.style, line.label, STYLE_PLAIN, line.text);
 }
 
@@ -172,10 +172,10 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect above_footer = { 0, 0, layout->footer.row, cells->cols };
     struct sheet sheet = {
         .title = page_below(d) == &main_page ? "help (:help has more)" : "help",
-        .outer = draw_narrowed(above_footer, HELP_COLS),
+        .outer = draw_centred_rect(above_footer, HELP_COLS),
         .margin = 1,
         .label_cols = LABEL_COLS,
-        .shrinks = true,
+        .shrinks_to_fit = true,
     };
     sheet_draw(d, &help_page, &sheet);
 
@@ -185,7 +185,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                             text_temp(" %s ", d->status_message));
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "?", page_close, .aliases = "F1 Enter" },
     { 0 },
 };

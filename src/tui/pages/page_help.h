@@ -17,6 +17,6 @@ struct help_line {
 };
 
 /* Returns the start of section `name` for the current kind of run, or "". */
-const char *help_section(const struct dashboard *d, const char *name);
+const char *help_find_section(const struct dashboard *d, const char *name);
 /* Parses the line at *at and advances *at.  Returns false at the end of the section. */
 bool help_next_line(const char **at, struct help_line *out);

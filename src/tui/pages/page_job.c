@@ -29,7 +29,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     (void)d;
     if (state.status < 0)
         state.status = state.kind->poll(state.job);
-    state.kind->add_path(state.job, &path);
+    state.kind->append_output_path(state.job, &path);
     sheet->title = state.title;
     output_add_tail(sheet, path.data, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
                     state.status < 0 ? "running; Esc stops it"
@@ -56,7 +56,7 @@ bool job_start(struct dashboard *d, const char *line) {
     const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A');
     /* The more specific reasons below override the general one. */
     const char *command = line + strcspn(line, " "), *reason = dashboard_readonly_reason(d);
-    const bool has_node = command == line + 1 && node < d->view->nodes;
+    const bool has_node = command == line + 1 && node < d->view->node_count;
     struct err_info info;
     command += strspn(command, " ");
     /* An optional "-- " may come before the command. */

@@ -97,8 +97,9 @@ static void draw_incident(const struct scene *self, struct rect rect) {
             draw_text_truncated(self->cells, rect, row, GLYPH_COL, rect.cols,
                                 is_future ? STYLE_DIM : step_style(step), text.data);
         } else {
-            cells_text(self->cells, rect, row, GLYPH_COL, is_future ? STYLE_DIM : step_style(step),
-                       incident_step_info_of(step)->glyph);
+            cells_put_text(self->cells, rect, row, GLYPH_COL,
+                           is_future ? STYLE_DIM : step_style(step),
+                           incident_step_info_of(step)->glyph);
             draw_text_truncated(self->cells, rect, row, TEXT_COL, rect.cols,
                                 is_future ? STYLE_DIM : STYLE_PLAIN, text.data);
         }
@@ -123,15 +124,15 @@ static int draw_suggested_keys(const struct scene *self) {
         { "K", text_temp("kill the %s", subject_phrase(subject, PHRASE_LEADER)) },
         { "r", "revive it" },
         { "p", subject_phrase(subject, PHRASE_PARTITION) },
-        { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select; k kills it" },
+        { text_temp("1-%d", clamp(self->view->node_count, 2, 9)), "select; k kills it" },
         { has_logs ? "o" : "C", has_logs ? "read a node's log" : "begin the course" },
         { "?", "help" },
     };
-    const struct rect headline = scene_rect(self, self->layout.headline);
-    const struct rect incident = scene_rect(self, self->layout.incident);
+    const struct rect headline = scene_to_screen(self, self->layout.headline);
+    const struct rect incident = scene_to_screen(self, self->layout.incident);
     /* A touch screen has buttons for all this. */
     if (!self->d->shows_welcome || incident.rows == 0 || self->view != self->d->view ||
-        touch_is_on())
+        touch_is_enabled())
         return -1;
 
     /* On a narrow ring, panels lie between the headline and the incident summary.  Otherwise the
@@ -139,15 +140,15 @@ static int draw_suggested_keys(const struct scene *self) {
     const bool adjoins = incident.row == headline.row + headline.rows + 1;
     const int raised =
         adjoins ? clamp((int)COUNT_OF(lines) - incident.rows, 0, headline.rows - 1) : 0;
-    const struct rect rect = draw_narrowed(
+    const struct rect rect = draw_centred_rect(
         (struct rect){ incident.row - raised, incident.col, incident.rows + raised, incident.cols },
         COLS);
 
     /* A click on a key or its words presses it. */
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
         cells_begin_clickable(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
-        cells_text(self->cells, rect, i, 0, STYLE_KEY, lines[i][0]);
-        cells_text(self->cells, rect, i, TEXT_COL, STYLE_PLAIN, lines[i][1]);
+        cells_put_text(self->cells, rect, i, 0, STYLE_KEY, lines[i][0]);
+        cells_put_text(self->cells, rect, i, TEXT_COL, STYLE_PLAIN, lines[i][1]);
     }
 
     cells_end_clickable(self->cells);
@@ -161,7 +162,7 @@ static int draw_suggested_keys(const struct scene *self) {
  * its first line. */
 static void draw_list(const struct scene *self, char *headline, enum style style) {
     const struct rect rect = self->rect;
-    const int spare = rect.rows - self->view->nodes;
+    const int spare = rect.rows - self->view->node_count;
     /* Add lines while they fit, after a one-column margin and three-column separators.  Every line
      * ends with a newline, so strsep() returns "" before it can return NULL. */
     for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
@@ -169,29 +170,29 @@ static void draw_list(const struct scene *self, char *headline, enum style style
         if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols))
             break;
         if (i > 0)
-            col += cells_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
-        col += cells_text(self->cells, rect, 0, col, i == 0 ? style : STYLE_PLAIN, line);
+            col += cells_put_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
+        col += cells_put_text(self->cells, rect, 0, col, i == 0 ? style : STYLE_PLAIN, line);
     }
 
     int row = spare > 0 ? 1 : 0;
-    for (uint8_t node = 0; node < self->view->nodes; node++)
-        panel_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
+    for (uint8_t node = 0; node < self->view->node_count; node++)
+        panel_draw_row(self, node, scene_to_screen(self, (struct rect){ row++, 0, 1, rect.cols }));
     /* The incident summary needs 2 rows in addition to the headline and an empty row. */
     if (spare >= 4)
         draw_incident(self,
-                      scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
+                      scene_to_screen(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
 
 /* Appends the subject's headline and the standard one.  Returns the style of the first line. */
 static enum style describe_headline(const struct scene *self, struct text *out) {
     if (!state_is_ready(self->state)) {
-        text_addf(out, "starting\nfor %s\n", panel_format_time(self->now_us).data);
+        text_appendf(out, "starting\nfor %s\n", panel_format_time(self->now_us).data);
         return STYLE_WARN;
     }
 
     enum style subject_style = STYLE_PLAIN;
-    if (self->tui->add_headline != NULL)
-        subject_style = self->tui->add_headline(self->view, self->now_us, out);
+    if (self->tui->append_headline != NULL)
+        subject_style = self->tui->append_headline(self->view, self->now_us, out);
     if (self->tui->hides_election)
         return subject_style;
 
@@ -208,8 +209,8 @@ static void draw_scene(const struct scene *self) {
     struct text headline = text_local(400);
     const enum style style = describe_headline(self, &headline);
 
-    main_metrics_draw(self, self->metrics);
-    bars_draw(self, self->bar_rows);
+    main_metrics_draw(self, self->metrics_rect);
+    bars_draw(self, self->bars_rect);
     if (!layout->fits) {
         draw_list(self, headline.data, style);
         return;
@@ -221,25 +222,25 @@ static void draw_scene(const struct scene *self) {
     for (int i = 0; i < headline_lines && headline.data != NULL; i++) {
         const char *line = strsep(&headline.data, "\n");
         const struct rect place =
-            draw_narrowed(scene_rect(self, layout->headline), text_columns(line));
+            draw_centred_rect(scene_to_screen(self, layout->headline), text_columns(line));
         draw_text_truncated(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN,
                             line);
     }
 
     if (lines_left < 0)
-        draw_incident(self, scene_rect(self, layout->incident));
+        draw_incident(self, scene_to_screen(self, layout->incident));
     if (layout->events.rows > 0)
-        events_draw(d, self->view, scene_rect(self, layout->events), self->cells);
+        events_draw(d, self->view, scene_to_screen(self, layout->events), self->cells);
     /* Moving messages are left out if the user has asked for reduced motion. */
     if (!display_traits().reduces_motion || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);
-    for (uint8_t node = 0; node < self->view->nodes; node++)
+    for (uint8_t node = 0; node < self->view->node_count; node++)
         panel_draw(self, node);
 }
 
 /* Records the positions of the main cluster's nodes, for the arrow keys. */
 static void record_positions(struct dashboard *d, const struct scene *scene) {
-    for (uint8_t node = 0; node < scene->view->nodes; node++) {
+    for (uint8_t node = 0; node < scene->view->node_count; node++) {
         const struct rect place = scene->layout.fits ? scene->layout.panel[scene_place(scene, node)]
                                                      : (struct rect){ .row = node };
         d->panel_at[node].row = place.row;
@@ -282,7 +283,7 @@ static void draw_impact(const struct scene *self, struct rect rect, int clients)
     draw_erase(self->cells, rect); /* on a tiny screen the node list overlaps it */
 
     /* A subject's own count replaces the simulated clients. */
-    const struct bar_count *total = &self->bars.total;
+    const struct bar_counter *total = &self->bars.total;
     if (clients > 0)
         draw_text_truncated(self->cells, rect, 0, 0, rect.cols, total->style, total->text);
     for (int i = 0; total->text[0] == '\0' && i < clients; i++)
@@ -301,7 +302,7 @@ static void draw_comparison(struct dashboard *d, const struct layout *layout, st
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
     const int half = (cols - 5) / 4 * 2; /* an even width, without margins and the divider */
     const int upper = (rows - 1) / 2;    /* height of a stacked cluster */
-    const int nodes = d->view->nodes;
+    const int nodes = d->view->node_count;
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
     /* One row for a subject's own count, or one per simulated client. */
     const int clients = d->view->header.subject->runs_in_real_time ? 1 : SIDE_CLIENTS;
@@ -332,8 +333,8 @@ static void draw_comparison(struct dashboard *d, const struct layout *layout, st
     }
 
     if (stacked)
-        draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, FRAME_TOP_LINE, STYLE_FRAME, "",
-                   "");
+        draw_border(cells, (struct rect){ top + upper, 0, 1, cols }, BORDER_TOP_LINE, STYLE_FRAME,
+                    "", "");
     for (int row = 0; !stacked && row < rows; row++)
         cells_put(cells, (struct rect){ top, 0, rows, cols }, row, (cols - 1) / 2, U'│',
                   STYLE_FRAME);
@@ -353,7 +354,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
 
     struct scene scene;
     /* A margin of one column on each side. */
-    const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
+    const struct rect rect = draw_centred_rect(layout->body, layout->body.cols - 2);
     scene_compute(&scene, d, COMPARISON_FIRST, rect, cells);
     record_positions(d, &scene);
     draw_scene(&scene);
@@ -361,7 +362,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
 
 /* Handles Esc, which leaves one thing at a time: the past, the selected step, the running
  * scenario. */
-static void key_leave(struct dashboard *d) {
+static void handle_escape_key(struct dashboard *d) {
     if (d->playhead->is_past && d->is_live)
         playback_go_to_present(d);
     else if (d->incident_cursor.is_selected)
@@ -374,7 +375,7 @@ static void key_leave(struct dashboard *d) {
 }
 
 /* Seeks to the clicked incident step.  Returns false if the click was elsewhere. */
-static bool main_click(struct dashboard *d, struct click click) {
+static bool main_handle_click(struct dashboard *d, struct click click) {
     if (click.target != CLICK_STEP)
         return false;
     last_incident_select_step(d, (int)click.number);
@@ -383,9 +384,10 @@ static bool main_click(struct dashboard *d, struct click click) {
     return true;
 }
 
-static const struct key main_keys[] = {
-    { "Enter", course_continue, "begins the next", .is_useful = course_is_next_ready },
-    { "Esc", key_leave, .help = "leave the past or a lesson", .aliases = "^G", .rank = 9 },
+static const struct key_binding main_keys[] = {
+    { "Enter", course_handle_unclaimed_enter_key, "begins the next",
+      .is_useful = course_is_next_ready },
+    { "Esc", handle_escape_key, .help = "leave the past or a lesson", .aliases = "^G", .rank = 9 },
     { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_NEEDS_SHELL },
     { 0 },
 };
@@ -395,5 +397,5 @@ const struct page main_page = {
     .title = "Keys",
     .keys = main_keys,
     .draw = main_draw,
-    .click = main_click,
+    .handle_click = main_handle_click,
 };

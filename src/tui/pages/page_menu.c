@@ -58,7 +58,7 @@ struct menu *menu_open(struct dashboard *d, const char *title, menu_callback *on
 
 struct menu_row *menu_add(struct menu *self, const char *name, const char *help) {
     REQUIRE(self->count < MENU_ROWS_MAX);
-    struct menu_row *row = &self->row[self->count++];
+    struct menu_row *row = &self->rows[self->count++];
     text_copy(row->name, sizeof row->name, name);
     text_copy(row->help, sizeof row->help, help);
     row->kind = MENU_CHOICE;
@@ -80,7 +80,7 @@ static int overhang(const struct menu_layout *layout, const struct menu_row *row
 /* Computes the menu's position, columns, and list and detail heights.  A menu without a search is
  * only as tall as needed, and centred. */
 static struct menu_layout lay_out(const struct layout *layout) {
-    struct menu_layout out = { .outer = draw_narrowed(layout->body, MENU_COLS) };
+    struct menu_layout out = { .outer = draw_centred_rect(layout->body, MENU_COLS) };
     /* The frame takes one column on each side. */
     const int cols = out.outer.cols - 2;
     /* A long list: use all rows from the status line to the message line. */
@@ -91,10 +91,10 @@ static struct menu_layout lay_out(const struct layout *layout) {
 
     int longest_help = 0;
     for (int i = 0; i < menu->count; i++) {
-        if (text_columns(menu->row[i].help) > longest_help)
-            longest_help = text_columns(menu->row[i].help);
+        if (text_columns(menu->rows[i].help) > longest_help)
+            longest_help = text_columns(menu->rows[i].help);
 
-        const int width = text_columns(menu->row[i].name);
+        const int width = text_columns(menu->rows[i].name);
         if (width > out.name_cols)
             out.name_cols = width;
     }
@@ -112,11 +112,11 @@ static struct menu_layout lay_out(const struct layout *layout) {
 
     /* The detail area must fit the longest help that the list truncates. */
     for (int i = 0; i < menu->count; i++) {
-        const char *help = menu->row[i].help;
-        const int rows = text_columns(help) > out.help_cols - overhang(&out, &menu->row[i])
+        const char *help = menu->rows[i].help;
+        const int rows = text_columns(help) > out.help_cols - overhang(&out, &menu->rows[i])
                              ? 1 + draw_wrapped_rows(help, cols - 2)
                              : 0;
-        if (menu->row[i].kind == MENU_CHOICE && rows > out.detail_rows)
+        if (menu->rows[i].kind == MENU_CHOICE && rows > out.detail_rows)
             out.detail_rows = rows;
     }
 
@@ -138,7 +138,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
 /* Draws one row for a touch screen: its name and wrapped help, and a separator if there is
  * space. */
 static void draw_touch_row(int index, struct rect rect, struct cells *cells) {
-    const struct menu_row *row = &menu->row[index];
+    const struct menu_row *row = &menu->rows[index];
     const bool is_choice = row->kind == MENU_CHOICE;
     const char *gap = row->name[0] != '\0' ? " " : "";
     const char *text = text_temp("%s%s%s", row->name, gap, row->help);
@@ -146,21 +146,21 @@ static void draw_touch_row(int index, struct rect rect, struct cells *cells) {
     /* Keep a heading close to the rows below it. */
     const int top = row->kind == MENU_HEADING ? 1 : 0;
     const enum style style = index == menu->cursor ? STYLE_SELECTED : STYLE_PLAIN;
-    const int used = draw_lines(cells, rect, top, style, text);
+    const int used = draw_wrapped_text(cells, rect, top, style, text);
     draw_text_truncated(cells, rect, top, 1, rect.cols - 2, is_choice ? STYLE_KEY : STYLE_TITLE,
                         row->name);
 
     const struct rect last = { rect.row + rect.rows - 1, rect.col, 1, rect.cols };
     if (used < rect.rows)
-        draw_frame(cells, last, FRAME_TOP_LINE, STYLE_FRAME, "", "");
+        draw_border(cells, last, BORDER_TOP_LINE, STYLE_FRAME, "", "");
     if (is_choice)
-        cells_rect_click(cells, rect, CLICK_ROW, (uint32_t)index);
+        cells_set_rect_click(cells, rect, CLICK_ROW, (uint32_t)index);
 }
 
 /* Draws the menu for a touch screen, from the status line to the message line.  The cursor stays in
  * the middle, so that every swipe moves the list. */
 static void draw_for_touch(const struct layout *layout, const char *title, struct cells *cells) {
-    struct rect outer = draw_narrowed(layout->body, MENU_COLS);
+    struct rect outer = draw_centred_rect(layout->body, MENU_COLS);
     outer.row = layout->status.row;
     outer.rows = layout->message.row - layout->status.row;
 
@@ -184,7 +184,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct menu_layout geometry = lay_out(layout);
     const bool typing = search_is_open_on(d, &menu_page);
     const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;
-    if (touch_is_on()) {
+    if (touch_is_enabled()) {
         draw_for_touch(layout, title, cells);
         return;
     }
@@ -200,7 +200,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         cells_set_reverse(cells, geometry.outer, 0, SEARCH_COL + state.search.cursor, 1, true);
 
     for (int i = 0; i < geometry.list_rows && first + i < menu->count; i++) {
-        const struct menu_row *row = &menu->row[first + i];
+        const struct menu_row *row = &menu->rows[first + i];
         const bool choice = row->kind == MENU_CHOICE, is_current = first + i == menu->cursor;
         cells_begin_clickable(cells, choice ? CLICK_ROW : CLICK_NOTHING, (uint32_t)(first + i));
         /* The name follows a margin of one column, and the help follows 2 blanks later. */
@@ -223,25 +223,25 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     /* The detail's first row is a line that separates it from the list. */
     const struct rect detail = { rect.row + geometry.list_rows, rect.col, geometry.detail_rows,
                                  rect.cols };
-    draw_lines(cells, draw_frame(cells, detail, FRAME_TOP_LINE, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
-               menu->row[menu->cursor].help);
+    draw_wrapped_text(cells, draw_border(cells, detail, BORDER_TOP_LINE, STYLE_KEY, "", ""), 0,
+                      STYLE_PLAIN, menu->rows[menu->cursor].help);
 }
 
 /* Appends the row under the cursor. */
 static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
-    const struct menu_row *row = &menu->row[menu->cursor];
+    const struct menu_row *row = &menu->rows[menu->cursor];
     (void)d;
     if (menu->cursor < menu->count)
-        text_addf(out, "%s: %s", row->name, row->help);
+        text_appendf(out, "%s: %s", row->name, row->help);
 }
 
 /* Moves the cursor by the rows that the key scrolls: to the first choice that is at least that
  * far away, or else to the last one in that direction. */
-static void move(struct dashboard *d) {
-    const int lines = key_lines(d), step = lines < 0 ? -1 : 1, from = menu->cursor;
-    const int rows = touch_is_on() ? lines / TOUCH_ROWS : lines;
+static void move_cursor(struct dashboard *d) {
+    const int lines = key_scroll_lines(d), step = lines < 0 ? -1 : 1, from = menu->cursor;
+    const int rows = touch_is_enabled() ? lines / TOUCH_ROWS : lines;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
-        if (menu->row[at].kind != MENU_CHOICE)
+        if (menu->rows[at].kind != MENU_CHOICE)
             continue;
         menu->cursor = at;
         /* Multiplying by `step` makes both distances positive. */
@@ -252,7 +252,7 @@ static void move(struct dashboard *d) {
 
 /* Closes the menu and calls its callback, if the cursor is on a choice. */
 static void choose_row(struct dashboard *d) {
-    if (menu->cursor >= menu->count || menu->row[menu->cursor].kind != MENU_CHOICE)
+    if (menu->cursor >= menu->count || menu->rows[menu->cursor].kind != MENU_CHOICE)
         return;
     /* Close all sheets and dialogs, including a search on top of the menu. */
     page_close_overlays(d);
@@ -281,9 +281,10 @@ static void search(struct dashboard *d) {
         status_message_error(d, "this menu is too short for a search");
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "Enter", choose_row, "choose", "choose the row under the cursor", .aliases = "Space" },
-    { "Up Down", move, "move", "from row to row", .aliases = "Tab S-Tab " KEYS_SCROLL_ALIASES },
+    { "Up Down", move_cursor, "move", "from row to row",
+      .aliases = "Tab S-Tab " KEYS_SCROLL_ALIASES },
     { "/", search, "search", "examples: show only matching rows", .is_useful = is_searchable },
     { 0 },
 };
@@ -293,6 +294,6 @@ const struct page menu_page = {
     .kind = PAGE_SHEET,
     .keys = keys,
     .draw = draw,
-    .click = click,
+    .handle_click = click,
     .describe_for_screen_reader = describe_for_screen_reader,
 };

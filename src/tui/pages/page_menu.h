@@ -9,7 +9,7 @@ struct menu {
     struct menu_row {
         char name[40], help[116];
         enum { MENU_CHOICE, MENU_NOTE, MENU_HEADING } kind; /* only choices are selectable */
-    } row[MENU_ROWS_MAX];
+    } rows[MENU_ROWS_MAX];
 };
 
 /* Called after the menu has closed, with the chosen row in menu->cursor. */

@@ -41,11 +41,11 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
     if (dashboard_has_logs(d))
         return "";
 
-    if (runs && (read_us == 0 || d->real_us - read_us >= REREAD_US)) {
+    if (runs && (read_us == 0 || d->real_now_us - read_us >= REREAD_US)) {
         struct text last = text_init(last_lines[node].text, EVENT_TEXT_BYTES);
         struct text path = text_local(PATH_BYTES);
-        engine_stderr(&d->session->engine, node, &last, &path);
-        last_lines[node].read_us = d->real_us;
+        engine_append_stderr(&d->session->engine, node, &last, &path);
+        last_lines[node].read_us = d->real_now_us;
     }
 
     return last_lines[node].text;
@@ -83,7 +83,7 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
     if (sheet->cells == NULL)
         sheet->row++;
     else
-        draw_lines(sheet->cells, sheet->inner, sheet->inner.rows - 1, style, status);
+        draw_wrapped_text(sheet->cells, sheet->inner, sheet->inner.rows - 1, style, status);
 
     /* The lines below must not reach into the row of the status. */
     sheet->inner.rows--;
@@ -91,7 +91,7 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
         const int length = (int)strcspn(at, "\n");
         /* Drop the CR of a CRLF; formatting makes other control characters harmless. */
         text_format(line, sizeof line, "%.*s", length - (length > 0 && at[length - 1] == '\r'), at);
-        sheet_line(sheet, STYLE_PLAIN, line);
+        sheet_add_line(sheet, STYLE_PLAIN, line);
         at += length;
     }
 
@@ -103,16 +103,17 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
     /* A recording has no engine, and leaves the path empty. */
     if (d->is_live)
-        engine_stderr(&d->session->engine, d->selected, &last, &path);
+        engine_append_stderr(&d->session->engine, d->selected_node, &last, &path);
 
-    const char *name = subject_node_appearance(d->view->state, d->selected, d->now_us).log_name;
+    const char *name =
+        subject_node_appearance(d->view->state, d->selected_node, d->now_us).log_name;
     sheet->title = text_format(title, sizeof title, "%s of %s", name != NULL ? name : "stderr",
-                               node_name(d->selected));
+                               node_name(d->selected_node));
     if (path.length == 0)
         output_add_tail(sheet, "", STYLE_DIM,
                         "output is available only while the nodes run, not in a recording");
     else if (!output_add_tail(sheet, path.data, STYLE_DIM, path.data))
-        sheet_line(sheet, STYLE_DIM, "the node has written nothing yet");
+        sheet_add_line(sheet, STYLE_DIM, "the node has written nothing yet");
 }
 
 /* Returns true if the nodes are programs; otherwise shows an error. */
@@ -122,7 +123,7 @@ static bool open_output(struct dashboard *d) {
                d, "only programs write to stderr; these nodes run the built-in election");
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "Tab S-Tab", key_select, .help = "another node (also 1-9)", "0-9" },
     { 0 },
 };
@@ -131,8 +132,8 @@ const struct page output_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
     .passes_fault_keys = true,
-    .key = { "o", key_page, "output", "show the node's output", .rank = 6, .when = IF_STDERR,
-             .available = IF_PROCESSES },
+    .key = { "o", key_toggle_page, "output", "show the node's output", .rank = 6,
+             .footer_condition = IF_STDERR, .availability = IF_PROCESSES },
     .keys = keys,
     .fill = fill,
     .open = open_output,

@@ -34,15 +34,15 @@ static uint8_t partition_group[NODES_MAX]; /* of each node; below NODES_MAX */
 /* True until the user edits the groups; they follow the leader meanwhile. */
 static bool is_suggested;
 
-bool partition_command(const struct dashboard *d, struct command *out) {
+bool partition_get_command(const struct dashboard *d, struct command *out) {
     if (page_on_top(d) != &partition_page)
         return false;
 
     *out = command_for(COMMAND_PARTITION, SET_EMPTY);
     /* Each pass collects the group of the first node that is left, so no group is empty. */
-    for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
+    for (struct node_set left = set_all(d->view->node_count); !set_is_empty(left);) {
         struct node_set *members = &out->group[out->group_count++];
-        for (uint8_t node = 0; node < d->view->nodes; node++) {
+        for (uint8_t node = 0; node < d->view->node_count; node++) {
             if (partition_group[node] == partition_group[set_first(left)])
                 *members = set_with(*members, node);
         }
@@ -71,21 +71,21 @@ static void suggest_groups(const struct dashboard *d) {
         return;
 
     const struct node_set minority = targets_minority(d);
-    const struct node_set rest = set_minus(set_all(d->view->nodes), minority);
+    const struct node_set rest = set_minus(set_all(d->view->node_count), minority);
     const struct node_set side[NODES_MAX] = { minority, rest };
-    set_groups(side, d->view->nodes);
+    set_groups(side, d->view->node_count);
 }
 
 /* Returns true if the suggested partition, which targets the leader, has to wait for one. */
 static bool waits_for_leader(const struct dashboard *d) {
-    return is_suggested && pending_would_wait(d);
+    return is_suggested && pending_should_queue(d);
 }
 
 /* Closes the dialog and submits its command. */
 static void apply(struct dashboard *d) {
     struct command command;
     suggest_groups(d);
-    const bool has_command = partition_command(d, &command);
+    const bool has_command = partition_get_command(d, &command);
     const bool waits = waits_for_leader(d);
     page_close(d);
 
@@ -93,7 +93,7 @@ static void apply(struct dashboard *d) {
         status_message_error(d, "all nodes are in one group, so there is nothing to partition");
     else if (waits)
         pending_add(d, PENDING_PARTITION);
-    else if (command.kind == COMMAND_PARTITION && state_reflects(d->view->state, &command))
+    else if (command.kind == COMMAND_PARTITION && state_reflects_command(d->view->state, &command))
         status_message_error(d, "the network is partitioned like this already: h heals it");
     else if (action_prepare(d))
         action_submit(d, &command, 1);
@@ -111,24 +111,24 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (d->status_is_error && d->status_message[0] != '\0')
         return;
 
-    if (!partition_command(d, &command)) {
-        text_add(&statement, "no partition:");
-        text_add(&meaning, "all nodes are in one group; a node's digit moves it");
+    if (!partition_get_command(d, &command)) {
+        text_append(&statement, "no partition:");
+        text_append(&meaning, "all nodes are in one group; a node's digit moves it");
     } else if (waits_for_leader(d)) {
-        text_add(&statement, subject_phrase(d->view->header.subject, PHRASE_PARTITION_NEXT));
-        text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
+        text_append(&statement, subject_phrase(d->view->header.subject, PHRASE_PARTITION_NEXT));
+        text_append(&meaning, touch_is_enabled() ? "tap \"apply\"" : "p or Enter confirms");
     } else {
         command_print(&command, &statement);
-        text_add(&statement, "?");
-        text_add(&meaning, touch_is_on() ? "this is a preview: tap \"apply\""
-                                         : "this is a preview: p or Enter applies it");
+        text_append(&statement, "?");
+        text_append(&meaning, touch_is_enabled() ? "this is a preview: tap \"apply\""
+                                                 : "this is a preview: p or Enter applies it");
     }
 
     draw_erase(cells, rect);
     /* The explanation goes into the second row, or else 2 blanks after the statement. */
-    const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
+    const int cols = cells_put_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
     if (rect.rows > 1)
-        draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data).data);
+        draw_wrapped_text(cells, rect, 1, STYLE_PLAIN, touch_adapt_hint(meaning.data).data);
     else
         draw_text_truncated(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN,
                             meaning.data);
@@ -146,54 +146,55 @@ static bool open_partition(struct dashboard *d) {
         requested[0].kind != COMMAND_HEAL)
         cuts_apply(&cuts, &requested[0]);
 
-    is_suggested = cuts_sides(&cuts, side) == 1;
-    set_groups(side, d->view->nodes);
+    is_suggested = cuts_split_into_groups(&cuts, side) == 1;
+    set_groups(side, d->view->node_count);
     suggest_groups(d);
     return true;
 }
 
 /* Returns whether a group has a node other than the selected one. */
 static bool has_other_node(const struct dashboard *d, uint8_t group) {
-    for (uint8_t node = 0; node < d->view->nodes; node++) {
-        if (node != d->selected && partition_group[node] == group)
+    for (uint8_t node = 0; node < d->view->node_count; node++) {
+        if (node != d->selected_node && partition_group[node] == group)
             return true;
     }
     return false;
 }
 
 /* Puts the selected node into a group of its own. */
-static void to_new_group(struct dashboard *d) {
+static void move_to_new_group(struct dashboard *d) {
     uint8_t group = 0;
     while (has_other_node(d, group))
         group++;
 
-    partition_group[d->selected] = group;
+    partition_group[d->selected_node] = group;
     is_suggested = false;
 }
 
 /* Moves a node to the next group, or to a new one if there is no other.  Space moves the selected
  * node; a digit first selects its node. */
-static void to_next_group(struct dashboard *d) {
-    if (d->key != ' ' && !key_to_node(d, &d->selected))
+static void move_to_next_group(struct dashboard *d) {
+    if (d->last_key != ' ' && !key_to_node(d, &d->selected_node))
         return;
 
     for (int step = 1; step < NODES_MAX; step++) {
-        const uint8_t group = (uint8_t)((partition_group[d->selected] + step) % NODES_MAX);
+        const uint8_t group = (uint8_t)((partition_group[d->selected_node] + step) % NODES_MAX);
         if (has_other_node(d, group)) {
-            partition_group[d->selected] = group;
+            partition_group[d->selected_node] = group;
             is_suggested = false;
             return;
         }
     }
-    to_new_group(d);
+    move_to_new_group(d);
 }
 
-static const struct key partition_keys[] = {
+static const struct key_binding partition_keys[] = {
     { "Enter", apply, "apply", "apply the partition; so does a second p", .aliases = "p",
       .flags = KEY_PINNED },
-    { "1-9", to_next_group, "move a node",
+    { "1-9", move_to_next_group, "move a node",
       "move this node into the next group; Space moves the selected one", .aliases = "0 Space" },
-    { "n", to_new_group, "new group", .help = "put the selected node into a group of its own" },
+    { "n", move_to_new_group, "new group",
+      .help = "put the selected node into a group of its own" },
     { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
     { 0 },
 };
@@ -202,7 +203,7 @@ const struct page partition_page = {
     .title = "Partition",
     .kind = PAGE_DIALOG,
     .passes_fault_keys = true,
-    .key = { "p", key_page, "partition", "partition the network", .rank = 1,
+    .key = { "p", key_toggle_page, "partition", "partition the network", .rank = 1,
              KEY_CHANGES_CLUSTER | KEY_ESSENTIAL },
     .keys = partition_keys,
     .draw = draw,

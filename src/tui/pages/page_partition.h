@@ -8,4 +8,4 @@
 
 /* Stores the command that the dialog would run; a single group means `heal`.  Returns false if the
  * dialog is not on top, or there is nothing to do. */
-bool partition_command(const struct dashboard *d, struct command *out);
+bool partition_get_command(const struct dashboard *d, struct command *out);

@@ -92,7 +92,7 @@ static bool run_compare(struct dashboard *d, const char *rest) {
     if (text_equal(rest, "off"))
         compare_mode_close(d);
     else if (*rest == '\0')
-        menu_comparison(d);
+        menu_open_comparison(d);
     else if (comparison_parse(&overrides, rest, &error))
         return compare_mode_choose(d, &overrides);
     else
@@ -104,7 +104,7 @@ static bool run_compare(struct dashboard *d, const char *rest) {
 /* Runs `until`, which sets or clears the breakpoint. */
 static bool run_until(struct dashboard *d, const char *rest) {
     struct statement_error error;
-    return breakpoint_command(d, rest, &error) || report_parse_error(d, &error);
+    return breakpoint_handle_command(d, rest, &error) || report_parse_error(d, &error);
 }
 
 static const char *theme_name(int i) {
@@ -113,16 +113,16 @@ static const char *theme_name(int i) {
 
 /* Runs `speed` or `theme` by parsing the line as a config file line.  If the speed is still
  * UINT32_MAX afterwards, the line set the theme. */
-static bool run_preference(struct dashboard *d, const char *rest) {
-    struct preferences preferences = { d->theme, UINT32_MAX };
+static bool run_config_command(struct dashboard *d, const char *rest) {
+    struct user_config config = { d->theme, UINT32_MAX };
     struct statement_error error;
     (void)rest;
-    if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &preferences, &error))
+    if (!config_parse_line(prompt.line.text, (size_t)prompt.line.length, &config, &error))
         return report_parse_error(d, &error);
 
-    d->theme = preferences.theme;
-    if (preferences.speed_permille != UINT32_MAX)
-        speed_set(d, preferences.speed_permille);
+    d->theme = config.theme;
+    if (config.speed_permille != UINT32_MAX)
+        speed_set(d, config.speed_permille);
     else
         d->is_theme_chosen = true;
 
@@ -131,17 +131,17 @@ static bool run_preference(struct dashboard *d, const char *rest) {
 
 static const struct prompt_command prompt_commands[] = {
     { "play", "play NAME|FILE", "run a scenario on this cluster", scenario_control_start,
-      .name = scenario_control_builtin_name },
+      .completion_at = scenario_control_builtin_name },
     { "open", "open NAME|FILE", "start a scenario on a new cluster, in place of this one",
-      next_run_open, .name = scenario_control_builtin_name },
+      next_run_open, .completion_at = scenario_control_builtin_name },
     { "restart", "restart [SETTINGS]",
       "start over with the same seed; so does a setting alone: quorum none, nodes 7, lease 2s",
       .run = run_restart },
     { "algorithm", "algorithm", "start over with another election algorithm, from a list",
-      .action = menu_elections },
+      .action = menu_open_elections },
     { "beside", "beside [CLUSTER | off]",
       "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
-      run_compare, .name = compare_mode_program_name },
+      run_compare, .completion_at = compare_mode_program_name },
     { "stop", "stop", "stop the scenario without undoing its faults",
       .action = scenario_control_stop },
     { "until", "until [CONDITION | off]",
@@ -152,8 +152,9 @@ static const struct prompt_command prompt_commands[] = {
       .run = save_screen },
     { "report", "report [NAME]", "write a report as a new .html or .md file", .run = save_report },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto",
-      .run = run_preference },
-    { "theme", "theme NAME", "choose other colours", run_preference, .name = theme_name },
+      .run = run_config_command },
+    { "theme", "theme NAME", "choose other colours", run_config_command,
+      .completion_at = theme_name },
     { "forget", "forget", "reset the course progress", .action = progress_reset },
     { "help", "help [TEXT]", "list terms, commands and statements; TEXT filters them",
       .run = glossary_open },
@@ -216,8 +217,8 @@ static void complete_argument(const struct prompt_command *command, const char *
     /* A job's first argument is a node. */
     for (uint8_t i = 0; command->run == job_start && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
-    for (int i = 0; command->name != NULL && command->name(i) != NULL; i++)
-        completion_offer(out, command->name(i), rest, typed);
+    for (int i = 0; command->completion_at != NULL && command->completion_at(i) != NULL; i++)
+        completion_offer(out, command->completion_at(i), rest, typed);
 }
 
 /* Finds the completions at the cursor.  Sets out->start to the offset of the word that they
@@ -235,7 +236,7 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
         size_t rest = begin + strlen(command.word);
         while (rest < cursor && text[rest] == ' ')
             rest++;
-        complete_argument(&command, text + rest, cursor - rest, d->view->nodes, out);
+        complete_argument(&command, text + rest, cursor - rest, d->view->node_count, out);
 
         out->start += rest;
         return;
@@ -243,7 +244,7 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
 
     /* Otherwise complete a statement.  If none matches, try settings, which may name any node
      * because they can change the cluster size. */
-    completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
+    completion_find(SYNTAX_STATEMENT, text, cursor, d->view->node_count, out);
     if (begin < out->start) { /* not in the first word */
         completion_offer_custom(out, &d->view->header, text, cursor);
         if (out->count == 0)
@@ -277,9 +278,9 @@ static void resolve_node_digits(const struct dashboard *d, struct line *line) {
 
     for (int at = 1; at < line->length; at++) {
         uint8_t node = 0;
-        while (node < d->view->nodes && key_of_node(node) != line->text[at])
+        while (node < d->view->node_count && key_for_node(node) != line->text[at])
             node++;
-        if (node == d->view->nodes || strchr(separators, line->text[at - 1]) == NULL ||
+        if (node == d->view->node_count || strchr(separators, line->text[at - 1]) == NULL ||
             strchr(separators, line->text[at + 1]) == NULL)
             continue;
 
@@ -341,8 +342,9 @@ static void add_to_history(void) {
 
 /* Replaces the line with the previous or next history entry.  The line being edited is saved after
  * the last entry. */
-static void recall(struct dashboard *d) {
-    const int at = prompt.history_at + (d->key == CODE_UP || d->key == CONTROL('P') ? -1 : 1);
+static void recall_history(struct dashboard *d) {
+    const int at =
+        prompt.history_at + (d->last_key == CODE_UP || d->last_key == CONTROL('P') ? -1 : 1);
     if (at < 0 || at > prompt.history_count)
         return;
     if (prompt.history_at == prompt.history_count)
@@ -376,7 +378,7 @@ const char *prompt_error(void) {
 /* Starts to watch an `expect` statement, whose verdict comes later as an event. */
 static void begin_expect(struct dashboard *d, const struct statement *statement) {
     struct err_info error;
-    if (!session_expect(d->session, statement, &error)) {
+    if (!session_start_expectation(d->session, statement, &error)) {
         status_message_error(d, "%s", error.text);
         return;
     }
@@ -391,7 +393,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
     struct text warning = text_local(STATUS_MESSAGE_BYTES);
-    if (!statement_validate(statement, &d->view->header, &error))
+    if (!statement_check_supported(statement, &d->view->header, &error))
         return status_message_error(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
         return status_message_error(
@@ -413,7 +415,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     /* Resolve words such as `leader` and `others` to nodes. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct selector_context context = selector_context_current(d->view->state, leader);
-    const int count = statement_commands(statement, &context, commands);
+    const int count = statement_resolve_commands(statement, &context, commands);
     const char *missing = selectors_missing_store_reason(&statement->selectors, d->view->state);
     if (missing != NULL)
         return status_message_error(d, "%s", missing);
@@ -423,7 +425,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (count == 0)
         return status_message_error(d, "that names no node at the moment");
     /* A drift beyond the timers' bound is applied, with a warning. */
-    if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
+    if (command_warn_on_drift(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         status_message_error(d, "%s", warning.data);
 
     action_submit(d, commands, count);
@@ -440,7 +442,7 @@ static bool is_settings(const char *text) {
         if (i == SETTING_NAME || !begins_with_word(text, word))
             continue;
         /* `drift 5000` is a setting, but `drift A 5000` is a command. */
-        return command_by_word(word) == NULL || settings_parse(&overrides, text, &error);
+        return command_by_keyword(word) == NULL || settings_parse(&overrides, text, &error);
     }
 
     return false;
@@ -491,8 +493,8 @@ static bool run_line(struct dashboard *d) {
     }
 
     /* The whole typed line is parsed, so that an error's column counts from its start. */
-    if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes, &statement,
-                        &error))
+    if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->node_count,
+                        &statement, &error))
         return run_statement(d, &statement);
 
     /* Not a statement.  It may start with a scenario time ("3s", "+3s") or be settings; otherwise
@@ -560,9 +562,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     resolve_node_digits(d, &resolved);
     find_candidates(d, &resolved, &candidates);
     for (int i = 0; i < candidates.count; i++)
-        text_addf(&hints, "%s%s", i > 0 ? "  " : "", candidates.word[i]);
+        text_appendf(&hints, "%s%s", i > 0 ? "  " : "", candidates.word[i]);
     if (candidates.count == 0)
-        text_add(&hints, candidates.hint);
+        text_append(&hints, candidates.hint);
     if (hints.length == 0)
         return;
 
@@ -570,17 +572,18 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     draw_text_truncated(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.data);
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "Enter", submit_line, "run", .help = "run the line" },
     { "Tab", complete, "complete", .help = "complete the word" },
-    { "Up Down", recall, "history", "earlier and later statements", .aliases = "^P ^N" },
+    { "Up Down", recall_history, "history", "earlier and later statements", .aliases = "^P ^N" },
     { 0 },
 };
 
 const struct page prompt_page = {
     .title = "The : line",
     .kind = PAGE_INPUT,
-    .key = { ":", key_page, "statement", "type a statement", .rank = 5, .when = IF_PRESENT },
+    .key = { ":", key_toggle_page, "statement", "type a statement", .rank = 5,
+             .footer_condition = IF_PRESENT },
     .keys = keys,
     .draw = draw,
     .open = open_prompt,

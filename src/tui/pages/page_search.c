@@ -23,7 +23,7 @@ void search_open(struct dashboard *d) {
 
 bool search_is_open_on(const struct dashboard *d, const struct page *page) {
     /* The dialog is only ever opened on a sheet, so the stack then has at least two pages. */
-    return page_on_top(d) == &search_page && d->overlay[d->overlay_count - 2] == page;
+    return page_on_top(d) == &search_page && d->overlays[d->overlay_count - 2] == page;
 }
 
 static bool is_on_menu(const struct dashboard *d) {
@@ -32,22 +32,22 @@ static bool is_on_menu(const struct dashboard *d) {
 
 /* Forwards the key to the sheet below by closing the dialog temporarily; it stays closed if the key
  * closes that sheet.  Enter is forwarded only to a menu; elsewhere it just ends the input. */
-static void pass_down(struct dashboard *d) {
-    const bool ends = d->key == CODE_ENTER && !is_on_menu(d);
+static void forward_key(struct dashboard *d) {
+    const bool ends = d->last_key == CODE_ENTER && !is_on_menu(d);
     page_close(d);
     if (ends)
         return;
 
     const struct page *sheet = page_on_top(d);
     /* Never NULL: every searchable sheet handles Up and Down, and a menu also Enter. */
-    keymap_find(d, d->key)->press(d);
+    keymap_find(d, d->last_key)->press(d);
     if (page_on_top(d) == sheet)
         page_open(d, &search_page);
 }
 
-static const struct key keys[] = {
-    { "Up Down", pass_down, "move", .is_useful = is_on_menu },
-    { "Enter", pass_down, "apply", .help = "keep the filter; in a menu: choose the row" },
+static const struct key_binding keys[] = {
+    { "Up Down", forward_key, "move", .is_useful = is_on_menu },
+    { "Enter", forward_key, "apply", .help = "keep the filter; in a menu: choose the row" },
     { 0 },
 };
 

@@ -85,7 +85,7 @@ static int default_scale(const struct view *view, int rows) {
     const struct timers *timers = &view->header.elect.timers;
     /* 9 / 8: a little more than one period. */
     const int64_t span_us =
-        time_max(timers->hop_us * view->nodes * 3 / 2, timers->heartbeat_us * 9 / 8);
+        time_max(timers->hop_us * view->node_count * 3 / 2, timers->heartbeat_us * 9 / 8);
     const int64_t ideal_us = rows > 0 ? span_us / rows : timers->hop_us;
     int at = 0;
     if (view->header.subject->runs_in_real_time)
@@ -145,15 +145,15 @@ static struct canvas lay_out(const struct dashboard *d) {
     if (!history_has(history, state.pick))
         state.has_selection = false;
 
-    screen_layout(d, &layout);
+    screen_compute_layout(d, &layout);
     /* `in` is the frame's interior.  Its first row holds the lane names. */
-    const int box = layout.is_boxed && layout.body.rows > 2;
+    const int box = layout.has_borders && layout.body.rows > 2;
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
     int cols = in.cols, rows = in.rows - 1;
 
     /* There is one lane more than nodes.  Two blanks separate diagram and detail. */
-    if (cols - DETAIL_COLS - GUTTER >= DETAIL_SPACING * (d->view->nodes + 1)) {
+    if (cols - DETAIL_COLS - GUTTER >= DETAIL_SPACING * (d->view->node_count + 1)) {
         cols -= DETAIL_COLS;
         canvas.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
     } else {
@@ -166,7 +166,7 @@ static struct canvas lay_out(const struct dashboard *d) {
     canvas.head = (struct rect){ in.row, in.col, 1, cols };
     canvas.rect = (struct rect){ in.row + 1, in.col, clamp(rows, 0, DIAGRAM_ROWS_MAX), cols };
     /* The last 3 columns are kept for the repeated lane and what is drawn beside it. */
-    canvas.spacing = clamp((cols - GUTTER - 3) / d->view->nodes, SPACING_MIN, SPACING_MAX);
+    canvas.spacing = clamp((cols - GUTTER - 3) / d->view->node_count, SPACING_MIN, SPACING_MAX);
 
     canvas.scale = default_scale(d->view, rows);
     canvas.row_us = scales_us[clamp(canvas.scale - state.zoom, 0, SCALES - 1)];
@@ -192,7 +192,7 @@ static int lane_col(const struct canvas *canvas, int lane) {
 /* Returns true if `col` is a lane, including the repeated one. */
 static bool is_lane(const struct canvas *canvas, int col) {
     return col >= GUTTER && (col - GUTTER) % canvas->spacing == 0 &&
-           col <= lane_col(canvas, canvas->d->view->nodes);
+           col <= lane_col(canvas, canvas->d->view->node_count);
 }
 
 static void put(const struct canvas *canvas, int row, int col, uint32_t rune, enum style style) {
@@ -213,10 +213,10 @@ static void draw_times(const struct canvas *canvas) {
         struct text text = text_local(32);
         /* The gutter holds 8 characters, which limits the digits of the seconds. */
         if (seconds < (fine ? 1000 : 10000))
-            text_add_int(&text, seconds);
+            text_append_int(&text, seconds);
         else
-            text_addf(&text, ":%02d", (int)(seconds % 60)); /* seconds within the minute */
-        text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
+            text_appendf(&text, ":%02d", (int)(seconds % 60)); /* seconds within the minute */
+        text_appendf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
         /* The gutter's last 2 columns are for the cursor's arrow and a blank. */
         draw_text_right(canvas->cells, canvas->rect, row, GUTTER - 2, STYLE_DIM, text.data);
     }
@@ -227,16 +227,16 @@ static void draw_times(const struct canvas *canvas) {
  * the name. */
 static void draw_lane(const struct canvas *canvas, int lane) {
     const struct dashboard *d = canvas->d;
-    const uint8_t node = d->view->header.ring[lane % d->view->nodes];
+    const uint8_t node = d->view->header.ring[lane % d->view->node_count];
     const struct node_appearance shown = subject_node_appearance(d->view->state, node, d->now_us);
     const int col = lane_col(canvas, lane);
     /* The caller ends the clickable region. */
     cells_begin_clickable(canvas->cells, CLICK_NODE, node);
 
-    if (lane == d->view->nodes) {
-        cells_text(canvas->cells, canvas->head, 0, col, STYLE_DIM, node_name(node));
+    if (lane == d->view->node_count) {
+        cells_put_text(canvas->cells, canvas->head, 0, col, STYLE_DIM, node_name(node));
     } else {
-        const bool selected = node == d->selected;
+        const bool selected = node == d->selected_node;
         /* 12 columns hold name, glyph, a word of up to 9 letters, and a blank. */
         const char *label = canvas->spacing >= 12 ? status_short_name(shown.status) : "";
         const struct appearance appearance = shown.appearance;
@@ -244,12 +244,12 @@ static void draw_lane(const struct canvas *canvas, int lane) {
             label = text_columns(shown.role) + 3 <= canvas->spacing ? shown.role : "";
 
         if (selected)
-            cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
+            cells_put_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
 
-        cells_text(canvas->cells, canvas->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
-                   node_name(node));
-        cells_text(canvas->cells, canvas->head, 0, col + 1, appearance.style,
-                   text_temp("%s%s", appearance.glyph, label));
+        cells_put_text(canvas->cells, canvas->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
+                       node_name(node));
+        cells_put_text(canvas->cells, canvas->head, 0, col + 1, appearance.style,
+                       text_temp("%s%s", appearance.glyph, label));
     }
 
     /* Rows after the displayed time stay empty. */
@@ -280,10 +280,10 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
 
     /* The first node has two lanes, 0 and `nodes`: use the nearer one.  On a tie, the choice
      * makes the message run to the right. */
-    if (to == 0 && view->nodes - from <= from)
-        to = view->nodes;
-    else if (from == 0 && view->nodes - to < to)
-        from = view->nodes;
+    if (to == 0 && view->node_count - from <= from)
+        to = view->node_count;
+    else if (from == 0 && view->node_count - to < to)
+        from = view->node_count;
 
     struct stroke stroke = { arrow, lane_col(canvas, from), lane_col(canvas, to),
                              .step = to >= from ? 1 : -1 };
@@ -293,7 +293,8 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
     if (sent->type[0] == '\0')
         return stroke;
 
-    const bool routine = sent->routine || view_is_routine(view, sent->from, sent->type, TIME_NEVER);
+    const bool routine =
+        sent->routine || view_is_routine_message(view, sent->from, sent->type, TIME_NEVER);
     stroke.appearance = (struct appearance){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
     return stroke;
 }
@@ -319,7 +320,7 @@ static void put_line(const struct canvas *canvas, const struct stroke *stroke, i
     /* Overwrite anything off the lanes, and dots on a lane.  A solid line crosses a plain lane; a
      * dotted line does not, and bars are never overwritten. */
     const uint32_t lane =
-        is_lane(canvas, col) ? cells_at(canvas->cells, canvas->rect, row, col) : ' ';
+        is_lane(canvas, col) ? cells_get_rune(canvas->cells, canvas->rect, row, col) : ' ';
     if (lane == ' ' || lane == U'·')
         put(canvas, row, col, rune, stroke->appearance.style);
     else if (rune != U'·' && (lane == U'│' || lane == U'┼'))
@@ -331,7 +332,7 @@ static void put_line(const struct canvas *canvas, const struct stroke *stroke, i
 static void draw_line_row(const struct canvas *canvas, const struct stroke *stroke, int row) {
     /* Each direction has a pair: the corner where the line enters a row, then that where it
      * leaves.  The first pair is for lines that run to the left. */
-    const uint32_t *corners = canvas->d->ascii ? U"'.`." : U"╯╭╰╮";
+    const uint32_t *corners = canvas->d->is_ascii ? U"'.`." : U"╯╭╰╮";
     const uint32_t *corner = &corners[stroke->step > 0 ? 2 : 0];
     const bool first = row <= row_at(canvas, stroke->arrow->sent.sent_us);
     const bool last = row >= row_at(canvas, stroke->until_us);
@@ -382,8 +383,8 @@ static void draw_head(const struct canvas *canvas, const struct stroke *stroke) 
     case ARROW_IN_FLIGHT:
         if (col == stroke->from)
             col += stroke->step;
-        cells_text(canvas->cells, canvas->rect, row, col == stroke->to ? end : col,
-                   stroke->appearance.style, stroke->appearance.glyph);
+        cells_put_text(canvas->cells, canvas->rect, row, col == stroke->to ? end : col,
+                       stroke->appearance.style, stroke->appearance.glyph);
     }
 }
 
@@ -406,14 +407,14 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
     /* Packets share rows, so look for a letter or digit in the label's cells and one beyond each
      * end. */
     for (int i = -1; i <= cols && canvas->d->view->header.subject->sends_packets; i++) {
-        const uint32_t rune = cells_at(canvas->cells, canvas->rect, row, col + i);
+        const uint32_t rune = cells_get_rune(canvas->cells, canvas->rect, row, col + i);
         if (rune >= '0' && rune <= 'z')
             return; /* another label */
     }
 
     /* The 4 columns are the sender's lane, a piece of line on each side, and the arrowhead. */
     if (cols <= canvas->spacing - 4)
-        cells_text(canvas->cells, canvas->rect, row, col, stroke->appearance.style, label);
+        cells_put_text(canvas->cells, canvas->rect, row, col, stroke->appearance.style, label);
 }
 
 /* Draws a message as a clickable line with head and label, doubled if it is selected.  Packets get
@@ -421,7 +422,7 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
 static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, bool is_selected) {
     const struct view *view = canvas->d->view;
     /* A message has no line if one of its ends has no lane, or if both are the same. */
-    if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes)
+    if (arrow->sent.from >= view->node_count || arrow->sent.to >= view->node_count)
         return;
 
     struct stroke stroke = stroke_of(canvas, arrow);
@@ -432,7 +433,7 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
     if (is_selected && stroke.appearance.line != U'·')
         stroke.appearance.line = U'═';
 
-    cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+    cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.send_index);
     const int first = row_at(canvas, arrow->sent.sent_us), last = row_at(canvas, stroke.until_us);
     for (int row = first > 0 ? first : 0; row <= last && row < canvas->rect.rows; row++)
         draw_line_row(canvas, &stroke, row);
@@ -447,10 +448,10 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *selecte
     /* Program messages also have one of these kinds, in addition to their own type name. */
     static const enum message_kind order[] = { MESSAGE_ACKNOWLEDGEMENT, MESSAGE_RESIGNATION,
                                                MESSAGE_PRE_VOTE, MESSAGE_HEARTBEAT };
-    const struct arrow *const end = diagram.arrow + diagram.arrow_count;
+    const struct arrow *const end = diagram.arrows + diagram.arrow_count;
 
     for (size_t i = 0; i < COUNT_OF(order); i++) {
-        for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
+        for (const struct arrow *arrow = diagram.arrows; arrow < end; arrow++) {
             if (arrow->sent.message == order[i])
                 draw_arrow(canvas, arrow, false);
         }
@@ -462,13 +463,13 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *selecte
     /* Many packets share a row, so routine ones get their labels last. */
     for (int routine = 0; routine <= 1 && canvas->d->view->header.subject->sends_packets;
          routine++) {
-        for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
+        for (const struct arrow *arrow = diagram.arrows; arrow < end; arrow++) {
             if (arrow->sent.routine != (routine == 1))
                 continue;
 
             /* The head is drawn again, as later lines may have covered it. */
             const struct stroke stroke = stroke_of(canvas, arrow);
-            cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+            cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.send_index);
             if (arrow->outcome != ARROW_IN_FLIGHT)
                 draw_head(canvas, &stroke);
             draw_label(canvas, &stroke);
@@ -478,21 +479,21 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *selecte
 
 /* Draws a labelled line across all lanes for a command, such as a fault, or for a violation or
  * failed expectation. */
-static void draw_across(const struct canvas *canvas, const struct diagram_mark *mark) {
-    const int row = row_at(canvas, mark->t_us), end = lane_col(canvas, canvas->d->view->nodes);
-    const struct event event = dashboard_event(canvas->d, mark->number);
+static void draw_line_across_lanes(const struct canvas *canvas, const struct diagram_mark *mark) {
+    const int row = row_at(canvas, mark->t_us), end = lane_col(canvas, canvas->d->view->node_count);
+    const struct event event = dashboard_event(canvas->d, mark->event_index);
     const bool is_failure = event.kind != EVENT_COMMAND;
     const enum style style = is_failure ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
     if (event.kind != EVENT_VIOLATION)
         event_describe(&event, &canvas->d->view->header.elect, &text);
     else
-        text_addf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
-                  property_info(event.property)->violation_label);
+        text_appendf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
+                     property_info(event.property)->violation_label);
 
     /* The line passes behind the lanes and behind all that is drawn already. */
     for (int col = GUTTER - 1; col <= end; col++) {
-        if (!is_lane(canvas, col) && cells_at(canvas->cells, canvas->rect, row, col) == ' ')
+        if (!is_lane(canvas, col) && cells_get_rune(canvas->cells, canvas->rect, row, col) == ' ')
             put(canvas, row, col, is_failure ? U'═' : U'╌', style);
     }
 
@@ -505,12 +506,12 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
 static void draw_marks(const struct canvas *canvas) {
     for (int pass = -1; pass <= GLYPH_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
-            const struct diagram_mark *mark = &diagram.mark[i];
-            cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)mark->number);
+            const struct diagram_mark *mark = &diagram.marks[i];
+            cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)mark->event_index);
             /* A mark without a node concerns the whole ring. */
             if (mark->node == NODE_NONE) {
                 if (pass == 0)
-                    draw_across(canvas, mark);
+                    draw_line_across_lanes(canvas, mark);
                 continue;
             }
 
@@ -519,15 +520,15 @@ static void draw_marks(const struct canvas *canvas) {
                       lane = canvas->d->view->ring_position[mark->node];
             /* A label starts beside its lane, and must leave a blank before the next. */
             if (pass < 0 && glyph.label != NULL && text_columns(glyph.label) <= canvas->spacing - 2)
-                cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, lane) + 1,
-                           glyph.style, glyph.label);
+                cells_put_text(canvas->cells, canvas->rect, row, lane_col(canvas, lane) + 1,
+                               glyph.style, glyph.label);
             if (pass <= 0 || pass != glyph.weight)
                 continue;
 
-            for (int at = lane; at <= canvas->d->view->nodes;
-                 at += canvas->d->view->nodes) /* lane 0 twice */
-                cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, at), glyph.style,
-                           glyph.symbol);
+            for (int at = lane; at <= canvas->d->view->node_count;
+                 at += canvas->d->view->node_count) /* lane 0 twice */
+                cells_put_text(canvas->cells, canvas->rect, row, lane_col(canvas, at), glyph.style,
+                               glyph.symbol);
         }
     }
 }
@@ -538,16 +539,17 @@ static void draw_marks(const struct canvas *canvas) {
 static void draw_legend(const struct canvas *canvas) {
     const bool routine = state.shows_acks && canvas->d->view->header.subject->sends_packets;
     const char *at =
-        help_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
-    struct pen pen = { canvas->cells, draw_narrowed(canvas->detail, canvas->detail.cols - 2), 0,
+        help_find_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
+    struct pen pen = { canvas->cells, draw_centred_rect(canvas->detail, canvas->detail.cols - 2), 0,
                        0 };
     for (struct help_line line; help_next_line(&at, &line);)
         pen_write(&pen, line.style, line.label, 2);
 
-    draw_lines(canvas->cells, canvas->detail, pen.row + 1, STYLE_DIM,
-               touch_is_on()
-                   ? "Tap an event to pick it."
-                   : "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
+    draw_wrapped_text(
+        canvas->cells, canvas->detail, pen.row + 1, STYLE_DIM,
+        touch_is_enabled()
+            ? "Tap an event to pick it."
+            : "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
 
 /* Describes the selected event in two sentences, such as "A > B heartbeat of A, term 1, votes of
@@ -557,22 +559,23 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
     struct text description = text_local(TEXT_BYTES), timing = text_local(TEXT_BYTES);
     event_describe(event, &canvas->d->view->header.elect, &description);
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
-        text_addf(&description, ": %s", event->body);
-    text_addf(&timing, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
+        text_appendf(&description, ": %s", event->body);
+    text_appendf(&timing, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
     /* Only the `active` quorum, which removes down nodes, has membership versions. */
     if (event->membership_version > 0)
-        text_addf(&timing, ", membership version %u", event->membership_version);
+        text_appendf(&timing, ", membership version %u", event->membership_version);
 
     /* A message that was discarded has arrived too. */
     if (event->kind == EVENT_SEND && arrow != NULL && arrow->outcome != ARROW_IN_FLIGHT) {
-        text_addf(&timing, ", %s after %s", arrow->outcome == ARROW_LOST ? "lost" : "arrived",
-                  short_duration(arrow->end_us - event->t_us).data);
+        text_appendf(&timing, ", %s after %s", arrow->outcome == ARROW_LOST ? "lost" : "arrived",
+                     short_duration(arrow->end_us - event->t_us).data);
         if (arrow->outcome != ARROW_ARRIVED)
-            text_addf(&timing, ": %s", drop_table[arrow->reason].description);
+            text_appendf(&timing, ": %s", drop_table[arrow->reason].description);
     }
 
-    const int row = draw_lines(canvas->cells, canvas->detail, 0, STYLE_TITLE, description.data);
-    draw_lines(canvas->cells, canvas->detail, row, STYLE_PLAIN, timing.data);
+    const int row =
+        draw_wrapped_text(canvas->cells, canvas->detail, 0, STYLE_TITLE, description.data);
+    draw_wrapped_text(canvas->cells, canvas->detail, row, STYLE_PLAIN, timing.data);
 }
 
 /* ---- the page -------------------------------------------------------------------------------- */
@@ -588,34 +591,34 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.now_us = d->now_us;
     diagram.rows = canvas.rect.rows;
     diagram.shows_acks = state.shows_acks;
-    diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), d->page_cursor);
+    diagram_fill(&diagram, &d->playhead->history, dashboard_shown_event_count(d), d->page_cursor);
 
     const struct event event =
         state.has_selection ? dashboard_event(d, state.pick) : (struct event){ 0 };
-    const struct arrow *message = state.has_selection ? diagram_arrow(&diagram, &event) : NULL;
+    const struct arrow *message = state.has_selection ? diagram_find_arrow(&diagram, &event) : NULL;
 
-    text_addf(&heading, "%s a row", short_duration(canvas.row_us).data);
+    text_appendf(&heading, "%s a row", short_duration(canvas.row_us).data);
     if (state.shows_acks)
-        text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
+        text_append(&heading, sends_packets ? ", routine" : ", hop-acks");
     if (diagram.is_truncated)
-        text_add(&heading, ", not all shown");
+        text_append(&heading, ", not all shown");
     if (state.is_pinned)
-        text_add(&heading, ", scrolled: End follows the run");
+        text_append(&heading, ", scrolled: End follows the run");
     else if (canvas.is_at_last_election && (d->view->incident.is_over || sends_packets))
-        text_addf(&heading, ", the last %s: End follows",
-                  subject_phrase(d->view->header.subject, PHRASE_ELECTION));
+        text_appendf(&heading, ", the last %s: End follows",
+                     subject_phrase(d->view->header.subject, PHRASE_ELECTION));
     else if (canvas.is_at_last_election)
-        text_add(&heading, ", nothing since: End follows");
+        text_append(&heading, ", nothing since: End follows");
     else if (d->playhead->is_past)
-        text_add(&heading, ", up to the time shown");
+        text_append(&heading, ", up to the time shown");
 
-    draw_frame(cells, layout->body, layout->is_boxed ? FRAME_BOX : FRAME_TOP_LINE, STYLE_FRAME,
-               "space-time", heading.data);
+    draw_border(cells, layout->body, layout->has_borders ? BORDER_BOX : BORDER_TOP_LINE,
+                STYLE_FRAME, "space-time", heading.data);
     if (canvas.rect.rows == 0)
         return;
 
     draw_times(&canvas);
-    for (int lane = 0; lane <= d->view->nodes; lane++)
+    for (int lane = 0; lane <= d->view->node_count; lane++)
         draw_lane(&canvas, lane);
     draw_arrows(&canvas, message);
     draw_marks(&canvas);
@@ -629,7 +632,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     /* Mark the event's row on the selected lane, and in the gutter. */
     const int row = row_at(&canvas, event.t_us);
     cells_set_reverse(cells, canvas.rect, row,
-                      lane_col(&canvas, d->view->ring_position[d->selected]), 1, true);
+                      lane_col(&canvas, d->view->ring_position[d->selected_node]), 1, true);
     put(&canvas, row, GUTTER - 2, U'▸', STYLE_KEY);
     draw_event(&canvas, &event, message);
 }
@@ -656,8 +659,9 @@ static void pin_window(const struct canvas *canvas, int64_t top_us, bool may_fol
 static void scroll(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
     /* Only scrolling down may follow again. */
-    pin_window(&canvas, d->key == CODE_HOME ? 0 : canvas.top_us + key_lines(d) * canvas.row_us,
-               key_lines(d) > 0);
+    pin_window(&canvas,
+               d->last_key == CODE_HOME ? 0 : canvas.top_us + key_scroll_lines(d) * canvas.row_us,
+               key_scroll_lines(d) > 0);
 }
 
 /* Unpins the window and clears the selection. */
@@ -684,11 +688,11 @@ static void zoom(struct dashboard *d) {
     struct canvas canvas = lay_out(d);
     /* Keep scale - zoom a valid index of scales_us. */
     const int new_zoom =
-        clamp(state.zoom + (d->key == 'X' ? -1 : 1), canvas.scale - SCALES + 1, canvas.scale);
+        clamp(state.zoom + (d->last_key == 'X' ? -1 : 1), canvas.scale - SCALES + 1, canvas.scale);
     int64_t middle_us = canvas.top_us + canvas.rect.rows * canvas.row_us / 2;
     if (new_zoom == state.zoom) {
-        status_message_error(d, d->key == 'X' ? "the diagram cannot zoom out further"
-                                              : "the diagram cannot zoom in further");
+        status_message_error(d, d->last_key == 'X' ? "the diagram cannot zoom out further"
+                                                   : "the diagram cannot zoom in further");
         return;
     }
 
@@ -702,7 +706,7 @@ static void zoom(struct dashboard *d) {
 
 /* Selects event `number` and pins the window.  Unless the event was `clicked`, scrolls to keep it
  * two rows from the edges. */
-static void pick(struct dashboard *d, size_t number, bool clicked) {
+static void select_event(struct dashboard *d, size_t number, bool clicked) {
     const int64_t t_us = dashboard_event(d, number).t_us;
     const struct canvas canvas = lay_out(d);
     state.top_us = canvas.top_us;
@@ -727,25 +731,25 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
 static void select_next_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const struct canvas canvas = lay_out(d);
-    const bool forward = d->key == CODE_DOWN;
-    const size_t end = dashboard_shown_events(d);
-    /* Start at the window's top, or at its bottom when going back.  diagram_step() skips event `at`
-     * itself, so step back once when going forward. */
+    const bool forward = d->last_key == CODE_DOWN;
+    const size_t end = dashboard_shown_event_count(d);
+    /* Start at the window's top, or at its bottom when going back.  diagram_find_adjacent_event()
+     * skips event `at` itself, so step back once when going forward. */
     size_t at = history_count_until(history, canvas.top_us - 1 +
                                                  (forward ? 0 : canvas.rect.rows * canvas.row_us));
-    if (forward && at > history->first)
+    if (forward && at > history->first_retained)
         at--;
     if (at > end)
         at = end;
     /* Ignore a selected event after the displayed time. */
     if (state.has_selection && state.pick < end)
         at = state.pick;
-    if (diagram_step(history, end, d->selected, state.shows_acks, forward, &at))
-        pick(d, at, false);
+    if (diagram_find_adjacent_event(history, end, d->selected_node, state.shows_acks, forward, &at))
+        select_event(d, at, false);
     else if (forward)
         status_message_error(d, "nothing later on this node's lane; End follows");
     else
-        status_message_no_earlier(d, "nothing earlier on this node's lane");
+        status_message_error_no_earlier(d, "nothing earlier on this node's lane");
 }
 
 /* Selects the clicked event and its node (the sender for a message).  Returns false if the click
@@ -756,9 +760,9 @@ static bool click(struct dashboard *d, struct click clicked) {
 
     const struct event event = dashboard_event(d, clicked.number);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
-    if (node < d->view->nodes)
-        d->selected = node;
-    pick(d, clicked.number, true);
+    if (node < d->view->node_count)
+        d->selected_node = node;
+    select_event(d, clicked.number, true);
     return true;
 }
 
@@ -772,14 +776,14 @@ static bool has_selected_event(const struct dashboard *d) {
  * none. */
 static void seek_to_event(struct dashboard *d) {
     if (!has_selected_event(d)) {
-        course_continue(d);
+        course_handle_unclaimed_enter_key(d);
         return;
     }
     page_open(d, &main_page);
     playback_seek(d, dashboard_event(d, state.pick).t_us);
 }
 
-static const struct key keys[] = {
+static const struct key_binding keys[] = {
     { "Up Down", select_next_event, "pick",
       .help = "the event before or after, on the selected node's line" },
     { "Enter", seek_to_event, "go there", "show the cluster as it was at the picked event",
@@ -789,19 +793,19 @@ static const struct key keys[] = {
       .aliases = "WheelUp WheelDown Home" },
     { "End", follow, "follow", .help = "clear the selection, and follow new events" },
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
-      .when = IF_BUILTIN },
-    { "a", toggle_acks, "routine", .when = IF_PACKETS },
+      .footer_condition = IF_BUILTIN },
+    { "a", toggle_acks, "routine", .footer_condition = IF_PACKETS },
     { 0 },
 };
 
 const struct page space_time_page = {
     .name = "space",
     .title = "Space-time diagram",
-    .key = { "t", key_page, "diagram", "show the run as a diagram", .rank = 3 },
+    .key = { "t", key_toggle_page, "diagram", "show the run as a diagram", .rank = 3 },
     .keys = keys,
     .draw = draw,
     .open = open_diagram,
-    .click = click,
+    .handle_click = click,
     .state = &state,
     .state_bytes = sizeof state,
 };

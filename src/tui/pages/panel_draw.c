@@ -36,27 +36,27 @@
 enum {
     BAR_COLS_MIN = 4,
     LONG_HEAD_COLS = 23,     /* fits "1 A ◇ pre-candidate" between the corners */
-    HEAD_FRAME_COLS = 9,     /* width of "╭ 4 D ● standby╮" without the role */
+    HEAD_BORDER_COLS = 9,    /* width of "╭ 4 D ● standby╮" without the role */
     EDGE_HEARTBEAT_COLS = 8, /* width of " ♥ 0.2 s " */
 };
 
-/* Draws a quote.  draw_lines() leaves margins, which `rect` has already.  The quotation marks may
- * use them if that saves a row.  Returns the number of rows. */
+/* Draws a quote.  draw_wrapped_text() leaves margins, which `rect` has already.  The quotation
+ * marks may use them if that saves a row.  Returns the number of rows. */
 static int draw_quote(struct cells *cells, const struct panel_line *line, struct rect rect) {
     const int columns = text_columns(line->text);
     const int margin = columns <= rect.cols && columns + 2 > rect.cols ? 2 : 1;
     const struct rect wider = { rect.row, rect.col - margin, rect.rows, rect.cols + 2 * margin };
-    return draw_lines(cells, wider, 0, line->style, text_temp("\"%s\"", line->text));
+    return draw_wrapped_text(cells, wider, 0, line->style, text_temp("\"%s\"", line->text));
 }
 
 /* Draws the line with this index, if there is one, at the top of `rect`.  Returns the number of
  * rows that it takes. */
 static int draw_line(const struct panel *panel, int index, struct rect rect) {
-    if (index >= panel->count)
+    if (index >= panel->line_count)
         return 0;
 
     struct cells *cells = panel->scene->cells;
-    const struct panel_line *line = &panel->line[index];
+    const struct panel_line *line = &panel->lines[index];
     if (line->is_quote)
         return draw_quote(cells, line, rect);
 
@@ -87,22 +87,22 @@ static int single_line_index(const struct panel *panel) {
         (panel->scene->runs_programs && node_faults_any(panel->scene->state, panel->node));
     const bool is_in_lesson =
         dashboard_shows_lesson(panel->scene->d) && panel->status != STATUS_DOWN;
-    return has_problem || is_in_lesson ? panel->detail : 0;
+    return has_problem || is_in_lesson ? panel->detail_index : 0;
 }
 
 /* ---- the frame ---- */
 
 /* Draws the heading on the top edge of `outer`: "▸1 A ★ leader ", or "▸1 A n0 ★ leader " if
- * programs have names of their own.  `frame` is the style of the blanks between the words.
+ * programs have names of their own.  `border` is the style of the blanks between the words.
  * `is_wide` says that the longest role fits.  Returns the column after the heading. */
-static int draw_heading(const struct panel *panel, struct rect outer, enum style frame,
+static int draw_heading(const struct panel *panel, struct rect outer, enum style border,
                         bool is_wide) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
     const struct appearance appearance =
         subject_node_appearance(scene->state, panel->node, scene->now_us).appearance;
     const enum style style = appearance.style;
-    const bool selected = scene->d->selected == scene->main_node[panel->node];
+    const bool selected = scene->d->selected_node == scene->main_node[panel->node];
     const char *role = status_short_name(panel->status);
     /* A running program shows its own role name, or follower until it has reported one. */
     if (panel->role != NULL)
@@ -126,28 +126,28 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     /* Show a special node kind instead of the name, unless it repeats the role. */
     const enum kind kind = kinds_of_node(&scene->state->voters.kinds, panel->node);
     if (kind != KIND_MEMBER && !text_equal(role, kind_names[kind]) &&
-        (int)(strlen(kind_names[kind]) + 1 + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
+        (int)(strlen(kind_names[kind]) + 1 + strlen(role)) + HEAD_BORDER_COLS <= outer.cols)
         name = short_format("%s", kind_names[kind]);
 
     /* A node that exists only in the comparison cluster cannot be selected. */
     const uint8_t partner = scene->main_node[panel->node];
     const char *digit =
-        partner < scene->d->view->nodes ? text_temp("%c", key_of_node(partner)) : " ";
+        partner < scene->d->view->node_count ? text_temp("%c", key_for_node(partner)) : " ";
     /* A long role takes the place of its glyph. */
-    const char *glyph = text_columns(role) + HEAD_FRAME_COLS <= outer.cols ? appearance.glyph : "";
+    const char *glyph = text_columns(role) + HEAD_BORDER_COLS <= outer.cols ? appearance.glyph : "";
     const char *const parts[] = { digit, node_name(panel->node), name.data, glyph, role };
     const enum style styles[] = { STYLE_KEY, selected ? STYLE_SELECTED : style, STYLE_DIM, style,
                                   style };
     /* Column 0 is the frame's corner, 1 the cursor's arrow, 2 the digit and 4 the letter. */
-    cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
+    cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : border);
     outer.cols--; /* keep the right corner */
 
     int col = 2;
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
         if (parts[i][0] == '\0')
             continue;
-        col += cells_text(cells, outer, 0, col, styles[i], parts[i]);
-        cells_put(cells, outer, 0, col++, ' ', frame);
+        col += cells_put_text(cells, outer, 0, col, styles[i], parts[i]);
+        cells_put(cells, outer, 0, col++, ' ', border);
     }
 
     if (selected)
@@ -158,7 +158,7 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
 
 /* Returns the nodes of a side that can vote: running and in the membership. */
 static struct node_set voters_of(const struct scene *self, int side) {
-    return set_intersect(set_intersect(self->side[side], state_running(self->state)),
+    return set_intersect(set_intersect(self->sides[side], state_running(self->state)),
                          state_voters(self->state));
 }
 
@@ -178,12 +178,12 @@ static struct short_text side_label(const struct scene *self, int side, int leng
 
 /* Draws the label on the panel's bottom edge: the partition preview, the panel's warning, or the
  * node's side.  Tries to leave `spare_cols` free.  Returns the label's width, or 0. */
-static int draw_side_label(const struct panel *panel, struct rect outer, int side, enum style frame,
-                           int spare_cols) {
+static int draw_side_label(const struct panel *panel, struct rect outer, int side,
+                           enum style border, int spare_cols) {
     const struct scene *scene = panel->scene;
     if (page_on_top(scene->d) == &partition_page) {
-        const char *group = text_temp(" group %s? ", short_letters(scene->side[side]).data);
-        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, group);
+        const char *group = text_temp(" group %s? ", short_letters(scene->sides[side]).data);
+        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, border, group);
         return text_columns(group);
     }
 
@@ -206,7 +206,7 @@ static int draw_side_label(const struct panel *panel, struct rect outer, int sid
     }
 
     const struct short_text label = side_label(scene, side, length);
-    draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, label.data);
+    draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, border, label.data);
     return text_columns(label.data);
 }
 
@@ -233,16 +233,17 @@ static void draw_heartbeat_on_edge(const struct panel *panel, struct rect outer,
         return;
 
     const char *heartbeat =
-        text_temp(scene->runs_programs ? " %s ? " : " no %s ", panel_heart(panel));
+        text_temp(scene->runs_programs ? " %s ? " : " no %s ", panel_heartbeat_symbol(panel));
     enum style style = STYLE_DIM;
-    if (panel->state->heartbeat_us != TIME_PAST) {
+    if (panel->state->heartbeat_us != TIME_DISTANT_PAST) {
         const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
-        heartbeat = text_temp(" %s %s ", panel_heart(panel), panel_format_time(age_us).data);
+        heartbeat =
+            text_temp(" %s %s ", panel_heartbeat_symbol(panel), panel_format_time(age_us).data);
         style = panel_heartbeat_style(panel, age_us);
     }
 
     if (text_columns(heartbeat) + side_cols <= outer.cols - 3)
-        cells_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat);
+        cells_put_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat);
 }
 
 /* Draws the node's wall clock offset at the left of the bottom edge, if it fits beside a label of
@@ -256,13 +257,13 @@ static bool draw_clock_on_edge(const struct panel *panel, struct rect outer, int
     if (text_columns(label) + side_cols > outer.cols - 3)
         label += strlen(" clock");
     if (text_columns(label) + side_cols <= outer.cols - 3)
-        cells_text(panel->scene->cells, outer, outer.rows - 1, 1, STYLE_WARN, label);
+        cells_put_text(panel->scene->cells, outer, outer.rows - 1, 1, STYLE_WARN, label);
     return true;
 }
 
 /* Returns the frame's style: red for a conflicting leader or a down node, amber for a node without
  * a leader, the side's colour in a partition, and otherwise by selection. */
-static enum style frame_style(const struct panel *panel, int side) {
+static enum style border_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->tui->hides_election
                                         ? summary_split_brain_at(scene->state, scene->now_us)
@@ -277,37 +278,37 @@ static enum style frame_style(const struct panel *panel, int side) {
     if (scene->side_count > 1)
         return (enum style)(STYLE_SIDE_1 + side % 4); /* there are four colours */
 
-    return scene->d->selected == scene->main_node[panel->node] ? STYLE_SELECTED : STYLE_LINK;
+    return scene->d->selected_node == scene->main_node[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
 void panel_draw(const struct scene *self, uint8_t node) {
-    const struct rect outer = scene_rect(self, self->layout.panel[scene_place(self, node)]);
+    const struct rect outer = scene_to_screen(self, self->layout.panel[scene_place(self, node)]);
     /* Inside the frame, with one more blank on the left and on the right. */
     struct rect inner = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
-    const struct panel panel = panel_of(self, node, inner.cols);
+    const struct panel panel = panel_build(self, node, inner.cols);
 
     /* Every node is on exactly one side. */
     int side = 0;
-    while (!set_has(self->side[side], node))
+    while (!set_has(self->sides[side], node))
         side++;
 
-    const enum style frame = frame_style(&panel, side);
+    const enum style border = border_style(&panel, side);
     cells_begin_clickable(self->cells, CLICK_NODE, self->main_node[node]);
     draw_erase(self->cells, outer);
-    draw_frame(self->cells, outer, FRAME_BOX, frame, "", "");
+    draw_border(self->cells, outer, BORDER_BOX, border, "", "");
 
     for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {
-        cells_put(self->cells, outer, 0, col, U'╌', frame);
-        cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
+        cells_put(self->cells, outer, 0, col, U'╌', border);
+        cells_put(self->cells, outer, outer.rows - 1, col, U'╌', border);
     }
 
     const int first_line = inner.rows > 1 ? 0 : single_line_index(&panel);
     const bool uses_edges = first_line > 0 && panel.state->started;
 
     const int head_col =
-        draw_heading(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS && !uses_edges);
+        draw_heading(&panel, outer, border, outer.cols >= LONG_HEAD_COLS && !uses_edges);
     const int side_cols =
-        draw_side_label(&panel, outer, side, frame, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
+        draw_side_label(&panel, outer, side, border, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
     const bool shows_clock =
         !self->tui->hides_election && draw_clock_on_edge(&panel, outer, side_cols);
     if (uses_edges)
@@ -315,7 +316,7 @@ void panel_draw(const struct scene *self, uint8_t node) {
     if (uses_edges && !shows_clock)
         draw_heartbeat_on_edge(&panel, outer, side_cols);
 
-    for (int index = first_line; index < panel.count && inner.rows > 0; index++) {
+    for (int index = first_line; index < panel.line_count && inner.rows > 0; index++) {
         const int rows = draw_line(&panel, index, inner);
         inner.row += rows;
         inner.rows -= rows;
@@ -338,14 +339,14 @@ static struct rect split_cols(struct rect *rest, int cols, int gap) {
 
 /* Draws a panel line formatted for the width of `rect`. */
 static void draw_fitted_line(const struct panel *panel, int index, struct rect rect) {
-    const struct panel fitted = panel_of(panel->scene, panel->node, rect.cols);
+    const struct panel fitted = panel_build(panel->scene, panel->node, rect.cols);
     draw_line(&fitted, index, rect);
 }
 
 /* Draws a warning, unless it is "", and removes its columns from *rest. */
 static void draw_warning(const struct panel *panel, const char *warning, struct rect *rest) {
     if (warning[0] != '\0')
-        split_cols(rest, cells_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
+        split_cols(rest, cells_put_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
 }
 
 /* Draws the node's bar, and the first line of its panel if there is space for that. */
@@ -383,17 +384,17 @@ static void draw_row(const struct panel *panel, struct rect rest) {
 
     /* The built-in election's vote leaves space for its quote; a program's line takes all. */
     const int cols = !scene->runs_programs && rest.cols > VOTE_COLS ? VOTE_COLS : rest.cols;
-    draw_fitted_line(panel, has_two ? panel->detail : single_line_index(panel),
+    draw_fitted_line(panel, has_two ? panel->detail_index : single_line_index(panel),
                      split_cols(&rest, cols, GAP_COLS));
     if (rest.cols >= QUOTE_COLS)
-        draw_fitted_line(panel, panel->detail + 1, rest);
+        draw_fitted_line(panel, panel->detail_index + 1, rest);
 }
 
 void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     /* A row has no corners, so those of the heading lie outside it. */
     const struct rect head = { rect.row, rect.col - 1, 1, rect.cols + 2 };
     const struct rect rest = { rect.row, rect.col + HEAD_COLS, 1, rect.cols - HEAD_COLS };
-    const struct panel panel = panel_of(self, node, rest.cols);
+    const struct panel panel = panel_build(self, node, rest.cols);
 
     cells_begin_clickable(self->cells, CLICK_NODE, self->main_node[node]);
     draw_heading(&panel, head, STYLE_PLAIN, false);

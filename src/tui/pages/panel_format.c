@@ -20,12 +20,12 @@ struct short_text panel_format_outage(int64_t us) {
     return us < 1000 * US_PER_S ? short_seconds(time_max(us, 0)) : compact_duration(us);
 }
 
-struct short_text panel_format_vote_dots(int votes, int need) {
-    votes = clamp(votes, 0, need);
-    return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
+struct short_text panel_format_vote_dots(int votes, int needed) {
+    votes = clamp(votes, 0, needed);
+    return short_format("%.*s%.*s", votes, "●●●●●●●●●●", needed - votes, "○○○○○○○○○○");
 }
 
 struct short_text panel_format_votes(const struct state *state, struct node_set voters) {
-    return short_format("%u of %u votes", state_votes(state, voters),
+    return short_format("%u of %u votes", state_count_votes(state, voters),
                         set_count(state_voters(state)));
 }

@@ -1,4 +1,4 @@
-/* Builds the lines of a node's panel.  Start reading at panel_add_lines(), near the end. */
+/* Builds the lines of a node's panel.  Start reading at build_lines(), near the end. */
 #include "tui/pages/panel_lines.h"
 
 #include <string.h>
@@ -36,12 +36,12 @@ enum {
     OVERDUE_HOPS = 60,  /* a guess, since a program's heartbeat period is unknown */
 };
 
-struct panel_line *panel_add(struct panel *panel, enum style style, const char *text) {
+struct panel_line *panel_add_line(struct panel *panel, enum style style, const char *text) {
     /* On overflow, replace the last line, which no panel is tall enough to show. */
-    if (panel->count < PANEL_LINES_MAX)
-        panel->count++;
+    if (panel->line_count < PANEL_LINES_MAX)
+        panel->line_count++;
 
-    struct panel_line *line = &panel->line[panel->count - 1];
+    struct panel_line *line = &panel->lines[panel->line_count - 1];
     *line = (struct panel_line){ .style = style };
     text_copy(line->text, sizeof line->text, text);
     return line;
@@ -50,7 +50,7 @@ struct panel_line *panel_add(struct panel *panel, enum style style, const char *
 /* Adds a label with a right-aligned value in `style`. */
 static struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
                                          const char *value) {
-    struct panel_line *line = panel_add(panel, STYLE_PLAIN, label);
+    struct panel_line *line = panel_add_line(panel, STYLE_PLAIN, label);
     line->value = short_format("%s", value);
     line->value_style = style;
     return line;
@@ -75,24 +75,24 @@ static void add_longest(struct panel *panel, const char *label, enum style style
     panel_add_pair(panel, label, style, *variants);
 }
 
-const char *panel_heart(const struct panel *panel) {
-    return panel->scene->d->ascii ? "hb" : "♥";
+const char *panel_heartbeat_symbol(const struct panel *panel) {
+    return panel->scene->d->is_ascii ? "hb" : "♥";
 }
 
 enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
     const struct scene *scene = panel->scene;
     const struct timers *timers = &scene->view->header.elect.timers;
-    /* The next heartbeat is due after one period, and may take ring_us to come round the ring. */
+    /* The next heartbeat is due after one period, and may take round_us to come round the ring. */
     const int64_t overdue_us = scene->runs_programs ? OVERDUE_HOPS * timers->hop_us
-                                                    : timers->heartbeat_us + timers->ring_us;
+                                                    : timers->heartbeat_us + timers->round_us;
     return panel->is_running && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN;
 }
 
 /* Adds a label, and the age of the node's last heartbeat. */
 static void add_heartbeat(struct panel *panel, const char *label) {
     const struct scene *scene = panel->scene;
-    const char *heart = panel_heart(panel);
-    if (panel->state->heartbeat_us == TIME_PAST) {
+    const char *heart = panel_heartbeat_symbol(panel);
+    if (panel->state->heartbeat_us == TIME_DISTANT_PAST) {
         /* A program may receive heartbeats without reporting whom it follows. */
         const char *const none[] = { "no heartbeat yet", text_temp("no %s yet", heart),
                                      text_temp("no %s", heart), NULL };
@@ -119,19 +119,19 @@ static void add_term(struct panel *panel) {
     const struct state_node *node = panel->state;
     const bool follows = panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE;
     if (!node->started) {
-        panel_add(panel, STYLE_PLAIN, "not started");
+        panel_add_line(panel, STYLE_PLAIN, "not started");
         return;
     }
 
     struct text label = text_local(24);
     if (!scene->runs_programs || node->term != TERM_NONE)
-        text_addf(&label, "term %s", compact_term(node->term).data);
+        text_appendf(&label, "term %s", compact_term(node->term).data);
     else if (follows)
-        text_addf(&label, "follows %s", node_name(node->follows));
+        text_appendf(&label, "follows %s", node_name(node->follows));
     else if (panel->status == STATUS_LEADER)
-        text_add(&label, "leads");
+        text_append(&label, "leads");
 
-    const int64_t since_us = follows ? panel->report->follows_us : node->changed_us;
+    const int64_t since_us = follows ? panel->report->leader_changed_us : node->changed_us;
     const int64_t age_us = time_minus(scene->now_us, since_us);
     const struct short_text since =
         panel->status == STATUS_DOWN ? panel_format_outage(age_us) : panel_format_time(age_us);
@@ -142,7 +142,7 @@ static void add_term(struct panel *panel) {
         add_longest(panel, label.data, STYLE_PLAIN, variants);
     } else if (scene->view->header.subject->sends_packets) {
         panel_add_pair(panel, label.data, STYLE_PLAIN,
-                       since_us == TIME_PAST ? "" : text_temp("for %s", since.data));
+                       since_us == TIME_DISTANT_PAST ? "" : text_temp("for %s", since.data));
     } else {
         add_heartbeat(panel, label.data);
     }
@@ -150,7 +150,8 @@ static void add_term(struct panel *panel) {
 
 static void add_paused(struct panel *panel) {
     const int64_t paused_us = time_minus(panel->scene->now_us, panel->state->changed_us);
-    panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", panel_format_outage(paused_us).data));
+    panel_add_line(panel, STYLE_PLAIN,
+                   text_temp("paused for %s", panel_format_outage(paused_us).data));
 }
 
 /* Adds the keys that revive a down node, unless the user may not act or a lesson is shown. */
@@ -162,15 +163,15 @@ static void add_revive(struct panel *panel) {
         return;
 
     /* A touch screen has a button for this. */
-    if (touch_is_on())
+    if (touch_is_enabled())
         return;
 
     const bool is_next = targets_revive(d) == node;
-    const int key = key_of_node(node);
+    const int key = key_for_node(node);
     const char *keys = text_temp("%c, then r, revives it", key);
     if (text_columns(keys) > panel->cols)
         keys = text_temp("keys: %c r", key);
-    panel_add(panel, STYLE_DIM, is_next ? "r revives it" : keys);
+    panel_add_line(panel, STYLE_DIM, is_next ? "r revives it" : keys);
 }
 
 /* Adds the voting line: a leader's lease (as a warning in its last quarter), a follower's vote, a
@@ -192,12 +193,13 @@ static void add_vote(struct panel *panel) {
         add_revive(panel);
     } else if (panel->status == STATUS_PAUSED) {
         add_paused(panel);
-    } else if (panel->status == STATUS_LEASE_EXPIRED && state_denies_lease(panel->state)) {
-        panel_add(panel, STYLE_DIM, "holds no lease");
-    } else if (set_has(situation_joining(scene->state), panel->node)) {
+    } else if (panel->status == STATUS_LEASE_EXPIRED &&
+               state_reported_expired_lease(panel->state)) {
+        panel_add_line(panel, STYLE_DIM, "holds no lease");
+    } else if (set_has(situation_joining_nodes(scene->state), panel->node)) {
         const char *joining = "joining: no vote yet";
-        panel_add(panel, STYLE_WARN,
-                  text_columns(joining) <= panel->cols ? joining : "still joining");
+        panel_add_line(panel, STYLE_WARN,
+                       text_columns(joining) <= panel->cols ? joining : "still joining");
     } else if (panel->status == STATUS_LEADER) {
         add_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
@@ -209,9 +211,10 @@ static void add_vote(struct panel *panel) {
         const struct node_set voters = state_votes_for(scene->state, panel->node);
         panel_add_pair(
             panel, panel_format_votes(scene->state, voters).data, STYLE_PLAIN,
-            panel_format_vote_dots(state_votes(scene->state, voters), scene->votes_needed).data);
+            panel_format_vote_dots(state_count_votes(scene->state, voters), scene->votes_needed)
+                .data);
     } else {
-        panel_add(panel, STYLE_PLAIN, status_texts[panel->status]);
+        panel_add_line(panel, STYLE_PLAIN, status_texts[panel->status]);
     }
 }
 
@@ -233,7 +236,8 @@ static void add_quote(struct panel *panel) {
     else if (state_named_leader(scene->state, panel->node, scene->now_us) == leader)
         quote = named;
 
-    panel_add(panel, leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, quote)->is_quote = true;
+    panel_add_line(panel, leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, quote)->is_quote =
+        true;
 }
 
 /* Returns a program's one-row quote about who leads.  The text may be stored in `buffer`. */
@@ -242,7 +246,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     const bool is_polled = panel->scene->view->header.subject->is_polled;
     const uint8_t leader = panel->state->follows;
     const enum kind kind = kinds_of_node(&panel->scene->state->voters.kinds, panel->node);
-    if (panel->status == STATUS_LEADER && panel->scene->state->has_many_leaders)
+    if (panel->status == STATUS_LEADER && panel->scene->state->is_multi_primary)
         return brief ? "\"I lead!\"" : "\"I am a primary.\"";
     if (panel->status == STATUS_LEADER)
         return brief ? "\"I lead!\"" : "\"I am the leader!\"";
@@ -290,22 +294,22 @@ static void add_report(struct panel *panel) {
      * error. */
     const char *summary = error_summary(report->error);
     if (report->error[0] != '\0')
-        panel_add(panel, STYLE_ERROR, summary + strspn(summary, " "));
+        panel_add_line(panel, STYLE_ERROR, summary + strspn(summary, " "));
     else if (node_faults_any(panel->scene->state, panel->node))
-        panel_add(panel, STYLE_WARN,
-                  node_faults_describe(panel->scene->state, panel->node, panel->cols).data);
+        panel_add_line(panel, STYLE_WARN,
+                       node_faults_describe(panel->scene->state, panel->node, panel->cols).data);
     else if (panel->status == STATUS_PAUSED)
         add_paused(panel);
     else if (down && report->stored[0] != '\0')
-        panel_add(panel, STYLE_PLAIN, text_temp("stored %s", report->stored));
+        panel_add_line(panel, STYLE_PLAIN, text_temp("stored %s", report->stored));
     else if (down)
-        panel_add(panel, STYLE_PLAIN,
-                  report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
+        panel_add_line(panel, STYLE_PLAIN,
+                       report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
     else if (report->reason[0] != '\0')
-        panel_add(panel, STYLE_PLAIN, report->reason);
+        panel_add_line(panel, STYLE_PLAIN, report->reason);
     else
-        panel_add(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
-                  quote_of_program(panel, (char[32]){ 0 }));
+        panel_add_line(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
+                       quote_of_program(panel, (char[32]){ 0 }));
 }
 
 /* Adds a program's last stderr line (available only for the main cluster in the present), or else
@@ -315,18 +319,18 @@ static void add_output(struct panel *panel) {
     const bool present = !d->playhead->is_past && panel->scene->view == d->view;
     const char *last = present ? output_last_line(d, panel->node) : "";
     if (last[0] != '\0')
-        panel_add(panel, STYLE_DIM, last);
+        panel_add_line(panel, STYLE_DIM, last);
     else if (panel->is_running && panel->report->stored[0] != '\0')
-        panel_add(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
+        panel_add_line(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
     else
-        panel_add(panel, STYLE_DIM, ""); /* keeps the next line in its row */
+        panel_add_line(panel, STYLE_DIM, ""); /* keeps the next line in its row */
 }
 
 /* Adds which nodes a running node cannot send to, or else which it cannot receive from. */
-static void add_reach(struct panel *panel) {
+static void add_connectivity(struct panel *panel) {
     const struct scene *scene = panel->scene;
-    const struct node_set disconnected =
-        set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->state->cuts, panel->node));
+    const struct node_set disconnected = set_minus(
+        set_all(scene->view->node_count), cuts_two_way_peers(&scene->state->cuts, panel->node));
     if (!scene->runs_programs && panel->cols < QUOTE_COLS)
         return; /* the quote needs this row */
     if (!panel->is_running || set_is_empty(disconnected))
@@ -334,17 +338,19 @@ static void add_reach(struct panel *panel) {
 
     const struct node_set unreached = scene->state->cuts.blocked[panel->node];
     if (set_is_empty(unreached))
-        panel_add(panel, STYLE_DIM, text_temp("cannot hear %s", short_letters(disconnected).data));
+        panel_add_line(panel, STYLE_DIM,
+                       text_temp("cannot hear %s", short_letters(disconnected).data));
     else
-        panel_add(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(unreached).data));
+        panel_add_line(panel, STYLE_DIM,
+                       text_temp("cannot reach %s", short_letters(unreached).data));
 }
 
 static void add_builtin_lines(struct panel *panel) {
     add_term(panel);
-    panel->detail = panel->count;
+    panel->detail_index = panel->line_count;
     add_vote(panel);
     add_quote(panel);
-    add_reach(panel);
+    add_connectivity(panel);
 }
 
 static void add_program_lines(struct panel *panel) {
@@ -354,17 +360,17 @@ static void add_program_lines(struct panel *panel) {
                              !node_faults_any(panel->scene->state, panel->node);
 
     add_term(panel);
-    panel->detail = panel->count;
+    panel->detail_index = panel->line_count;
     if (shows_lease)
         add_vote(panel);
     add_report(panel);
     if (!shows_lease)
         add_output(panel);
-    add_reach(panel);
+    add_connectivity(panel);
 }
 
 /* Adds a panel's lines, most important first, since a small screen shows only one or two. */
-static void panel_add_lines(struct panel *panel) {
+static void build_lines(struct panel *panel) {
     const struct subject_tui *tui = panel->scene->tui;
     if (tui->add_panel_lines != NULL)
         tui->add_panel_lines(panel);
@@ -377,7 +383,7 @@ static void panel_add_lines(struct panel *panel) {
         add_builtin_lines(panel);
 }
 
-struct panel panel_of(const struct scene *scene, uint8_t node, int cols) {
+struct panel panel_build(const struct scene *scene, uint8_t node, int cols) {
     const enum node_status status = scene->status[node];
     struct panel panel = {
         .scene = scene,
@@ -392,6 +398,6 @@ struct panel panel_of(const struct scene *scene, uint8_t node, int cols) {
         .role = subject_node_appearance(scene->state, node, scene->now_us).role,
     };
 
-    panel_add_lines(&panel);
+    build_lines(&panel);
     return panel;
 }

@@ -49,7 +49,7 @@ static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
 }
 
 /* Builds the file name from `path`, adding `extension` if it has none. */
-static void name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
+static void build_file_name(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
     if (*path == '\0') {
         generate_name(extension, out);
         return;
@@ -64,7 +64,7 @@ static void name_file(const char *path, const char *extension, char out[SAVE_PAT
 bool save_scenario(struct dashboard *d, const char *path) {
     const struct trace_header *header = &d->session->header;
     char file[SAVE_PATH_BYTES], name[NAME_BYTES];
-    name_file(path, ".ring", file);
+    build_file_name(path, ".ring", file);
 
     /* The scenario's name is the file's base name, cut to one word. */
     const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
@@ -80,29 +80,29 @@ bool save_scenario(struct dashboard *d, const char *path) {
     struct err_info info;
     FILE *out = output_create(file, d->is_scripted, &info);
     if (out != NULL)
-        command_log_write(d->command_log, dashboard_present(d)->state, header, name, out);
+        command_log_write_scenario(d->command_log, dashboard_present(d)->state, header, name, out);
     if (!output_close_created(out, file, &info))
         return status_message_error(d, "%s", info.text);
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    reproduce_describe_file(header, file, 0, &command);
+    reproduce_format_file_command(header, file, 0, &command);
 
     struct text message = status_message_begin(d);
-    text_add(&message, "saved; run it again: ");
-    text_add(&message, command.data);
+    text_append(&message, "saved; run it again: ");
+    text_append(&message, command.data);
 
     return true;
 }
 
-void save_by_key(struct dashboard *d) {
+void save_scenario_by_key(struct dashboard *d) {
     save_scenario(d, "");
 }
 
 bool save_screen(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES];
     enum screenshot_format format;
-    name_file(path, ".svg", file);
-    if (!screenshot_format(file, &format))
+    build_file_name(path, ".svg", file);
+    if (!screenshot_format_from_path(file, &format))
         return status_message_error(d, "expected a file name that ends in .txt, .ans or .svg");
 
     screen_draw(d); /* redraw without the prompt */
@@ -130,14 +130,15 @@ static struct run_record *record_history(const struct dashboard *d) {
         return NULL;
     }
 
-    if (history->first > 0)
-        run_record_start_from(record, history_view(history, earliest, history->first)->state);
+    if (history->first_retained > 0)
+        run_record_start_from(record,
+                              history_view(history, earliest, history->first_retained)->state);
     free(earliest);
 
-    for (size_t number = history->first; number < history->count; number++)
-        run_record_on_event(record, history_get(history, number, &event));
+    for (size_t number = history->first_retained; number < history->count; number++)
+        run_record_handle_event(record, history_get(history, number, &event));
 
-    run_record_end(record, dashboard_newest_us(d));
+    run_record_finish(record, dashboard_newest_us(d));
     return record;
 }
 
@@ -210,7 +211,7 @@ bool save_report(struct dashboard *d, const char *path) {
     if (d->is_loading)
         return status_message_error(d, "the recording is still being read; try again in a moment");
 
-    name_file(path, ".html", file);
+    build_file_name(path, ".html", file);
     if (!document_format_of(file, &format))
         return status_message_error(d, "expected the name of a file that ends in .html or .md");
     if (path[0] == '\0')

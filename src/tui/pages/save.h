@@ -15,5 +15,5 @@ bool save_screen(struct dashboard *d, const char *path);
 bool save_report(struct dashboard *d, const char *path);
 
 /* Key handlers that save a scenario or a report under a generated name. */
-void save_by_key(struct dashboard *d);
+void save_scenario_by_key(struct dashboard *d);
 void save_report_by_key(struct dashboard *d);

@@ -23,7 +23,7 @@
  * during a lesson on a small screen. */
 static void divide_rows(struct scene *out, struct rect rect) {
     enum { TALL_ROWS = 22 }; /* with fewer rows, the bars' legend is dropped */
-    const uint8_t nodes = out->view->nodes;
+    const uint8_t nodes = out->view->node_count;
     const bool is_tall = rect.rows >= TALL_ROWS;
     int bars = bars_count(&out->bars) == 0 ? 0 : bars_count(&out->bars) + is_tall;
     int metrics = out->d->comparison == NULL && rect.rows > nodes + 1 &&
@@ -41,8 +41,8 @@ static void divide_rows(struct scene *out, struct rect rect) {
         bars = out->bars.extra_name != NULL && rect.rows > nodes + 1 + metrics;
 
     out->rect = (struct rect){ rect.row, rect.col, rect.rows - bars - metrics, rect.cols };
-    out->bar_rows = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };
-    out->metrics = (struct rect){ out->bar_rows.row + bars, rect.col, metrics, rect.cols };
+    out->bars_rect = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };
+    out->metrics_rect = (struct rect){ out->bars_rect.row + bars, rect.col, metrics, rect.cols };
 }
 
 void scene_compute(struct scene *out, const struct dashboard *d, enum comparison_side cluster,
@@ -60,7 +60,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
     out->votes_needed =
         view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
-    for (uint8_t i = 0; i < view->nodes; i++)
+    for (uint8_t i = 0; i < view->node_count; i++)
         out->status[i] = subject_node_appearance(view->state, i, out->now_us).status;
 
     out->bars = (struct bars){ 0 };
@@ -72,18 +72,18 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
     struct node_map partners;
     struct command planned;
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        partners.of[i] = i;
+        partners.counterpart[i] = i;
     if (is_comparison)
         partners = comparison_node_map(d->comparison, d->view->state, view->state, d->now_us);
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        out->main_node[partners.of[i]] = i;
+        out->main_node[partners.counterpart[i]] = i;
 
     /* Add the open dialog's cuts, mapped to this cluster's nodes. */
     out->cuts = view->state->cuts;
-    if (partition_command(d, &planned)) {
+    if (partition_get_command(d, &planned)) {
         node_map_apply(&partners, &planned);
         cuts_apply(&out->cuts, &planned);
     }
 
-    out->side_count = cuts_sides(&out->cuts, out->side);
+    out->side_count = cuts_split_into_groups(&out->cuts, out->sides);
 }

@@ -24,16 +24,16 @@ struct scene {
     const struct state *state;
     const struct subject_tui *tui;
     int64_t now_us;
-    bool runs_programs;            /* the nodes do not run the built-in election */
-    struct rect rect;              /* the ring's area on the screen */
-    struct rect bar_rows, metrics; /* screen areas below the ring; may be empty */
+    bool runs_programs;                  /* the nodes do not run the built-in election */
+    struct rect rect;                    /* the ring's area on the screen */
+    struct rect bars_rect, metrics_rect; /* screen areas below the ring; may be empty */
     struct ring_layout layout;
     struct bars bars;
     struct availability availability;
     enum node_status status[NODES_MAX];
-    uint8_t votes_needed;            /* votes needed to lead, or 0 */
-    struct cuts cuts;                /* current cuts, including the open dialog's preview */
-    struct node_set side[NODES_MAX]; /* the connected groups under `cuts` */
+    uint8_t votes_needed;             /* votes needed to lead, or 0 */
+    struct cuts cuts;                 /* current cuts, including the open dialog's preview */
+    struct node_set sides[NODES_MAX]; /* the connected groups under `cuts` */
     uint8_t side_count;
     /* Each node's counterpart in the main cluster, which keys act on. */
     uint8_t main_node[NODES_MAX];
@@ -47,11 +47,12 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
 /* Returns a node's position in the ring, counted from node 0. */
 static inline int scene_place(const struct scene *self, uint8_t node) {
     const struct view *view = self->view;
-    return (view->ring_position[node] + view->nodes - view->ring_position[0]) % view->nodes;
+    return (view->ring_position[node] + view->node_count - view->ring_position[0]) %
+           view->node_count;
 }
 
 /* Converts a rectangle from layout to screen coordinates. */
-static inline struct rect scene_rect(const struct scene *self, struct rect rect) {
+static inline struct rect scene_to_screen(const struct scene *self, struct rect rect) {
     return (struct rect){ self->rect.row + rect.row, self->rect.col + rect.col, rect.rows,
                           rect.cols };
 }

@@ -36,7 +36,7 @@ struct footer_item {
 };
 
 /* Returns a key's footer item.  An essential key that has no effect now is dimmed. */
-static struct footer_item footer_item_of(const struct dashboard *d, const struct key *key) {
+static struct footer_item footer_item_of(const struct dashboard *d, const struct key_binding *key) {
     enum { NODE_NAME_COLS_MIN = 50 }; /* on a narrower screen the name would displace a key */
     struct footer_item item = { FOOTER_OTHER, CODE_NONE, STYLE_KEY, { "" } };
     if (key->footer_text == NULL)
@@ -46,7 +46,7 @@ static struct footer_item footer_item_of(const struct dashboard *d, const struct
     item.text = short_format("%s", key->footer_text);
     if ((key->flags & KEY_NAMES_NODE) != 0 && item.code != CODE_NONE &&
         d->cols >= NODE_NAME_COLS_MIN)
-        item.text = short_format("%s %s", key->footer_text, node_name(d->selected));
+        item.text = short_format("%s %s", key->footer_text, node_name(d->selected_node));
     if ((key->flags & KEY_PINNED) != 0)
         item.priority = FOOTER_PINNED;
 
@@ -54,28 +54,28 @@ static struct footer_item footer_item_of(const struct dashboard *d, const struct
         dashboard_readonly_reason(d) == NULL) {
         item.priority = FOOTER_ESSENTIAL;
         item.style = item.code != CODE_NONE ? STYLE_KEY : STYLE_DIM;
-        item.code = code_by_name(key->label, strlen(key->label));
+        item.code = key_code_by_name(key->label, strlen(key->label));
     }
     return item;
 }
 
 /* Draws a footer item from column `col`, and returns the next column.  A click presses the item's
  * key, or the clicked key of a label such as "Up Down". */
-static int draw_key(const struct key *key, const struct footer_item *item, struct rect rect,
+static int draw_key(const struct key_binding *key, const struct footer_item *item, struct rect rect,
                     int col, struct cells *cells) {
     struct rect place = { rect.row, rect.col + col, 1, 0 };
     cells_begin_clickable(cells, CLICK_KEY, (uint32_t)item->code);
-    col += cells_text(cells, rect, 0, col, item->style, key->label) + 1;
-    col += cells_text(cells, rect, 0, col, STYLE_DIM, item->text.data);
+    col += cells_put_text(cells, rect, 0, col, item->style, key->label) + 1;
+    col += cells_put_text(cells, rect, 0, col, STYLE_DIM, item->text.data);
     cells_end_clickable(cells);
 
     /* `place` steps over the words of the label, each with the blank behind it. */
     for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
         const size_t length = strcspn(at, " ");
-        const int named = code_by_name(at, length);
+        const int named = key_code_by_name(at, length);
         place.cols = (int)length + (at[length] == ' ');
         if (named != CODE_NONE)
-            cells_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
+            cells_set_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
     }
 
     return col;
@@ -85,9 +85,9 @@ static int draw_key(const struct key *key, const struct footer_item *item, struc
  * priority are dropped first. */
 static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
     enum { MARGIN = 1, GAP = 2 };
-    const struct key *keys[KEYS_MAX];
+    const struct key_binding *keys[KEYS_MAX];
     struct footer_item items[KEYS_MAX];
-    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++)
         items[i] = footer_item_of(d, keys[i]);
 
@@ -121,8 +121,8 @@ static void convert_to_ascii(struct cells *cells) {
     }
 }
 
-void screen_layout(const struct dashboard *d, struct layout *out) {
-    layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
+void screen_compute_layout(const struct dashboard *d, struct layout *out) {
+    layout_compute(d->rows, d->cols, d->view->node_count, lesson_pane_rows(d), out);
     if (display_traits().has_buttons)
         out->message.rows += out->footer.rows;
 }
@@ -131,10 +131,10 @@ void screen_draw(struct dashboard *d) {
     struct layout layout;
     struct cells *cells = d->cells;
     /* Pages index their arrays of nodes by the selected one. */
-    REQUIRE(d->selected < d->view->nodes);
+    REQUIRE(d->selected_node < d->view->node_count);
 
     cells_clear(cells, d->rows, d->cols);
-    screen_layout(d, &layout);
+    screen_compute_layout(d, &layout);
     /* dashboard_may_act() rejects actions while the cluster is not visible. */
     d->is_too_small = layout.is_too_small;
 
@@ -145,20 +145,21 @@ void screen_draw(struct dashboard *d) {
                       d->rows, q_quits ? "; q quits" : "");
         /* An error message replaces the size hint. */
         const bool has_error = d->status_is_error && d->status_message[0] != '\0';
-        draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
-                   has_error ? STYLE_ERROR : STYLE_PLAIN, has_error ? d->status_message : needs);
+        draw_wrapped_text(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
+                          has_error ? STYLE_ERROR : STYLE_PLAIN,
+                          has_error ? d->status_message : needs);
     } else {
         status_draw_title(d, &layout, cells);
         status_draw(d, &layout, cells);
         lesson_pane_draw(d, &layout, cells);
 
-        page_full(d)->draw(d, &layout, cells);
+        page_current_full(d)->draw(d, &layout, cells);
         timeline_draw(d, &layout, cells);
         if (!display_traits().has_buttons)
             draw_footer(d, layout.footer, cells);
         for (int i = 0; i < d->overlay_count; i++) {
-            const struct page *page = d->overlay[i];
-            struct sheet default_sheet = { page->title, draw_narrowed(layout.body, SHEET_COLS),
+            const struct page *page = d->overlays[i];
+            struct sheet default_sheet = { page->title, draw_centred_rect(layout.body, SHEET_COLS),
                                            .margin = 1, .label_cols = 12 };
             if (page->draw != NULL)
                 page->draw(d, &layout, cells);
@@ -167,6 +168,6 @@ void screen_draw(struct dashboard *d) {
         }
     }
 
-    if (d->ascii)
+    if (d->is_ascii)
         convert_to_ascii(cells);
 }

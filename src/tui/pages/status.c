@@ -46,7 +46,7 @@
 
 /* Formats a time to the millisecond, since a step can be that small: "12.345" (with " s" if `unit`
  * is set), or "1:02:03.456" from one hour on. */
-static struct short_text exact_time(int64_t us, bool unit) {
+static struct short_text format_exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
     if (us >= 3600 * US_PER_S)
         return short_format("%s.%03d", compact_hours(us).data, ms);
@@ -61,15 +61,16 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     if (past && d->is_live) {
         strip_add(strip, 19, STYLE_WARN, "%s PAST %s ago%s", glyph,
                   compact_duration(dashboard_newest_us(d) - d->now_us).data,
-                  touch_is_on() ? "" : ", n returns");
+                  touch_is_enabled() ? "" : ", n returns");
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
-                  exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
+                  format_exact_time(d->now_us, false).data,
+                  format_exact_time(dashboard_newest_us(d), true).data);
     } else if (d->has_ended || d->is_paused) {
         strip_add(strip, 9, STYLE_WARN, d->has_ended ? "over" : "‖ STOPPED");
     }
 
-    struct text text = strip_begin(strip, 5, style);
+    struct text text = strip_begin_item(strip, 5, style);
     speed_describe(d, &text);
     /* A replay shows its time in the first item. */
     if (!d->is_live)
@@ -77,7 +78,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
 
     const bool exact = past || (d->is_paused && !d->has_ended);
     strip_add(strip, 6, style, "%s",
-              (exact ? exact_time(d->now_us, true) : compact_clock(d->now_us)).data);
+              (exact ? format_exact_time(d->now_us, true) : compact_clock(d->now_us)).data);
 }
 
 /* Adds the disabled rules (naming the first two), unsafe timers and the breakpoint to the title. */
@@ -89,10 +90,10 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 
     /* The third disabled rule is written as "...", and later ones are only counted. */
     for (int i = 0; i < RULE_COUNT; i++) {
-        if (!rule_is_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED)
+        if (!rule_is_broken(config->broken_rules, (enum rule)i) || broken++ > RULES_NAMED)
             continue;
-        text_addf(&names, "%s%s", broken > 1 ? ", " : "",
-                  broken > RULES_NAMED ? "..." : rule_table[i].name);
+        text_appendf(&names, "%s%s", broken > 1 ? ", " : "",
+                     broken > RULES_NAMED ? "..." : rule_table[i].name);
     }
 
     if (broken > 0)
@@ -104,8 +105,8 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     if (!d->breakpoint.is_armed)
         return;
 
-    struct text text = strip_begin(strip, 7, style);
-    text_add(&text, "stops at: ");
+    struct text text = strip_begin_item(strip, 7, style);
+    text_append(&text, "stops at: ");
     condition_print(&d->breakpoint.condition, &text);
 }
 
@@ -126,21 +127,21 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     strip_add(&strip, 5, style, "ringleader");
     strip_add(&strip, 20, style, "%s", title.name);
     add_setup(d, is_behind ? style : STYLE_TITLE, &strip);
-    if (title.size.data[0] != '\0')
-        strip_add(&strip, 3, style, "%s", title.size.data);
+    if (title.size_text.data[0] != '\0')
+        strip_add(&strip, 3, style, "%s", title.size_text.data);
     else
-        strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
+        strip_add(&strip, 4, style, "%u nodes", d->view->node_count);
     if (details)
         strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 
     /* The node command without directories: "python3 raft.py". */
-    struct text text = strip_begin(&strip, 4, style);
+    struct text text = strip_begin_item(&strip, 4, style);
     for (const char *word = title.command; *word != '\0';) {
         const size_t length = strcspn(word, " /");
         if (word[length] != '/') {
             if (text.length > 0)
-                text_add_char(&text, ' ');
-            text_add_n(&text, word, length);
+                text_append_char(&text, ' ');
+            text_append_n(&text, word, length);
         }
 
         word += length + strspn(word + length, " /");
@@ -150,7 +151,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
         strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
     /* While a lesson page is shown, its pane has the course position. */
-    text = strip_begin(&strip, 7, style);
+    text = strip_begin_item(&strip, 7, style);
     if (!dashboard_shows_lesson(d) || d->started.scenario != NULL)
         course_describe_position(d, &text);
     strip.is_right_aligned = true;
@@ -171,13 +172,13 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     const struct node_set leaders = situation_leaders(state, d->now_us);
     const struct node_set split = summary_split_brain_at(state, d->now_us);
-    const struct short_text names = compact_names(leaders);
+    const struct short_text names = compact_node_names(leaders);
     if (!state_is_ready(state)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
     } else if (!set_is_empty(split)) {
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_names(split).data);
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_node_names(split).data);
     } else if (state_leaders_conflict(state, leaders)) {
         strip_add(strip, 20, STYLE_WARN, "★ %s claim to lead", names.data);
     } else if (leaders_are_several(leaders)) {
@@ -191,7 +192,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
 
 /* Adds to the status line how many votes a leader needs, and why not all nodes count if so. */
 static void add_quorum(const struct state *state, struct strip *strip) {
-    const struct node_set voters = state_voters(state), joining = situation_joining(state);
+    const struct node_set voters = state_voters(state), joining = situation_joining_nodes(state);
     if (state->elect.policy == QUORUM_NONE) {
         strip_add(strip, 10, STYLE_PLAIN, "no votes needed");
         return;
@@ -205,12 +206,12 @@ static void add_quorum(const struct state *state, struct strip *strip) {
     }
 
     /* One item, so that the numbers are never shown without their explanation. */
-    struct text text = strip_begin(strip, 10, STYLE_PLAIN);
-    text_addf(&text, "quorum %u of %u", state_quorum_size(state), set_count(voters));
+    struct text text = strip_begin_item(strip, 10, STYLE_PLAIN);
+    text_appendf(&text, "quorum %u of %u", state_quorum_size(state), set_count(voters));
     if (!set_is_empty(joining))
-        text_addf(&text, ", not yet counting %s", short_letters(joining).data);
+        text_appendf(&text, ", not yet counting %s", short_letters(joining).data);
     else if (state->elect.policy == QUORUM_ACTIVE && !set_is_empty(state->leaving))
-        text_addf(&text, ", still counting %s", short_letters(state->leaving).data);
+        text_appendf(&text, ", still counting %s", short_letters(state->leaving).data);
 }
 
 /* Adds the counts to the status line: the votes needed, and the live nodes. */
@@ -226,7 +227,7 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
                   short_letters(state_voters(state)).data);
     if (live > 0)
         strip_add(strip, 8, STYLE_PLAIN, "%u live", live);
-    else if (situation_has_started(state))
+    else if (situation_any_node_started(state))
         strip_add(strip, 8, STYLE_PLAIN, "all nodes are down");
 }
 
@@ -234,7 +235,7 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
  * else what the programs do not report, as in "leases not checked". */
 static void add_passing_verdict(const struct monitor *monitor, int64_t now_us,
                                 struct strip *strip) {
-    static const char *const subjects[PROPERTY_RECOVERY] = {
+    static const char *const topics[PROPERTY_RECOVERY] = {
         [PROPERTY_ELECTION_SAFETY] = "terms",
         [PROPERTY_SINGLE_LEADER] = "leases",
         [PROPERTY_KNOWN_LEADER] = "followers"
@@ -243,8 +244,8 @@ static void add_passing_verdict(const struct monitor *monitor, int64_t now_us,
     struct text names = text_local(40);
 
     for (unsigned i = 0; i < PROPERTY_RECOVERY; i++) {
-        if (unchecked.reason[i] != UNCHECKED_NONE && subjects[i] != NULL)
-            text_addf(&names, "%s%s", names.length > 0 ? ", " : "", subjects[i]);
+        if (unchecked.reason[i] != UNCHECKED_NONE && topics[i] != NULL)
+            text_appendf(&names, "%s%s", names.length > 0 ? ", " : "", topics[i]);
     }
 
     /* Before the first election, it is too early to know what the programs report. */
@@ -274,14 +275,14 @@ static void add_provisional_verdict(const struct state *state, int64_t now_us,
  * unexpected ones. */
 static void add_verdict(const struct view *view, const struct monitor *monitor, int64_t now_us,
                         struct strip *strip) {
-    const bool expected = view->violations == 0;
+    const bool expected = view->unexpected_violations == 0;
     int count = 0, first = 0;
     bool is_unsafe = false;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const struct view_property *property = &view->property[i];
         /* Skip those that have held and, if there are unexpected violations, those that were
          * only violated as expected. */
-        if (property->first_us == TIME_PAST || (!expected && property->unexpected == 0))
+        if (property->first_us == TIME_DISTANT_PAST || (!expected && property->unexpected == 0))
             continue;
 
         is_unsafe |= property_is_safety((enum property)i);
@@ -292,13 +293,13 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     strip->is_right_aligned = true;
     if (count > 0) {
         const enum style style = expected ? STYLE_WARN : STYLE_BAD;
-        struct text text = strip_begin(strip, 2, style);
-        text_addf(&text, "%s violated %s", property_info(first)->title,
-                  expected ? "as expected" : "at ");
+        struct text text = strip_begin_item(strip, 2, style);
+        text_appendf(&text, "%s violated %s", property_info(first)->title,
+                     expected ? "as expected" : "at ");
         if (!expected)
-            text_add(&text, compact_clock(view->property[first].first_us).data);
+            text_append(&text, compact_clock(view->property[first].first_us).data);
         if (count > 1)
-            text_addf(&text, " +%d", count - 1);
+            text_appendf(&text, " +%d", count - 1);
 
         strip_add(strip, 15, style, is_unsafe ? "UNSAFE ✗" : "FAILED ✗");
     } else if (view->header.subject->has_startup) {
@@ -313,8 +314,8 @@ void status_draw_cluster(const struct scene *self, struct rect rect) {
     const struct dashboard *d = self->d;
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
-    struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
-    comparison_label(d->comparison, second ? COMPARISON_SECOND : COMPARISON_FIRST, &name);
+    struct text name = strip_begin_item(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
+    comparison_append_label(d->comparison, second ? COMPARISON_SECOND : COMPARISON_FIRST, &name);
     add_verdict(self->view, second ? &d->comparison->session.monitor : &d->session->monitor,
                 d->now_us, &strip);
     strip_draw(&strip, self->cells, rect);
@@ -332,11 +333,11 @@ void status_draw_cluster(const struct scene *self, struct rect rect) {
 static bool describe_long_wait(const struct dashboard *d, struct text *out) {
     struct session_wait wait;
     if (d->playhead->is_past || !d->view->header.subject->runs_in_real_time ||
-        !session_wait(d->session, &wait) || wait.is_scheduled)
+        !session_current_wait(d->session, &wait) || wait.is_scheduled)
         return false;
 
     const int64_t waited_us = d->now_us - wait.since_us;
-    if (waited_us < waiting_notice_us() && !wait.is_urgent)
+    if (waited_us < waiting_display_delay_us() && !wait.is_urgent)
         return false;
 
     waiting_describe(wait.description, waited_us,
@@ -346,22 +347,22 @@ static bool describe_long_wait(const struct dashboard *d, struct text *out) {
 
 /* Appends the keys for `advice`, such as "; h heals the network" or "; 4 s resumes D", where the
  * digit selects the node.  Repairs are offered only if the user can act. */
-static void add_advice(const struct dashboard *d, enum advice advice, struct text *out) {
+static void append_advice(const struct dashboard *d, enum advice advice, struct text *out) {
     if (advice == ADVICE_EXPLAIN && !d->view->header.subject->is_polled)
-        text_add(out, "; y explains why");
+        text_append(out, "; y explains why");
     if (advice == ADVICE_NONE || advice == ADVICE_EXPLAIN)
         return;
     if (d->playhead->is_past || dashboard_readonly_reason(d) != NULL)
         return;
 
     if (advice == ADVICE_HEAL) {
-        text_add(out, "; h heals the network");
+        text_append(out, "; h heals the network");
         return;
     }
 
     if (advice == ADVICE_REVIVE) {
         if (targets_revive(d) != NODE_NONE)
-            text_addf(out, "; r revives %s", node_name(targets_revive(d)));
+            text_appendf(out, "; r revives %s", node_name(targets_revive(d)));
         return;
     }
 
@@ -376,14 +377,14 @@ static void add_advice(const struct dashboard *d, enum advice advice, struct tex
     const struct node_set voters = set_intersect(faulty, state_voters(state));
     uint8_t node = state_leader(state, d->now_us);
     if (node == NODE_NONE || !set_has(faulty, node))
-        node = d->selected;
+        node = d->selected_node;
     if (!set_has(faulty, node))
         node = set_first(set_is_empty(voters) ? faulty : voters);
     /* Another node has to be selected first: by the keys 1 to 9, or 0 for the tenth. */
-    if (node == d->selected)
-        text_addf(out, "; %s %s", action, node_name(node));
+    if (node == d->selected_node)
+        text_appendf(out, "; %s %s", action, node_name(node));
     else
-        text_addf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
+        text_appendf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
 }
 
 /* Appends a sentence about the displayed time, and returns its style.  In order of priority: the
@@ -397,14 +398,14 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
     const struct view *view = d->view;
 
     if (d->has_ended && set_is_empty(state_live(view->state))) {
-        text_add(out, "the run is over");
+        text_append(out, "the run is over");
         return STYLE_PLAIN;
     }
 
     /* The selected node's own error is preferred to the last one of any program. */
     if (view->error[0] != '\0' && time_minus(d->now_us, view->error_us) <= ERROR_SHOWN_US) {
-        const char *node_error = view->reported[d->selected].error;
-        text_addf(out, "%s", node_error[0] != '\0' ? node_error : view->error);
+        const char *node_error = view->reported[d->selected_node].error;
+        text_appendf(out, "%s", node_error[0] != '\0' ? node_error : view->error);
         return STYLE_BAD;
     }
 
@@ -416,7 +417,7 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
     struct situation summary, other;
     situation_summarize(view->state, d->now_us, &summary);
     /* During a lesson, show only alarms. */
-    if (summary.severity != SITUATION_BAD && lesson_pane_explains(d))
+    if (summary.severity != SITUATION_BAD && lesson_pane_replaces_hints(d))
         return STYLE_PLAIN;
 
     /* Only the main page shows both clusters. */
@@ -433,17 +434,17 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
         if (second)
             summary = other;
 
-        comparison_label(d->comparison, second ? COMPARISON_SECOND : COMPARISON_FIRST, out);
-        text_add(out, ": ");
+        comparison_append_label(d->comparison, second ? COMPARISON_SECOND : COMPARISON_FIRST, out);
+        text_append(out, ": ");
     }
 
-    text_add(out, summary.text);
+    text_append(out, summary.text);
 
     /* The footer also shows the keys, so omit the advice rather than truncate it. */
     struct text advice = text_local(40);
-    add_advice(d, summary.advice, &advice);
+    append_advice(d, summary.advice, &advice);
     if (text_columns(out->data) + text_columns(advice.data) <= d->cols - 2)
-        text_add(out, advice.data);
+        text_append(out, advice.data);
 
     return styles[summary.severity];
 }
@@ -492,6 +493,6 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (shows_message)
         style = d->status_is_error ? STYLE_ERROR : STYLE_TITLE;
 
-    draw_lines(cells, layout->message, 0, style,
-               touch_hint(shows_message ? d->status_message : sentence.data).data);
+    draw_wrapped_text(cells, layout->message, 0, style,
+                      touch_adapt_hint(shows_message ? d->status_message : sentence.data).data);
 }

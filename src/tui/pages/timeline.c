@@ -48,9 +48,12 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         uint32_t rune;
         enum style style;
     } marks[MARK_COUNT] = {
-        [MARK_VIOLATION] = { '!', STYLE_BAD }, [MARK_KILL] = { U'✖', STYLE_DOWN },
-        [MARK_CUT] = { U'✂', STYLE_CUT },      [MARK_LEADER] = { U'★', STYLE_LEADER },
-        [MARK_LAPSE] = { U'☆', STYLE_LEADER }, [MARK_PAUSE] = { U'‖', STYLE_PAUSED },
+        [MARK_VIOLATION] = { '!', STYLE_BAD },
+        [MARK_KILL] = { U'✖', STYLE_DOWN },
+        [MARK_CUT] = { U'✂', STYLE_CUT },
+        [MARK_LEADER] = { U'★', STYLE_LEADER },
+        [MARK_LEASE_EXPIRED] = { U'☆', STYLE_LEADER },
+        [MARK_PAUSE] = { U'‖', STYLE_PAUSED },
         [MARK_OTHER] = { U'·', STYLE_PLAIN },
     };
     if (layout->timeline.rows == 0)
@@ -66,7 +69,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     line.span_us = span_for(d, end_us);
 
     struct marks so_far;
-    playhead_marks_until(d->playhead, end_us, &so_far);
+    playhead_copy_marks(d->playhead, end_us, &so_far);
 
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
@@ -79,7 +82,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
         else if (health == HEALTH_SPLIT_BRAIN) /* in ASCII, a block would look like the line */
-            cells_put(cells, rect, 0, col, d->ascii ? U'!' : U'█', STYLE_ERROR);
+            cells_put(cells, rect, 0, col, d->is_ascii ? U'!' : U'█', STYLE_ERROR);
         else if (health == HEALTH_OUTAGE)
             cells_put(cells, rect, 0, col, U'░', STYLE_WARN);
         else if (from_us < now_us)
@@ -92,20 +95,20 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 
     /* Label the columns of dropped history if one stays visible on each side of the label. */
     if (dropped_cols > (int)sizeof " discarded ")
-        cells_text(cells, rect, 0, 1, STYLE_DIM, " discarded ");
+        cells_put_text(cells, rect, 0, 1, STYLE_DIM, " discarded ");
 
     if (d->playhead->is_past)
         cells_set_reverse(cells, rect, 0, playhead, 1, true);
 
     /* Make the columns up to the run's end clickable; a click calls timeline_seek() with `col`. */
     for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
-        cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
-                         (uint32_t)col);
+        cells_set_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
+                             (uint32_t)col);
 
     /* Dragging to the left edge seeks to the start. */
-    cells_rect_click(cells, (struct rect){ rect.row, 0, 1, 1 }, CLICK_TIME, 0);
+    cells_set_rect_click(cells, (struct rect){ rect.row, 0, 1, 1 }, CLICK_TIME, 0);
 
-    const uint32_t read_permille = d->session->engine.read_permille;
+    const uint32_t read_permille = d->session->engine.progress_permille;
     struct short_text label = compact_duration(line.span_us);
     if (d->is_loading)
         label = short_format(read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
@@ -116,6 +119,6 @@ void timeline_seek(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
     d->playhead->is_playing = false;
     playhead_seek_mark(d->playhead, timeline_us((int)column), to_us);
-    status_message_if_dropped(d, to_us - 1);
+    status_message_warn_if_dropped(d, to_us - 1);
     dashboard_update_view(d);
 }

@@ -42,14 +42,14 @@
 enum {
     /* Curses allocates memory per cell, and a terminal can report billions. */
     SCREEN_SIDE_MAX = 1000,
-    /* Without a terminal.  A longer wait would count as a suspension (threads/pacer.c). */
+    /* Without a terminal.  A longer wait would count as a suspension (threads/cluster_clock.c). */
     WAIT_MS_MAX = 66,
 };
 
 static bool has_terminal;
 static struct terminfo_sequences sequences;
 static int terminal_rows, terminal_cols;
-static enum depth depth;
+static enum colour_depth depth;
 
 /* The current theme's styles as curses attributes. */
 static struct rendition {
@@ -197,9 +197,9 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     if (!has_terminal)
         return true;
 
-    if (output_queue_is_waiting())
+    if (output_queue_has_pending())
         output_queue_send(tty_output_fd());
-    if (output_queue_is_waiting())
+    if (output_queue_has_pending())
         return false;
 
     const bool same_size = cells->rows == last_frame.rows && cells->cols == last_frame.cols;
@@ -214,7 +214,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     return true;
 }
 
-void display_redraw(void) {
+void display_invalidate(void) {
     last_frame.is_valid = false;
 }
 
@@ -222,7 +222,7 @@ struct display_traits display_traits(void) {
     return (struct display_traits){ 0 };
 }
 
-void display_size(int *rows, int *cols) {
+void display_get_size(int *rows, int *cols) {
     if (!has_terminal) {
         *rows = SCREEN_ROWS;
         *cols = SCREEN_COLS;
@@ -233,11 +233,11 @@ void display_size(int *rows, int *cols) {
      * terminfo's. */
     terminal_rows = LINES;
     terminal_cols = COLS;
-    tty_size(&terminal_rows, &terminal_cols);
+    tty_get_size(&terminal_rows, &terminal_cols);
     terminal_rows = clamp(terminal_rows, 1, SCREEN_SIDE_MAX);
     terminal_cols = clamp(terminal_cols, 1, SCREEN_SIDE_MAX);
     if (is_term_resized(terminal_rows, terminal_cols))
-        display_redraw();
+        display_invalidate();
 
     *rows = clamp(terminal_rows, 1, CELLS_ROWS_MAX);
     *cols = clamp(terminal_cols, 1, CELLS_COLS_MAX);
@@ -269,9 +269,9 @@ static enum err open_terminal(struct err_info *info) {
     return ERR_NONE;
 }
 
-enum err display_open(bool terminal, struct err_info *info) {
+enum err display_open(bool uses_terminal, struct err_info *info) {
     enum err err = signal_pipe_open(info); /* first, so that curses installs no handlers */
-    if (err == ERR_NONE && terminal)
+    if (err == ERR_NONE && uses_terminal)
         err = open_terminal(info);
 
     if (err != ERR_NONE)
@@ -299,12 +299,12 @@ void display_resume(void) {
     /* After SIGSTOP the terminal was never restored, but other programs have written to it. */
     output_queue_clear();
     if (tty_is_raw())
-        output_queue_add(sequences.leave);
-    output_queue_add(sequences.enter);
+        output_queue_append(sequences.leave);
+    output_queue_append(sequences.enter);
 
     tty_enter_raw();
     keyboard_resume();
-    display_redraw();
+    display_invalidate();
 }
 
 void display_reopen_stdin(void) {
@@ -325,34 +325,34 @@ bool display_is_unicode(void) {
 
 /* ---- waiting for keys and signals ---- */
 
-bool display_wait(int ms) {
+bool display_wait(int timeout_ms) {
     /* Without a terminal no key can end the wait, so it is kept short. */
-    if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX))
-        ms = WAIT_MS_MAX;
+    if (!has_terminal && (timeout_ms < 0 || timeout_ms > WAIT_MS_MAX))
+        timeout_ms = WAIT_MS_MAX;
     const bool is_simulated = !has_terminal && clock_is_manual();
 
     enum { KEYS, OUTPUT, SIGNALS };
     /* poll() ignores an entry whose descriptor is -1. */
     struct pollfd wait[] = {
         [KEYS] = { .fd = has_terminal ? STDIN_FILENO : -1, .events = POLLIN },
-        [OUTPUT] = { .fd = output_queue_is_waiting() ? tty_output_fd() : -1, .events = POLLOUT },
+        [OUTPUT] = { .fd = output_queue_has_pending() ? tty_output_fd() : -1, .events = POLLOUT },
         [SIGNALS] = { .fd = signal_pipe_fd(), .events = POLLIN },
     };
-    const bool polled = poll(wait, COUNT_OF(wait), is_simulated ? 0 : ms) >= 0;
+    const bool polled = poll(wait, COUNT_OF(wait), is_simulated ? 0 : timeout_ms) >= 0;
     ENSURE(polled || errno == EINTR);
     if (is_simulated)
-        clock_advance(ms * US_PER_MS);
+        clock_advance(timeout_ms * US_PER_MS);
 
     if (polled && wait[OUTPUT].revents != 0)
         output_queue_send(tty_output_fd());
 
     const int key_events = polled ? wait[KEYS].revents : 0;
     /* Lets the keyboard distinguish a lost terminal from no input. */
-    keyboard_note_poll(key_events);
+    keyboard_set_poll_events(key_events);
     return key_events != 0;
 }
 
-struct term_key display_read(void) {
+struct term_key display_read_key(void) {
     return keyboard_read();
 }
 

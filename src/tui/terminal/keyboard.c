@@ -54,7 +54,7 @@ void keyboard_resume(void) {
     empty_reads = 0;
 }
 
-void keyboard_note_poll(int revents) {
+void keyboard_set_poll_events(int revents) {
     poll_events = revents;
 }
 
@@ -111,5 +111,5 @@ struct term_key keyboard_read(void) {
         empty_reads++;
     const bool hung_up = (poll_events & (POLLHUP | POLLERR | POLLNVAL)) != 0;
     const bool lost = hung_up || empty_reads >= EMPTY_READS_MAX;
-    return (struct term_key){ .code = lost ? CODE_LOST : CODE_NONE };
+    return (struct term_key){ .code = lost ? CODE_TERMINAL_LOST : CODE_NONE };
 }

@@ -9,7 +9,7 @@ void keyboard_open(void);
 /* Resets the count of empty reads, since other processes consumed the input during a stop. */
 void keyboard_resume(void);
 /* Records poll()'s result for stdin, from which keyboard_read() detects a lost terminal. */
-void keyboard_note_poll(int revents);
-/* Returns the next key without blocking: CODE_NONE if none is waiting, and CODE_LOST if the
- * terminal is gone. */
+void keyboard_set_poll_events(int revents);
+/* Returns the next key without blocking: CODE_NONE if none is waiting, and CODE_TERMINAL_LOST if
+ * the terminal is gone. */
 struct term_key keyboard_read(void);

@@ -69,7 +69,7 @@ FILE *output_queue_file(void) {
     return file;
 }
 
-void output_queue_add(const char *bytes) {
+void output_queue_append(const char *bytes) {
     if (write(fileno(file), bytes, strlen(bytes)) > 0)
         is_waiting = true;
 }
@@ -111,6 +111,6 @@ void output_queue_send(int fd) {
         output_queue_clear();
 }
 
-bool output_queue_is_waiting(void) {
+bool output_queue_has_pending(void) {
     return is_waiting;
 }

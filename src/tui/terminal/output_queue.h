@@ -21,7 +21,7 @@ void output_queue_close(void);
 /* Returns the file for curses to write to.  The queue owns it. */
 FILE *output_queue_file(void);
 /* Appends bytes after those that curses has written. */
-void output_queue_add(const char *bytes);
+void output_queue_append(const char *bytes);
 /* Discards all unsent bytes. */
 void output_queue_clear(void);
 /* Drains the queue into a string instead of the terminal.  Returns false if `size` is too small. */
@@ -30,6 +30,6 @@ bool output_queue_drain(char *string, size_t size);
 /* Sends queued bytes with at most one write(), so that signals are handled even if it blocks.  If
  * the terminal is gone, drops the bytes; reading a key reports the loss. */
 void output_queue_send(int fd);
-/* Returns true if bytes remain from output_queue_send() or output_queue_add().  New output from
+/* Returns true if bytes remain from output_queue_send() or output_queue_append().  New output from
  * curses is not detected, so send after each frame. */
-bool output_queue_is_waiting(void);
+bool output_queue_has_pending(void);

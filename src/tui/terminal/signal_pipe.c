@@ -101,8 +101,8 @@ struct display_signals signal_pipe_take(void) {
             signals.continued = true;
         else if (number == SIGWINCH)
             signals.resized = true;
-        else if (signals.terminating == 0)
-            signals.terminating = number;
+        else if (signals.terminating_signal == 0)
+            signals.terminating_signal = number;
     }
 
     return signals;

@@ -37,7 +37,7 @@ static struct text expansion; /* global, because the tputs() callback has no con
 /* Collects the bytes that tputs() puts out. */
 static int add_to_expansion(int byte) {
     if (byte != '\0')
-        text_add_char(&expansion, (char)byte); /* NULs are padding */
+        text_append_char(&expansion, (char)byte); /* NULs are padding */
     return byte;
 }
 
@@ -50,7 +50,7 @@ static void queue_capability(const char *capability) {
     expansion = text_init(bytes, sizeof bytes);
     /* The 1 is the number of lines affected, which only scales the delays. */
     tputs(capability, 1, add_to_expansion);
-    output_queue_add(bytes);
+    output_queue_append(bytes);
 }
 
 /* Enters and leaves the full-screen mode once, capturing curses' output for each so that a signal
@@ -65,12 +65,12 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     curs_set(0);
     refresh();
     if (follows_ecma_48)
-        output_queue_add(MODES_ON);
+        output_queue_append(MODES_ON);
     if (!output_queue_drain(sequences->enter, sizeof sequences->enter))
         return false;
 
     if (follows_ecma_48)
-        output_queue_add(MODES_OFF);
+        output_queue_append(MODES_OFF);
     else
         queue_capability(exit_attribute_mode);
     endwin();
@@ -123,7 +123,7 @@ void terminfo_close(void) {
     screen = NULL;
 }
 
-enum depth terminfo_start_colours(int pairs) {
+enum colour_depth terminfo_start_colours(int pairs) {
     if (!theme_may_use_colours())
         return DEPTH_MONO;
     /* The themes need the 8 basic colours.  Pair 0 is reserved, so one more pair is needed. */

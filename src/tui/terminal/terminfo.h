@@ -21,7 +21,7 @@ void terminfo_close(void);
 
 /* Enables colours unless NO_COLOR (no-color.org) is set, and returns the colour depth.  Unless that
  * is DEPTH_MONO, `pairs` colour pairs are available, numbered from 1. */
-enum depth terminfo_start_colours(int pairs);
+enum colour_depth terminfo_start_colours(int pairs);
 /* Returns true if terminfo says that writing in the last column wraps the cursor immediately. */
 bool terminfo_wraps_immediately(void);
 /* Queues the state that curses assumes when it clears the screen: no attributes, and a scrolling

@@ -137,7 +137,7 @@ int tty_output_fd(void) {
     return output_fd;
 }
 
-void tty_size(int *rows, int *cols) {
+void tty_get_size(int *rows, int *cols) {
     struct winsize size;
     if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0)
         return;

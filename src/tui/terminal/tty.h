@@ -21,6 +21,6 @@ bool tty_is_raw(void);
 /* Returns the output descriptor.  It is non-blocking if the terminal could be reopened. */
 int tty_output_fd(void);
 /* Sets *rows and *cols, unless the terminal does not report its size. */
-void tty_size(int *rows, int *cols);
+void tty_get_size(int *rows, int *cols);
 /* If stdin is not a terminal, replaces it by the terminal of stdout. */
 void tty_reopen_stdin(void);

@@ -19,7 +19,7 @@ void input_open(struct dashboard *d, const struct page *page, struct line *edite
     page_open(d, page);
 }
 
-bool input_type(struct dashboard *d, int code) {
+bool input_insert_char(struct dashboard *d, int code) {
     if (page_on_top(d)->kind != PAGE_INPUT)
         return false;
     if (code < ' ' || code > '~')
@@ -35,7 +35,7 @@ bool input_type(struct dashboard *d, int code) {
 static void edit(struct dashboard *d) {
     const bool at_end = line->cursor == line->length;
     int from = line->cursor;
-    switch (d->key) {
+    switch (d->last_key) {
     case CODE_LEFT:
     case CONTROL('B'):
         line->cursor -= from > 0;
@@ -83,7 +83,7 @@ static void edit(struct dashboard *d) {
     on_change(d);
 }
 
-const struct key input_keys[] = {
+const struct key_binding input_keys[] = {
     { "Left Right", edit, .help = "move in the line (also Home, End, ^A, ^E)",
       "Home End ^B ^F ^A ^E" },
     { "Backspace", edit, .help = "delete a character (also Delete); ^W a word, ^U the line",

@@ -8,14 +8,14 @@
 #include "tui/model/dashboard.h"
 #include "tui/terminal/keycodes.h"
 
-int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
+int key_get_codes(const struct key_binding *key, int out[KEY_CODES_MAX]) {
     const char *const names[] = { key->label, key->aliases };
     int count = 0;
     for (int i = 0; i < 2 && names[i] != NULL; i++) {
         for (const char *at = names[i]; *at != '\0'; at += *at == ' ') {
             const size_t length = strcspn(at, " ");
             const bool is_range = length == 3 && at[1] == '-';
-            const int first = is_range ? at[0] : code_by_name(at, length);
+            const int first = is_range ? at[0] : key_code_by_name(at, length);
             const int last = is_range ? at[2] : first;
             /* A name that is not a key, such as "arrows", adds nothing. */
             REQUIRE(count + last - first < KEY_CODES_MAX);
@@ -29,10 +29,10 @@ int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
     return count;
 }
 
-int key_lines(const struct dashboard *d) {
+int key_scroll_lines(const struct dashboard *d) {
     enum { WHEEL_LINES = 3 };
     const int page_rows = d->rows / 3 > 1 ? d->rows / 3 : 1;
-    switch (d->key) {
+    switch (d->last_key) {
     case CODE_HOME:
         return -INT16_MAX;
     case CODE_END:
@@ -56,16 +56,16 @@ int key_lines(const struct dashboard *d) {
     }
 }
 
-int key_of_node(uint8_t node) {
+int key_for_node(uint8_t node) {
     return '0' + (node + 1) % 10;
 }
 
 bool key_to_node(struct dashboard *d, uint8_t *node) {
-    const int nodes = d->view->nodes;
-    int to = (*node + nodes + key_lines(d)) % nodes;
-    if (d->key >= '0' && d->key <= '9')
+    const int nodes = d->view->node_count;
+    int to = (*node + nodes + key_scroll_lines(d)) % nodes;
+    if (d->last_key >= '0' && d->last_key <= '9')
         /* The keys 1 to 9 are the nodes 0 to 8, and the key 0 is node 9. */
-        to = (d->key - '0' + 9) % 10;
+        to = (d->last_key - '0' + 9) % 10;
     if (to >= nodes)
         return status_message_error(d, "there is no such node");
 

@@ -22,16 +22,16 @@
 
 static void scroll(struct dashboard *d) {
     struct sheet_state *self = page_sheet_state(d, page_on_top(d));
-    self->top = clamp(self->top + key_lines(d), 0, self->top_max);
+    self->top = clamp(self->top + key_scroll_lines(d), 0, self->top_max);
 }
 
-static const struct key scroll_keys[] = {
+static const struct key_binding scroll_keys[] = {
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .aliases = KEYS_SCROLL_ALIASES },
     { 0 },
 };
 
-static const struct key dialog_keys[] = {
+static const struct key_binding dialog_keys[] = {
     { "Esc", page_close, "cancel", .aliases = "^G", .rank = 9, KEY_PINNED },
     { 0 },
 };
@@ -39,9 +39,9 @@ static const struct key dialog_keys[] = {
 /* ---- the keys of a page ---------------------------------------------------------------------- */
 
 /* Returns whether `code` is one of the keys that this row stands for. */
-static bool has_code(const struct key *key, int code) {
+static bool has_code(const struct key_binding *key, int code) {
     int codes[KEY_CODES_MAX];
-    for (int i = key_codes(key, codes); i-- > 0;) {
+    for (int i = key_get_codes(key, codes); i-- > 0;) {
         if (codes[i] == code)
             return true;
     }
@@ -51,11 +51,11 @@ static bool has_code(const struct key *key, int code) {
 /* Stores the keys of a page in the order of precedence, and returns their number.  While text is
  * typed, keys of one character are left out, because they are text. */
 static int collect(const struct page_set *set, const struct page *page, enum key_scope scope,
-                   const struct key *out[KEYS_MAX]) {
+                   const struct key_binding *out[KEYS_MAX]) {
     const bool shared = scope == KEYS_PAGE_AND_SHARED;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
     const unsigned absent = display_can_quit() ? 0u : KEY_NEEDS_SHELL;
-    const struct key *const tables[] = {
+    const struct key_binding *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
         typing ? input_keys : NULL,
@@ -66,7 +66,7 @@ static int collect(const struct page_set *set, const struct page *page, enum key
     int count = 0;
 
     for (size_t i = 0; i < COUNT_OF(tables); i++) {
-        for (const struct key *key = tables[i]; key != NULL && key->label != NULL; key++) {
+        for (const struct key_binding *key = tables[i]; key != NULL && key->label != NULL; key++) {
             if ((key->flags & absent) != 0 || (typing && key->label[1] == '\0'))
                 continue;
             REQUIRE(count < KEYS_MAX);
@@ -75,7 +75,7 @@ static int collect(const struct page_set *set, const struct page *page, enum key
     }
 
     /* A sheet or dialog that passes fault keys through also offers the pinned ones. */
-    for (const struct key *key = set->full_keys; key->label != NULL; key++) {
+    for (const struct key_binding *key = set->full_keys; key->label != NULL; key++) {
         const unsigned required = KEY_CHANGES_CLUSTER | KEY_PINNED;
         if (!shared || !page->passes_fault_keys || (key->flags & required) != required)
             continue;
@@ -94,11 +94,11 @@ static int collect(const struct page_set *set, const struct page *page, enum key
     return count;
 }
 
-int keymap_of_page(const struct page_set *set, const struct page *page,
-                   const struct key *out[KEYS_MAX]) {
+int keymap_list_keys(const struct page_set *set, const struct page *page,
+                     const struct key_binding *out[KEYS_MAX]) {
     const int count = collect(set, page, KEYS_PAGE_AND_SHARED, out);
     for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
-        const struct key *key = out[i];
+        const struct key_binding *key = out[i];
         int at = i;
         for (; at > 0 && out[at - 1]->rank > key->rank; at--)
             out[at] = out[at - 1];
@@ -108,9 +108,9 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
     return count;
 }
 
-int keymap_in_manual(const struct page_set *set, const struct page *page,
-                     const struct key *out[KEYS_MAX]) {
-    const int all = page == set->pages[0] ? keymap_of_page(set, page, out)
+int keymap_list_manual_keys(const struct page_set *set, const struct page *page,
+                            const struct key_binding *out[KEYS_MAX]) {
+    const int all = page == set->pages[0] ? keymap_list_keys(set, page, out)
                                           : collect(set, page, KEYS_PAGE_ONLY, out);
     int count = 0;
 
@@ -123,9 +123,9 @@ int keymap_in_manual(const struct page_set *set, const struct page *page,
     return count;
 }
 
-const struct key *keymap_find_on(const struct dashboard *d, const struct page *page,
-                                 enum key_scope scope, int code) {
-    const struct key *keys[KEYS_MAX];
+const struct key_binding *keymap_find_on(const struct dashboard *d, const struct page *page,
+                                         enum key_scope scope, int code) {
+    const struct key_binding *keys[KEYS_MAX];
     const int count = collect(d->page_set, page, scope, keys);
     for (int i = 0; i < count; i++) {
         if (has_code(keys[i], code))
@@ -135,16 +135,16 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
     return NULL;
 }
 
-const struct key *keymap_find(const struct dashboard *d, int code) {
+const struct key_binding *keymap_find(const struct dashboard *d, int code) {
     const struct page *page = page_on_top(d);
-    const struct key *key = keymap_find_on(d, page, KEYS_PAGE_AND_SHARED, code);
+    const struct key_binding *key = keymap_find_on(d, page, KEYS_PAGE_AND_SHARED, code);
     const bool closes = page->kind == PAGE_SHEET && page->key.label != NULL;
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
 static bool is_met(const struct dashboard *d, enum key_condition when) {
     const struct state *state = d->view->state;
-    const struct state_node *node = dashboard_selected(d);
+    const struct state_node *node = dashboard_selected_state(d);
     const bool past = d->playhead->is_past,
                has_clock = !past && dashboard_readonly_reason(d) == NULL;
 
@@ -190,7 +190,7 @@ static bool is_met(const struct dashboard *d, enum key_condition when) {
                (d->lesson.has_paused_clock ? runner_page_has_key(&d->session->runner, ".")
                                            : d->is_paused);
     case IF_LEADER:
-        return targets_leader(d) != NODE_NONE || pending_would_wait(d);
+        return targets_leader(d) != NODE_NONE || pending_should_queue(d);
     case IF_CUT:
         return state_needs_heal(state);
     case IF_NODE_RUNS:
@@ -204,10 +204,10 @@ static bool is_met(const struct dashboard *d, enum key_condition when) {
     UNREACHABLE();
 }
 
-int keymap_footer_code(const struct dashboard *d, const struct key *key) {
+int keymap_footer_code(const struct dashboard *d, const struct key_binding *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
-    if (!is_met(d, key->available) || !is_met(d, key->when) ||
+    if (!is_met(d, key->availability) || !is_met(d, key->footer_condition) ||
         (key->is_useful != NULL && !key->is_useful(d)))
         return CODE_NONE;
     /* Faults apply to the present, so do not offer them while the past is shown. */
@@ -215,27 +215,28 @@ int keymap_footer_code(const struct dashboard *d, const struct key *key) {
         (d->playhead->is_past || dashboard_readonly_reason(d) != NULL))
         return CODE_NONE;
 
-    const int count = key_codes(key, codes);
+    const int count = key_get_codes(key, codes);
     for (int i = 0; i < count; i++) {
         /* A page's own binding shadows others with the same code, unless it is conditional. */
-        const struct key *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
+        const struct key_binding *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
         if (page_key == NULL || page_key == key || page_key->is_useful != NULL ||
-            page_key->when != IF_ALWAYS)
+            page_key->footer_condition != IF_ALWAYS)
             return codes[i];
     }
 
     return CODE_NONE;
 }
 
-bool keymap_is_in_help(const struct dashboard *d, const struct page *page, const struct key *key) {
-    if (key->help == NULL || !is_met(d, key->available))
+bool keymap_is_in_help(const struct dashboard *d, const struct page *page,
+                       const struct key_binding *key) {
+    if (key->help == NULL || !is_met(d, key->availability))
         return false;
     if ((key->flags & KEY_CHANGES_CLUSTER) != 0 && dashboard_readonly_reason(d) != NULL)
         return false;
 
     int codes[KEY_CODES_MAX];
-    for (int i = key_codes(key, codes); i-- > 0;) {
-        const struct key *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
+    for (int i = key_get_codes(key, codes); i-- > 0;) {
+        const struct key_binding *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
         if (page_key == NULL || page_key == key || page_key->help == NULL)
             return true;
     }

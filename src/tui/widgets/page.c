@@ -12,7 +12,7 @@ static struct sheet_state sheets[OVERLAYS_MAX + 1];
 
 struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page) {
     int level = 0;
-    while (level < d->overlay_count && d->overlay[level] != page)
+    while (level < d->overlay_count && d->overlays[level] != page)
         level++;
     return &sheets[level];
 }
@@ -28,7 +28,7 @@ void page_reset_all(struct dashboard *d, const struct page_set *set) {
     d->page_name = HOME_PAGE_NAME;
 }
 
-const struct page *page_full(const struct dashboard *d) {
+const struct page *page_current_full(const struct dashboard *d) {
     for (const struct page *const *page = d->page_set->pages; *page != NULL; page++) {
         if ((*page)->kind == PAGE_FULL && text_equal((*page)->name, d->page_name))
             return *page;
@@ -38,7 +38,7 @@ const struct page *page_full(const struct dashboard *d) {
 }
 
 const struct page *page_on_top(const struct dashboard *d) {
-    return d->overlay_count > 0 ? d->overlay[d->overlay_count - 1] : page_full(d);
+    return d->overlay_count > 0 ? d->overlays[d->overlay_count - 1] : page_current_full(d);
 }
 
 void page_open(struct dashboard *d, const struct page *page) {
@@ -49,14 +49,14 @@ void page_open(struct dashboard *d, const struct page *page) {
     }
 
     REQUIRE(d->overlay_count < OVERLAYS_MAX);
-    d->overlay[d->overlay_count++] = page;
-    page_sheet_state(d, page)->top_max = NOT_DRAWN;
+    d->overlays[d->overlay_count++] = page;
+    page_sheet_state(d, page)->top_max = SHEET_NOT_DRAWN;
 }
 
 void page_close(struct dashboard *d) {
     if (d->overlay_count == 0)
         return;
-    const struct page *page = d->overlay[--d->overlay_count];
+    const struct page *page = d->overlays[--d->overlay_count];
     sheets[d->overlay_count] = (struct sheet_state){ 0 };
     if (page->close != NULL)
         page->close();

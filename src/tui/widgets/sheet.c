@@ -19,14 +19,14 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
 
     do {
         const char *from = text;
-        const size_t bytes = (size_t)draw_wrap(from, cols, &text);
+        const size_t bytes = (size_t)draw_find_line_break(from, cols, &text);
         const int row = self->row++;
         if (self->cells == NULL || row < 0 || row >= self->inner.rows)
             continue;
 
         /* A column takes up to four bytes of UTF-8. */
         struct text line = text_local(4 * CELLS_COLS_MAX);
-        text_add_n(&line, from, bytes);
+        text_append_n(&line, from, bytes);
         draw_text_truncated(self->cells, self->inner, row, col, cols, style, line.data);
         /* The offset of the match in bytes is used as a column, which is exact for ASCII. */
         const int at = self->highlight != NULL ? text_find(from, bytes, self->highlight) : -1;
@@ -40,12 +40,12 @@ void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self
     struct sheet_state *state = page_sheet_state(d, page);
     page->fill(d, self);
     const int lines = self->row;
-    if (self->shrinks && self->outer.rows > lines + 2)
+    if (self->shrinks_to_fit && self->outer.rows > lines + 2)
         self->outer.rows = lines + 2;
 
     const int rows = self->outer.rows - 2;
     const bool is_at_end =
-        self->follows_end && (state->top_max == NOT_DRAWN || state->top >= state->top_max);
+        self->follows_end && (state->top_max == SHEET_NOT_DRAWN || state->top >= state->top_max);
     state->top_max = rows > 0 && lines > rows ? lines - rows : 0;
     if (is_at_end || state->top > state->top_max)
         state->top = state->top_max;

@@ -16,7 +16,7 @@ struct sheet {
     const char *title;
     struct rect outer;      /* with its frame */
     int margin, label_cols; /* columns before the labels, and for the labels */
-    bool shrinks;           /* no taller than its lines need */
+    bool shrinks_to_fit;    /* no taller than its lines need */
     bool follows_end;       /* stays at the end until scrolled up */
     const char *highlight;  /* text to highlight, or NULL */
     struct short_text note; /* shown in the top right corner; "": the visible line range */
@@ -29,7 +29,7 @@ struct sheet {
 void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
                const char *text);
 /* Adds a text across the whole width. */
-static inline void sheet_line(struct sheet *self, enum style style, const char *text) {
+static inline void sheet_add_line(struct sheet *self, enum style style, const char *text) {
     sheet_add(self, style, NULL, style, text);
 }
 /* Draws the frame and the lines of page->fill, for a page that positions its sheet itself.  Calls

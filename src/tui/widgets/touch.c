@@ -8,7 +8,7 @@
 #include "core/base/text.h"
 #include "tui/terminal/display.h"
 
-bool touch_is_on(void) {
+bool touch_is_enabled(void) {
     return display_traits().is_touch;
 }
 
@@ -51,7 +51,7 @@ static bool names_key(const char *at, const char *end) {
     return false;
 }
 
-void touch_drop_parentheticals(const char *text, struct text *out) {
+void touch_strip_key_parentheticals(const char *text, struct text *out) {
     for (const char *at = text; *at != '\0';) {
         /* Also drop the spaces before the parentheses. */
         const char *open = at + strspn(at, " ");
@@ -59,7 +59,7 @@ void touch_drop_parentheticals(const char *text, struct text *out) {
         if (close != NULL && names_key(open, close))
             at = close + 1;
         else
-            text_add_char(out, *at++);
+            text_append_char(out, *at++);
     }
 }
 
@@ -75,28 +75,28 @@ static const char *end_of_clause(const char *at) {
     return at;
 }
 
-void touch_drop_keys(const char *text, struct text *out) {
+void touch_strip_key_hints(const char *text, struct text *out) {
     struct text plain = text_local(HINT_BYTES);
-    touch_drop_parentheticals(text, &plain);
+    touch_strip_key_parentheticals(text, &plain);
 
     const char *at = end_of_clause(plain.data);
-    text_add_n(out, plain.data, (size_t)(at - plain.data));
+    text_append_n(out, plain.data, (size_t)(at - plain.data));
 
     /* Each further clause is kept or dropped together with the punctuation before it. */
     while (*at != '\0') {
         const char *end = end_of_clause(at + 1);
         if (!names_key(at, end))
-            text_add_n(out, at, (size_t)(end - at));
+            text_append_n(out, at, (size_t)(end - at));
         at = end;
     }
 }
 
-struct hint touch_hint(const char *text) {
+struct hint touch_adapt_hint(const char *text) {
     struct hint hint;
     struct text out = text_init(hint.data, sizeof hint.data);
-    if (touch_is_on())
-        touch_drop_keys(text, &out);
+    if (touch_is_enabled())
+        touch_strip_key_hints(text, &out);
     else
-        text_add(&out, text);
+        text_append(&out, text);
     return hint;
 }

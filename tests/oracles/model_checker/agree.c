@@ -146,9 +146,9 @@ static struct decision decision_after(const struct explore_state *state, int tic
                                   : node->status == EXPLORE_NODE_DOWN ? 'x'
                                                                       : '~';
         decision.node[i].blocked = (uint8_t)state->blocked[i].bits;
-        decision.node[i].is_member = set_has(state->active.members, i);
+        decision.node[i].is_member = set_has(state->active_list.members, i);
         decision_describe(&decision, i, all, &checker_config.elect,
-                          node_clock_local(&node->clock, then_us), checker_config.unit_us);
+                          node_clock_to_local(&node->clock, then_us), checker_config.unit_us);
     }
     return decision;
 }
@@ -158,13 +158,13 @@ static bool is_tick(struct move move) {
 }
 
 /* If a move skips ticks, the skipped ticks are collected too. */
-static enum expansion collect(void *context, const uint8_t *packed, size_t bytes, bool alone,
-                              struct successors *out) {
+static enum expand_result collect(void *context, const uint8_t *packed, size_t bytes, bool alone,
+                                  struct successors *out) {
     struct explore_state state;
     struct move moves[MOVES_MAX];
     unpack_state(packed, bytes, &checker_config, &state);
     for (int k = explore_enabled_moves(&state, moves); k-- > 0;) {
-        for (int ticks = 0; is_tick(moves[k]) && ticks < moves[k].a; ticks++)
+        for (int ticks = 0; is_tick(moves[k]) && ticks < moves[k].operand; ticks++)
             decisions_add(&collected, decision_after(&state, ticks));
     }
     return election_model(&checker_config).expand(context, packed, bytes, alone, out);
@@ -179,17 +179,17 @@ static struct search_result run_model_checker(const char *name, const char *opti
     REQUIRE(configure(&checker_config, options, reductions) &&
             explore_run(&checker_config, &limits, &result));
     const bool is_endless =
-        result.violated && (result.path.loop_start >= 0 || result.path.has_unbounded_terms);
+        result.is_violated && (result.path.loop_start >= 0 || result.path.has_unbounded_terms);
     struct search_result search_result = {
         .name = name,
         .states = result.stats.states,
-        .is_stopped = !result.violated && result.stats.limit != LIMIT_NONE,
+        .is_stopped = !result.is_violated && result.stats.limit_reached != LIMIT_NONE,
         .is_partial = result.stats.beyond_term_bound + result.stats.overflows > 0,
-        .violated = result.violated ? result.path.violation.property : PROPERTY_COUNT,
-        .recovery_ticks = is_endless ? REFERENCE_NEVER : result.liveness.ticks_max,
+        .violated = result.is_violated ? result.path.violation.property : PROPERTY_COUNT,
+        .recovery_ticks = is_endless ? REFERENCE_NEVER : result.liveness.longest_recovery_ticks,
     };
     if (search_result.is_stopped ||
-        (result.violated && search_result.violated != PROPERTY_RECOVERY))
+        (result.is_violated && search_result.violated != PROPERTY_RECOVERY))
         return search_result;
 
     checker_config.checks_liveness = false;
@@ -197,13 +197,13 @@ static struct search_result run_model_checker(const char *name, const char *opti
     model.expand = collect;
     collected = (struct decisions){ 0 };
     search_close(search_run(&model, &limits, &result.stats));
-    search_result.is_stopped = result.stats.limit != LIMIT_NONE;
+    search_result.is_stopped = result.stats.limit_reached != LIMIT_NONE;
     search_result.decisions = collected;
     return search_result;
 }
 
 static void to_units(int64_t *time_us) {
-    if (*time_us != TIME_PAST)
+    if (*time_us != TIME_DISTANT_PAST)
         *time_us /= EXPLORE_UNIT_US;
 }
 
@@ -221,8 +221,8 @@ static struct reference_query reference_query(void) {
                                      .tick = (int)(checker_config.tick_us / checker_config.unit_us),
                                      .hop_ticks = checker_config.ticks.hop,
                                      .drift = checker_config.has_drift,
-                                     .channel = checker_config.channel,
-                                     .between_ticks = checker_config.faults_between_ticks,
+                                     .channel = checker_config.queue_capacity,
+                                     .between_ticks = checker_config.faults_only_between_ticks,
                                      .liveness = checker_config.checks_liveness,
                                      .states_max = 4 * states_max,
                                      .init_nodes = checker_config.has_arbitrary_start
@@ -233,7 +233,7 @@ static struct reference_query reference_query(void) {
 #define X(symbol, field, word, help) to_units(&query.config.timers.field);
     TIMERS(X)
 #undef X
-    to_units(&query.config.timers.ring_us);
+    to_units(&query.config.timers.round_us);
     for (int k = 0; k < BOUND_COUNT; k++)
         query.faults[fault_of[k]] = checker_config.bound[k];
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
@@ -391,12 +391,12 @@ static struct outcome compare_random_election(uint64_t seed) {
     for (;;) {
         struct text options = text_local(400);
         const uint32_t nodes = 2 + rng_below(&rng, 9) / 4;
-        add_random_ring(&rng, nodes, 5 - nodes, &options);
+        append_random_ring(&rng, nodes, 5 - nodes, &options);
         if (nodes == 2 && rng_below(&rng, 12) == 0)
-            text_add(&options, " --set start=any");
+            text_append(&options, " --set start=any");
         if (is_between_ticks(seed))
-            text_add(&options, " --set between-ticks");
-        add_random_flaws(&rng, &options);
+            text_append(&options, " --set between-ticks");
+        append_random_flaws(&rng, &options);
         if (!configure(&checker_config, options.data, 0) ||
             explore_initial_state_count(&checker_config) > states_max)
             continue;
@@ -416,7 +416,7 @@ static void compare_random_elections(uint64_t first, uint64_t last) {
     struct text reported = text_local(200);
     for (int k = 0; k < PROPERTY_COUNT; k++) {
         if (verdicts[k] > 0)
-            text_addf(&reported, ", %" PRIu64 " break %s", verdicts[k], property_code(k));
+            text_appendf(&reported, ", %" PRIu64 " break %s", verdicts[k], property_code(k));
         kinds += verdicts[k] > 0;
     }
     const uint64_t count = last - first + 1, passing = verdicts[PROPERTY_COUNT];
@@ -477,14 +477,14 @@ static struct transitions *transitions_from(struct explore_config *config, const
     static struct explore_state state;
     static struct successor next[MOVES_MAX];
     static uint8_t space[MOVES_MAX * PACK_BYTES_MAX];
-    struct successors out = { .next = next, .states = space };
+    struct successors out = { .items = next, .states = space };
     election_model(config).expand(config, packed, bytes, true, &out);
-    struct transitions *self = malloc(sizeof *self + out.used);
+    struct transitions *self = malloc(sizeof *self + out.used_bytes);
     REQUIRE(self != NULL);
     unpack_state(packed, bytes, config, &state);
     self->count = out.violation_rank != 0 ? 0 : explore_enabled_moves(&state, self->move);
     REQUIRE(out.violation_rank != 0 || out.count == (size_t)self->count);
-    const uint8_t *at = memcpy(self->space, space, out.used);
+    const uint8_t *at = memcpy(self->space, space, out.used_bytes);
     for (int k = 0; k < self->count; at += next[k++].bytes)
         self->to[k] = at, self->bytes[k] = next[k].bytes;
     return self;
@@ -492,9 +492,9 @@ static struct transitions *transitions_from(struct explore_config *config, const
 
 static size_t pack_start(uint32_t start, uint8_t packed[PACK_BYTES_MAX]) {
     struct successor first;
-    struct successors out = { .next = &first, .states = packed };
+    struct successors out = { .items = &first, .states = packed };
     election_model(&checker_config).initial_state(&checker_config, start, &out);
-    return out.used;
+    return out.used_bytes;
 }
 
 static const char *fixed_ring; /* used for all walks; NULL: a random ring per walk */
@@ -512,11 +512,11 @@ static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_
     do {
         struct text text = text_init(options, size);
         const uint32_t tenths = rng_below(c, 10);
-        add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
+        append_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
         if (is_between_ticks(seed))
-            text_add(&text, " --set between-ticks");
+            text_append(&text, " --set between-ticks");
         if (rng_below(c, 3) == 0)
-            add_random_flaws(c, &text);
+            append_random_flaws(c, &text);
     } while (!configure(&checker_config, options, REDUCE_ALL));
     checker_config.checks_liveness = false;
 }
@@ -582,7 +582,7 @@ static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     struct transitions *transitions = transitions_from(&checker_config, packed, bytes);
     int ticks[MOVES_MAX]; /* duration of each move; -1: diverges from the walk */
     for (int k = 0; k < transitions->count; k++) {
-        ticks[k] = is_tick(transitions->move[k]) ? transitions->move[k].a : 0;
+        ticks[k] = is_tick(transitions->move[k]) ? transitions->move[k].operand : 0;
         if (!is_as_walked(&state, tick, ticks[k]))
             ticks[k] = -1;
     }
@@ -697,15 +697,15 @@ static void print_state(const uint8_t *packed, size_t bytes) {
     unpack_state(packed, bytes, &checker_config, &state);
     printf("#  ");
     decision_print(decision_after(&state, 0), stdout);
-    for (int k = 0; k < state.flight_count; k++) {
-        const struct message *m = &state.flight[k].message;
+    for (int k = 0; k < state.inflight_count; k++) {
+        const struct message *m = &state.inflight[k].message;
         printf("#   %d: %s > %s %s%s of %s, term %u, signed by %s\n", k, node_name(m->from),
-               node_name(state.flight[k].to), m->direct ? "direct " : "", message_names[m->kind],
+               node_name(state.inflight[k].to), m->direct ? "direct " : "", message_names[m->kind],
                node_name(m->origin), m->term, short_set(m->votes).data);
     }
     printf("#   check tries (enum move_kind, a, b):");
     for (int k = 0, count = explore_enabled_moves(&state, moves); k < count; k++)
-        printf(" %d,%d,%d", moves[k].kind, moves[k].a, moves[k].b);
+        printf(" %d,%d,%d", moves[k].kind, moves[k].operand, moves[k].receiver);
     printf("\n");
 }
 

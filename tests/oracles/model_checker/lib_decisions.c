@@ -49,8 +49,8 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
         return;
 
     struct plan *plan = &self->node[i].plan;
-    plan->acts_in = (uint8_t)((elect_role_deadline(e, config) - now) / unit);
-    plan->is_direct = e->role == ROLE_FOLLOWER ? e->last_pre_vote_us != TIME_PAST
+    plan->acts_in = (uint8_t)((elect_role_deadline_us(e, config) - now) / unit);
+    plan->is_direct = e->role == ROLE_FOLLOWER ? e->last_pre_vote_us != TIME_DISTANT_PAST
                                                : !set_is_empty(e->collected_votes);
     for (int k = 0; k < e->pending_hop_count && config->timers.hop_us == 0; k++) {
         const uint8_t in = (uint8_t)((e->pending_hops[k].deadline_us - now) / unit);

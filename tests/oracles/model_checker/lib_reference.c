@@ -196,7 +196,7 @@ static void check_instant(struct cluster *w) {
 
 static void write_to_fence(struct cluster *w, uint8_t writer, uint32_t term) {
     struct history *h = &w->history;
-    if (!is_checked(8) || !fence_accepts(&w->fence, term))
+    if (!is_checked(8) || !fence_try_write(&w->fence, term))
         return;
     require_property(8, term > h->written ||
                             (term == h->written && (writer == h->writer || !has_quorum())));
@@ -297,7 +297,7 @@ static void start(struct cluster *w, uint8_t i) {
 }
 
 static int64_t aged(int64_t time, int64_t by, int64_t oldest) {
-    return time == TIME_PAST ? time : time_max(time - by, oldest);
+    return time == TIME_DISTANT_PAST ? time : time_max(time - by, oldest);
 }
 
 /* Returns the age at which a heartbeat no longer gives a lease or schedules the next heartbeat. */
@@ -413,12 +413,12 @@ static struct {
 #define SMALL(field) (codec.reads ? (void)((field) = *codec.at++) : (void)(*codec.at++ = (field)))
 
 static void codec_time(int64_t *time) {
-    int16_t few = *time == TIME_PAST ? INT16_MIN : (int16_t)*time;
+    int16_t few = *time == TIME_DISTANT_PAST ? INT16_MIN : (int16_t)*time;
     if (codec.reads)
         memcpy(&few, codec.at, sizeof few);
     else
         memcpy(codec.at, &few, sizeof few);
-    *time = few == INT16_MIN ? TIME_PAST : few;
+    *time = few == INT16_MIN ? TIME_DISTANT_PAST : few;
     codec.at += sizeof few;
 }
 
@@ -435,7 +435,7 @@ static void codec_node(struct node *node) {
     SMALL(e->id), SMALL(e->role), SMALL(e->hard_state.term), SMALL(e->hard_state.voted_for),
         SMALL(e->is_following);
     SMALL(e->lease_term), SMALL(e->resigned), SMALL(e->collected_votes.bits), SMALL(e->last_hop);
-    SMALL(e->backoff), SMALL(e->pending_hop_count);
+    SMALL(e->backoff_exponent), SMALL(e->pending_hop_count);
     codec_time(&e->vote_until_us), codec_time(&e->lease_until_us), codec_time(&e->last_pre_vote_us);
     codec_time(&e->candidate_since_us), codec_time(&e->next_heartbeat_us);
     for (int k = 0; k < e->pending_hop_count; k++) {
@@ -622,7 +622,7 @@ static void change_list(struct cluster *w) {
 /* Returns true if time cannot advance before this node's timer fires. */
 static bool move_timer(uint8_t i) {
     const struct node *node = &now.node[i];
-    if (node->status != UP || elect_deadline(&node->elect, &query->config) > 0)
+    if (node->status != UP || elect_deadline_us(&node->elect, &query->config) > 0)
         return false;
     step(begin_move(), i, (struct input){ .kind = INPUT_TIME }, BY_STEP);
     return true;
@@ -634,7 +634,7 @@ static void fail_or_recover(uint8_t i) {
     if (node->status == DOWN) {
         start(begin_move(), i);
         if (is_listed)
-            membership_on_revive(&next.active, i, 0), change_list(&next);
+            membership_handle_revive(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
         return;
     }
@@ -645,7 +645,7 @@ static void fail_or_recover(uint8_t i) {
                            .rate = node->rate,
                            .vote_until = node->vote_until };
         if (is_listed)
-            membership_on_kill(&next.active, i, 0), change_list(&next);
+            membership_handle_kill(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
     }
     if (node->status == PAUSED) {
@@ -711,7 +711,7 @@ static void make_all_moves(void) {
 
 static void begin(unsigned fast_clocks, uint64_t number) {
     memset(&now, 0, sizeof now);
-    membership_init(&now.active, nodes, timers, query->config.broken);
+    membership_init(&now.active, nodes, timers, query->config.broken_rules);
     for (int k = 0; k < REFERENCE_FAULT_COUNT; k++)
         now.left[k] = (uint8_t)query->faults[k];
     EACH_NODE(i) {

@@ -19,7 +19,7 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         uint8_t *value;
     } numbers[] = {
         { "-n", &config->elect.nodes },
-        { "channel", &config->channel },
+        { "channel", &config->queue_capacity },
         { "hop-ticks", &config->ticks.hop },
         { "hop-timeout", &config->ticks.hop_timeout },
         { "lease-ticks", &config->ticks.lease },
@@ -49,14 +49,14 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         return config->has_arbitrary_start = text_equal(value, "any");
     if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT)
         return false;
-    config->elect.broken = rule_break(config->elect.broken, rule_by_name(value));
+    config->elect.broken_rules = rule_set_with(config->elect.broken_rules, rule_by_name(value));
     return true;
 }
 
 bool configure(struct explore_config *config, const char *options, unsigned reductions) {
     *config = (struct explore_config){ .elect = { .nodes = 3, .policy = QUORUM_ACTIVE },
-                                       .channel = 2,
-                                       .term_spread = EXPLORE_TERMS_MAX,
+                                       .queue_capacity = 2,
+                                       .max_term_spread = EXPLORE_TERMS_MAX,
                                        .properties = UINT32_MAX,
                                        .reductions = reductions };
     char name[32], value[32];
@@ -65,7 +65,7 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
         if (text_equal(name, "--set"))
             continue;
         if (text_equal(name, "between-ticks")) {
-            config->faults_between_ticks = true;
+            config->faults_only_between_ticks = true;
             continue;
         }
         if (sscanf(options, "%*[^ =]%*c%31[^ ,]%n", value, &used) == 1 &&
@@ -94,42 +94,42 @@ static const char *random_property(struct rng *c, const char *caught, bool has_q
     return property_name(property);
 }
 
-void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out) {
+void append_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out) {
     static const enum quorum_policy policies[] = { QUORUM_MAJORITY, QUORUM_MAJORITY, QUORUM_ACTIVE,
                                                    QUORUM_ACTIVE, QUORUM_NONE };
     const enum quorum_policy policy = policies[rng_below(c, COUNT_OF(policies))];
-    text_addf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
+    text_appendf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
     uint8_t bound[BOUND_COUNT] = { 0 };
     for (uint32_t left = 1 + rng_below(c, faults_max); left > 0; left--)
         bound[rng_below(c, 4) == 0 ? BOUND_KILLS : rng_below(c, BOUND_COUNT)]++;
     for (int k = 0; k < BOUND_COUNT; k++) {
         if (bound[k] > 0)
-            text_addf(out, " --set %s=%d", bound_names[k], bound[k]);
+            text_appendf(out, " --set %s=%d", bound_names[k], bound[k]);
     }
     if (rng_below(c, 8) == 0)
-        text_add(out, " --set hop-ticks=1");
+        text_append(out, " --set hop-ticks=1");
     if (rng_below(c, 12) == 0)
-        text_add(out, " --set clocks=drift");
+        text_append(out, " --set clocks=drift");
 }
 
-void add_random_flaws(struct rng *c, struct text *out) {
+void append_random_flaws(struct rng *c, struct text *out) {
     const char *caught = "violates election safety, single leader, vote and term, lease within "
                          "votes, fencing or recovery";
     for (uint32_t left = rng_below(c, 6); left > 0; left--) {
         const struct rule_info *rule = &rule_table[rng_below(c, RULE_COUNT)];
-        text_addf(out, " --break %s", rule->name);
+        text_appendf(out, " --break %s", rule->name);
         caught = rule->symptom;
     }
     if (rng_below(c, 3) == 0)
-        text_addf(out, " --set lease-ticks=%u", 2 + rng_below(c, 5));
+        text_appendf(out, " --set lease-ticks=%u", 2 + rng_below(c, 5));
     if (rng_below(c, 3) == 0)
-        text_addf(out, " --set vote-timeout=%u", 1 + rng_below(c, 5));
+        text_appendf(out, " --set vote-timeout=%u", 1 + rng_below(c, 5));
     if (rng_below(c, 5) == 0)
-        text_addf(out, " --set heartbeat=%u", 1 + rng_below(c, 4));
+        text_appendf(out, " --set heartbeat=%u", 1 + rng_below(c, 4));
     if (rng_below(c, 5) == 0)
-        text_addf(out, " --set pre-vote-interval=%u", 1 + rng_below(c, 4));
+        text_appendf(out, " --set pre-vote-interval=%u", 1 + rng_below(c, 4));
     if (rng_below(c, 8) == 0)
-        text_addf(out, " --set hop-timeout=%u", 1 + rng_below(c, 3));
-    text_addf(out, " --set property=%s",
-              random_property(c, caught, strstr(out->data, "none") == NULL));
+        text_appendf(out, " --set hop-timeout=%u", 1 + rng_below(c, 3));
+    text_appendf(out, " --set property=%s",
+                 random_property(c, caught, strstr(out->data, "none") == NULL));
 }

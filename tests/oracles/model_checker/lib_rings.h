@@ -15,7 +15,7 @@
 bool configure(struct explore_config *config, const char *options, unsigned reductions);
 
 /* Appends a random policy and 1 to `faults_max` faults. */
-void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out);
+void append_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out);
 
 /* Appends random broken rules, possibly unsafe timers, and one property. */
-void add_random_flaws(struct rng *c, struct text *out);
+void append_random_flaws(struct rng *c, struct text *out);

@@ -30,7 +30,7 @@
 #include "runtime/session/subject_builtin.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/node_threads.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 
 enum { TAIL_EVENTS = 60 };
 #define SETTLE_US (60 * US_PER_S) /* cluster time allowed for the final agreement */
@@ -152,7 +152,7 @@ static void follow_views(struct chaos *self, const struct event *event) {
         self->alive = set_with(self->alive, node);
     if (event->kind == EVENT_STOP) {
         self->alive = set_without(self->alive, node);
-        self->lease_us[node] = TIME_PAST;
+        self->lease_us[node] = TIME_DISTANT_PAST;
     }
     if (event->kind == EVENT_START || event->kind == EVENT_PRE_VOTE)
         self->follows[node] = NODE_NONE;
@@ -164,7 +164,7 @@ static void follow_views(struct chaos *self, const struct event *event) {
         self->lease_us[node] = event->lease_until_us;
     }
     if (event->kind == EVENT_ROLE && event->role != ROLE_LEADER)
-        self->lease_us[node] = TIME_PAST;
+        self->lease_us[node] = TIME_DISTANT_PAST;
 }
 
 static void check_event(struct event_sink *sink, const struct event *event) {
@@ -191,7 +191,7 @@ static bool consume_event(struct chaos *self, int64_t until_us) {
         struct event event;
         switch (cluster_next_event(self->cluster, until_us, &event)) {
         case ENGINE_EVENT:
-            monitor_event(&self->monitor, &event);
+            monitor_handle_event(&self->monitor, &event);
             return true;
         case ENGINE_TIME:
         case ENGINE_FAILED:
@@ -239,7 +239,7 @@ static void prepare(struct chaos *self, uint64_t seed) {
     header->elect.policy = seed % 2 == 0 ? QUORUM_MAJORITY : QUORUM_ACTIVE;
     header->elect.timers = timers_derive(nodes, header->elect.policy, &expected);
     for (int i = 0; i < NODES_MAX; i++)
-        self->lease_us[i] = TIME_PAST;
+        self->lease_us[i] = TIME_DISTANT_PAST;
     memset(self->follows, NODE_NONE, sizeof self->follows);
     self->checked.put = check_event;
     monitor_init(&self->monitor, header, &self->checked);
@@ -247,7 +247,7 @@ static void prepare(struct chaos *self, uint64_t seed) {
 
 static void run_commands(struct chaos *self, int commands) {
     int64_t at_us = 0;
-    cluster_set_speed(self->cluster, PACER_PERMILLE_MAX, TIME_NEVER, 0);
+    cluster_set_speed(self->cluster, SPEED_PERMILLE_MAX, TIME_NEVER, 0);
     for (int i = 0; i < commands; i++) {
         at_us += random_below(self, 3) == 0 ? random_below(self, 2000) : random_below(self, 400000);
         while (consume_event(self, at_us)) {
@@ -284,7 +284,7 @@ static const char *run(struct chaos *self, uint64_t seed, int commands) {
     cluster_stop(self->cluster);
     while (consume_event(self, TIME_NEVER)) {
     }
-    const bool whole = self->events >= self->cluster->network->events;
+    const bool whole = self->events >= self->cluster->network->event_count;
     const enum err err = self->cluster->network->err;
     cluster_close(self->cluster);
     if (self->violations > 0)

@@ -6,7 +6,7 @@
 #include "core/base/time.h"
 #include "core/trace/event.h"
 #include "runtime/threads/cluster.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 
 #include "unit/threads_fixture.h"
 
@@ -38,7 +38,7 @@ static long resident_kb(void) {
 TEST(restarts_leak_no_thread_no_descriptor_and_no_memory) {
     const struct resources before = resources_now();
     start(NODES);
-    cluster_set_speed(cluster, PACER_PERMILLE_MAX, TIME_NEVER, 0);
+    cluster_set_speed(cluster, SPEED_PERMILLE_MAX, TIME_NEVER, 0);
     const struct resources running = resources_now();
     long kb = -1;
     for (int i = 0; i < CYCLES; i++) {

@@ -160,7 +160,7 @@ static void check_entries(const struct analysis *analysis) {
 
 static void check_leadership(const struct analysis *analysis, const struct leadership *lead) {
     must(lead->node < analysis->node_count, "a lead of nobody");
-    must(lead == analysis->leads.data || lead[-1].first <= lead->first, "leads out of order");
+    must(lead == analysis->leaderships.data || lead[-1].first <= lead->first, "leads out of order");
     must(lead->first <= lead->last, "a lead that runs backwards");
     must(lead->first->fact->has_time && lead->last->fact->has_time, "a lead without a time");
     must(!lead->is_ended || lead->superseded_by == NULL, "a sequel beside an end");
@@ -181,11 +181,11 @@ static void check_overlap(const struct overlap *overlap) {
 
 static void check_analysis(const struct analysis *analysis) {
     check_entries(analysis);
-    LIST_EACH (const struct leadership, lead, &analysis->leads)
+    LIST_EACH (const struct leadership, lead, &analysis->leaderships)
         check_leadership(analysis, lead);
     LIST_EACH (const struct overlap, overlap, &analysis->overlaps)
         check_overlap(overlap);
-    LIST_EACH (const struct change, change, &analysis->changes) {
+    LIST_EACH (const struct role_change, change, &analysis->changes) {
         must(change == analysis->changes.data || change[-1].first < change->first,
              "changes out of order");
         must(change->first->node == change->last->node, "a repetition by another node");

@@ -32,7 +32,7 @@ static uint64_t check_log(const struct log *log) {
         must(i == 0 || fact[-1].backward_jumps <= fact->backward_jumps, "a step is taken back");
         must(fact->backward_jumps <= log->backward_jumps, "more steps than its log has");
         must(fact->occurrences > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a fact out of shape");
-        sum = sum * 31 + (uint64_t)line->at.to_us + line->number + strlen(fact->names.who) +
+        sum = sum * 31 + (uint64_t)line->at.to_us + line->line_no + strlen(fact->names.who) +
               fact->occurrences;
     }
     return sum;
@@ -51,7 +51,7 @@ static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t piec
     (void)log_input_end(input, &info);
     const struct facts *facts = log_reader_finish(reader);
     uint64_t sum = facts->lines;
-    must(facts->lines_without_time <= facts->lines && facts->damaged <= facts->lines,
+    must(facts->lines_without_time <= facts->lines && facts->damaged_lines <= facts->lines,
          "more than all lines");
     for (size_t i = 0; i < facts->log_count; i++)
         sum = sum * 31 + check_log(&facts->logs[i]);

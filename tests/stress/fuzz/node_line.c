@@ -40,10 +40,11 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     struct parsed_line parsed, again;
     /* Leave space for the prefix: the node's name and "node protocol: ". */
     struct text error = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
-    const bool good = program_parse(header, line, size, &parsed, &error);
-    must(good == program_parse(header, line, size, &again, &same), "once so, once so");
+    const bool good = program_parse_line(header, line, size, &parsed, &error);
+    must(good == program_parse_line(header, line, size, &again, &same), "once so, once so");
     must(text_equal(error.data, same.data), "other words");
-    must(good == (error.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
+    must(good == (error.length == 0) || parsed.kind == PARSED_UNKNOWN_DEST,
+         "nothing is said of it");
     check_error(&error);
     check_value(parsed.body, line, size);
     check_value(parsed.stored_value, line, size);
@@ -51,7 +52,7 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     check_value(parsed.memory, line, size);
     if (parsed.kind == PARSED_MESSAGE)
         must(parsed.to < header->elect.nodes, "to nobody");
-    if (parsed.kind == PARSED_UNKNOWN)
+    if (parsed.kind == PARSED_UNKNOWN_DEST)
         must(parsed.to == NODE_NONE, "to somebody");
     if ((parsed.fields & STATE_HAS_LEADER) != 0) {
         must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes, "nobody leads");

@@ -24,7 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     REQUIRE(ready);
     struct payload rest = { .data = data, .length = size };
     for (int64_t now_us = 0; rest.length > 2; now_us += US_PER_S) {
-        size_t length = payload_number(rest, 0, 2);
+        size_t length = payload_read_number(rest, 0, 2);
         if (length == 0 || length > rest.length - 2)
             length = rest.length - 2;
         uint8_t *frame = malloc(length);

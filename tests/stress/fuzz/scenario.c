@@ -37,7 +37,7 @@ static void try_commands(const struct statement *statement, uint8_t nodes) {
             .stores = set_of((uint8_t)(nodes - 1)),
             .store_leader = set_of((uint8_t)(nodes - 1)),
         };
-        const int count = statement_commands(statement, &selector_context, command);
+        const int count = statement_resolve_commands(statement, &selector_context, command);
         must(count >= 0 && count <= STATEMENT_COMMANDS_MAX, "more links than there are");
         for (int i = 0; i < count; i++) {
             char line[1024];

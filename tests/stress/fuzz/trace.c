@@ -68,8 +68,8 @@ static void read_trace(const uint8_t *data, size_t size, struct run_record **run
         if (record.event.t_us < t_us)
             return; /* session/trace_source.c rejects this */
         t_us = record.event.t_us;
-        monitor_event(&monitor, &record.event);
-        run_record_on_event(*run, &record.event);
+        monitor_handle_event(&monitor, &record.event);
+        run_record_handle_event(*run, &record.event);
     }
 }
 
@@ -81,8 +81,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
 
     enum { LINES_MAX = 10 };
     struct text incident = text_local(2 * LINES_MAX * INCIDENT_SENTENCE_BYTES);
-    run_record_end(run, 0);
-    explain_incident_around(run, run->state.now_us / 2, LINES_MAX, &incident);
+    run_record_finish(run, 0);
+    explain_incident_append_around(run, run->state.now_us / 2, LINES_MAX, &incident);
 
     int lines = 0;
     for (size_t i = 0; i < incident.length; i++)

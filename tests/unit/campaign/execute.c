@@ -28,7 +28,7 @@ static void pass(const struct campaign *self, struct campaign_run *run) {
 
 /* Records the run's name, and a dot for each execution. */
 static void note(struct campaign *self, struct campaign_run *run) {
-    text_addf(&consumed, "%s%.*s ", run->name, *(int *)run->private_data, "...");
+    text_appendf(&consumed, "%s%.*s ", run->name, *(int *)run->private_data, "...");
 }
 
 static struct campaign campaign_of(uint64_t count) {
@@ -42,9 +42,9 @@ static struct campaign campaign_of(uint64_t count) {
 static const char *run_campaign(struct campaign *campaign, struct campaign_limits limits) {
     consumed = text_init(consumed_names, sizeof consumed_names);
     limits.hides_progress = true;
-    limits.jobs = 2;
-    limits.executor[CAMPAIGN_THREADS] = &thread_executor;
-    limits.executor[CAMPAIGN_WORKERS] = &worker_executor;
+    limits.max_parallel_runs = 2;
+    limits.executors[CAMPAIGN_THREADS] = &thread_executor;
+    limits.executors[CAMPAIGN_WORKERS] = &worker_executor;
 
     campaign_execute(campaign, &limits);
     launcher_close(&programs_launcher);
@@ -60,7 +60,7 @@ TEST(a_shard_has_every_nth_position_and_can_be_resumed) {
 
     campaign.count = 11;
     assert_string_equal(run_campaign(&campaign, second), "7. 10. ");
-    assert_int_equal(campaign.executed, 4);
+    assert_int_equal(campaign.runs_executed, 4);
 }
 
 static enum campaign_next next_with_more(struct campaign *self, struct campaign_run *run) {
@@ -79,7 +79,7 @@ TEST(parts_are_repeated_and_counted_but_extras_are_not) {
 
     assert_string_equal(run_campaign(&campaign, (struct campaign_limits){ .repeats = 2 }),
                         "e. r, run 1. r, run 2. p, run 1. p, run 2. ");
-    assert_int_equal(campaign.executed, 4);
+    assert_int_equal(campaign.runs_executed, 4);
 }
 
 TEST(the_private_data_of_a_run_comes_back_in_every_mode) {
@@ -127,7 +127,7 @@ static void linger(const struct campaign *self, struct campaign_run *run) {
 }
 
 static bool needs_only_first(const struct campaign *self, const struct campaign_run *run) {
-    return self->executed == 0;
+    return self->runs_executed == 0;
 }
 
 TEST(runs_that_are_no_longer_needed_are_stopped_and_dropped) {
@@ -152,7 +152,7 @@ TEST(a_run_that_the_time_limit_ends_does_not_count) {
 
         assert_string_equal(run_campaign(&campaign, limits), "");
         assert_int_equal(campaign.ending, ENDING_TIME_LIMIT);
-        assert_int_equal(campaign.remaining, 3);
+        assert_int_equal(campaign.runs_remaining, 3);
     }
 }
 
@@ -174,7 +174,7 @@ TEST(a_run_that_has_missed_a_limit_counts_although_the_time_is_up) {
     while (campaign.positions_started == 0)
         run_campaign(&campaign,
                      (struct campaign_limits){ { 2, 2 }, .deadline_us = clock_now_us() + 5000 });
-    assert_int_equal(campaign.executed, 1);
+    assert_int_equal(campaign.runs_executed, 1);
 }
 
 static void start_only_third(const struct campaign *self, struct campaign_run *run) {
@@ -195,7 +195,7 @@ static enum campaign_next next_long_run(struct campaign *self, struct campaign_r
     struct settings settings;
     struct diagnostics wrong;
     settings_init(&settings);
-    assert_true(setup_header(&settings, NULL, NULL, &run->spec.header, &wrong));
+    assert_true(setup_build_header(&settings, NULL, NULL, &run->spec.header, &wrong));
 
     run->spec.min_duration_us = run->order.position == 0 ? US_PER_S : 200 * US_PER_S;
     return next(self, run);
@@ -206,8 +206,8 @@ static void note_trace(struct campaign *self, struct campaign_run *run) {
     const enum err err = campaign_run_ensure_trace(run, &info);
 
     assert_int_equal(run->result.cause, CAUSE_PASSED);
-    assert_int_equal(access(run->scratch.trace, F_OK) == 0, err == ERR_NONE);
-    text_addf(&consumed, "%s. ", info.text);
+    assert_int_equal(access(run->scratch.trace_path, F_OK) == 0, err == ERR_NONE);
+    text_appendf(&consumed, "%s. ", info.text);
 }
 
 TEST(a_scratch_trace_is_dropped_beyond_its_limit) {

@@ -11,14 +11,14 @@
 enum { STATES, DEPTH };
 
 static int conclude(const struct results *results, struct text *reason) {
-    text_addf(reason, "%d states", (int)results->total[STATES]);
-    return results->total[STATES] > 0 ? EXIT_PASS : EXIT_INCONCLUSIVE;
+    text_appendf(reason, "%d states", (int)results->totals[STATES]);
+    return results->totals[STATES] > 0 ? EXIT_PASS : EXIT_INCONCLUSIVE;
 }
 
 static const struct results_kind kind = {
     .name = "probe",
-    .metric = { "steps" },
-    .total = { { "states", TOTAL_IS_SUM }, { "depth", TOTAL_IS_MAXIMUM } },
+    .metric_keys = { "steps" },
+    .totals = { { "states", TOTAL_IS_SUM }, { "depth", TOTAL_IS_MAXIMUM } },
     .conclude = conclude,
 };
 
@@ -64,12 +64,12 @@ TEST(the_median_is_the_worse_of_the_middle_two_and_any_busy_run_marks_it) {
     results_init(&results, &kind);
     add(&results, "kill", 30);
     add(&results, "kill", 1)->summary.is_busy[SUMMARY_FAILOVER] = true;
-    add(&results, "kill", 2)->exit = EXIT_VIOLATED;
+    add(&results, "kill", 2)->exit_code = EXIT_VIOLATED;
 
     struct summary *vacant = &add(&results, "kill", 0)->summary;
     vacant->failover_us = SUMMARY_UNMEASURED;
     vacant->leadership = LEADERSHIP_VACANT;
-    vacant->failover_due_us = 5000000;
+    vacant->failover_pending_us = 5000000;
     add(&results, "pause", 4)->is_skipped = true;
 
     save_and_read(&results);
@@ -95,23 +95,23 @@ TEST(saved_shards_add_up) {
         results_init(&shard, &kind);
         results_add_checked(&shard, &unchecked);
         results_add_lines(&shard, &shard.notes, text_temp("both\nonly %d", i));
-        shard.total[STATES] = shard.total[DEPTH] = i;
+        shard.totals[STATES] = shard.totals[DEPTH] = i;
 
         struct entry *entry = add(&shard, "kill", 1);
         entry->order.position = (uint64_t)i;
-        entry->metric[0] = i;
+        entry->metrics[0] = i;
         save_and_read(&shard);
         results_merge(&sum, &shard);
     }
 
     results_conclude(&sum, 0);
     assert_string_equal(sum.reason, "3 states");
-    assert_int_equal(sum.total[DEPTH], 2);
-    assert_int_equal(sum.entry[0]->metric[0], 1);
+    assert_int_equal(sum.totals[DEPTH], 2);
+    assert_int_equal(sum.entries[0]->metrics[0], 1);
     assert_string_equal(sum.notes, "both\nonly 2\nonly 1\n");
-    assert_string_equal(sum.unchecked[PROPERTY_ELECTION_SAFETY], "no node reports a term");
-    assert_string_equal(sum.unchecked[PROPERTY_SINGLE_LEADER], "");
-    assert_string_equal(sum.unchecked[PROPERTY_RECOVERY], "");
+    assert_string_equal(sum.unchecked_reasons[PROPERTY_ELECTION_SAFETY], "no node reports a term");
+    assert_string_equal(sum.unchecked_reasons[PROPERTY_SINGLE_LEADER], "");
+    assert_string_equal(sum.unchecked_reasons[PROPERTY_RECOVERY], "");
     results_free(&sum);
 }
 
@@ -130,16 +130,16 @@ TEST(every_format_shows_an_uncertainty_that_belongs_to_no_entry) {
 TEST(a_time_limit_leaves_a_gap_only_if_runs_were_left) {
     struct results results;
     results_init(&results, &kind);
-    results.total[STATES] = 9;
+    results.totals[STATES] = 9;
 
     results_add_campaign(&results, &(struct campaign){ .ending = ENDING_TIME_LIMIT });
     results_conclude(&results, 0);
-    assert_int_equal(results.exit, EXIT_PASS);
+    assert_int_equal(results.exit_code, EXIT_PASS);
 
     results_add_campaign(&results,
-                         &(struct campaign){ .ending = ENDING_TIME_LIMIT, .remaining = 2 });
+                         &(struct campaign){ .ending = ENDING_TIME_LIMIT, .runs_remaining = 2 });
     results_conclude(&results, 0);
-    assert_int_equal(results.exit, EXIT_INCONCLUSIVE);
+    assert_int_equal(results.exit_code, EXIT_INCONCLUSIVE);
     assert_string_equal(results.reason, "the time was up, with 2 runs still to play; 9 states");
     results_free(&results);
 }

@@ -37,16 +37,16 @@ static void parse(const char *line, struct text *out) {
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) {
         assert_int_equal(err, ERR_USAGE);
-        text_addf(out, "error: %s", info.text);
+        text_appendf(out, "error: %s", info.text);
         return;
     }
-    text_add(out, options.command[0] != '\0' ? options.command : "dashboard");
+    text_append(out, options.command[0] != '\0' ? options.command : "dashboard");
     for (int i = 0; i < options.operand_count; i++)
-        text_addf(out, " `%s`", options.operands[i]);
+        text_appendf(out, " `%s`", options.operands[i]);
     if (settings_have(&options.settings, SETTING_NODES))
-        text_addf(out, ", %d nodes", options.settings.nodes);
+        text_appendf(out, ", %d nodes", options.settings.nodes);
     if (settings_have_command(&options.settings))
-        text_addf(out, ", running `%s`", options.settings.programs.command);
+        text_appendf(out, ", running `%s`", options.settings.programs.command);
 }
 
 TEST(options_may_come_before_or_after_operands_and_the_program_after_two_dashes) {
@@ -86,15 +86,15 @@ static void number(const char *line, struct text *out) {
 
     if (text_equal(name, "size")) {
         const struct option_size size = options_value(&options, name).size;
-        text_addf(out, "%" PRIu64 " %" PRIu64, size.columns, size.rows);
+        text_appendf(out, "%" PRIu64 " %" PRIu64, size.columns, size.rows);
     } else if (text_equal(name, "seeds")) {
         const struct number_range range = options_value(&options, name).range;
-        text_addf(out, "%" PRIu64 " %" PRIu64, range.first, range.last);
+        text_appendf(out, "%" PRIu64 " %" PRIu64, range.first, range.last);
     } else if (text_equal(name, "shard")) {
         const struct shard_number part = options_value(&options, name).shard;
-        text_addf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
+        text_appendf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
     } else { /* every single value has 64 bits and shares its storage with `number` */
-        text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
+        text_appendf(out, "%" PRIu64, options_number(&options, name, 0xbad));
     }
 }
 
@@ -141,7 +141,7 @@ TEST(settings_are_options_of_each_command_that_runs_something) {
 
 static void repeated(const char *line, struct text *out) {
     accept(text_temp("run x %s", line));
-    text_add(out, "run");
+    text_append(out, "run");
     settings_print_options(&options.settings, out);
 }
 
@@ -189,7 +189,7 @@ TEST(no_command_has_an_option_twice) {
     for (const struct subcommand *const *command = full_commands.list; *command != NULL;
          command++) {
         const struct option_row *rows[OPTIONS_MAX];
-        const int count = subcommand_options(*command, rows);
+        const int count = subcommand_get_options(*command, rows);
         for (int i = 0; i < count; i++) {
             for (int j = 0; j < i; j++) {
                 assert_string_not_equal(rows[i]->name, rows[j]->name);
@@ -247,16 +247,17 @@ static void run_with(const char *line, struct text *out) {
     assert_int_equal(scenario_parse(text, strlen(text), "t", &scenario, &error, 1), 0);
     const struct scenario *file = consume(&line, "FILE") ? &scenario : NULL;
     accept(text_temp("run x %s", line));
-    assert_true(setup_header(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
+    assert_true(
+        setup_build_header(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
     const struct elect_config *elect = &header.elect;
-    text_addf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
-              quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
-              short_duration(elect->timers.hop_us).data,
-              short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
-    if (rule_is_broken(elect->broken, RULE_WAIT_AFTER_REVIVE))
-        text_add(out, " -wait-after-revive");
-    if (rule_is_broken(elect->broken, RULE_VOTE_TIMEOUT))
-        text_add(out, " -vote-timeout");
+    text_appendf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
+                 quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
+                 short_duration(elect->timers.hop_us).data,
+                 short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
+    if (rule_is_broken(elect->broken_rules, RULE_WAIT_AFTER_REVIVE))
+        text_append(out, " -wait-after-revive");
+    if (rule_is_broken(elect->broken_rules, RULE_VOTE_TIMEOUT))
+        text_append(out, " -vote-timeout");
 }
 
 TEST(the_command_line_overrides_the_scenario_which_overrides_the_defaults) {

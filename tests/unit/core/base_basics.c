@@ -20,9 +20,9 @@ TEST(random_numbers_are_the_published_ones_of_splitmix64_and_xoshiro256) {
     struct rng seeded, rng = { .state = { 1, 2, 3, 4 } };
     rng_init(&seeded, 1234567);
     for (int i = 0; i < 4; i++)
-        text_addf(&split, "%llu ", (unsigned long long)seeded.state[i]);
+        text_appendf(&split, "%llu ", (unsigned long long)seeded.state[i]);
     for (int i = 0; i < 10; i++)
-        text_addf(&xoshiro, "%llu ", (unsigned long long)rng_next(&rng));
+        text_appendf(&xoshiro, "%llu ", (unsigned long long)rng_next(&rng));
     EXPECT_TEXT(split.data,
                 "6457827717110365317 3203168211198807973 9817491932198370423 4593380528125082431 ");
     EXPECT_TEXT(xoshiro.data, "11520 0 1509978240 1215971899390074240 1216172134540287360 "
@@ -68,15 +68,15 @@ TEST(days_and_dates_agree_for_a_thousand_years) {
         assert_int_equal(calendar_days(date), days);
         assert_uint_in_range(date.day, 1, 31);
     }
-    assert_int_equal(calendar_date(TIME_PAST).year, 1);
+    assert_int_equal(calendar_date(TIME_DISTANT_PAST).year, 1);
 }
 
 TEST(a_time_of_day_is_never_rounded_up) {
     struct text text = text_local(80);
-    calendar_add_date(&text, -1, DATE_WITH_YEAR);
-    text_add_char(&text, ' ');
-    calendar_add_time(&text, -1, 1);
-    calendar_add_zone(&text, -(3 * 3600 + 1800));
+    calendar_append_date(&text, -1, DATE_WITH_YEAR);
+    text_append_char(&text, ' ');
+    calendar_append_time(&text, -1, 1);
+    calendar_append_zone(&text, -(3 * 3600 + 1800));
     EXPECT_TEXT(text.data, "1969-12-31 23:59:59.9-03:30");
 }
 
@@ -88,7 +88,7 @@ TEST(only_nodes_are_in_a_set) {
 TEST(every_error_has_a_text_and_an_exit_code) {
     struct text all = text_local(600);
     for (enum err err = 0; err < ERR_COUNT; err++)
-        text_addf(&all, "%d %s, ", (int)err_exit_code(err), err_text(err));
+        text_appendf(&all, "%d %s, ", (int)err_exit_code(err), err_text(err));
     EXPECT_TEXT(all.data, "0 no error, 2 bad usage, 2 bad trace, 2 the nodes have not started, "
                           "3 the trace was cut short, "
                           "3 budget exhausted, 3 the machine is too busy, "
@@ -101,8 +101,8 @@ TEST(a_violation_outranks_every_other_exit_code) {
     static const int best_first[] = { 0, 3, 2, 4, EXIT_SIGNAL_BASE + SIGTERM, 1 };
     for (size_t i = 0; i < COUNT_OF(best_first); i++) {
         for (size_t k = 0; k <= i; k++) {
-            assert_int_equal(exit_code_worse(best_first[i], best_first[k]), best_first[i]);
-            assert_int_equal(exit_code_worse(best_first[k], best_first[i]), best_first[i]);
+            assert_int_equal(exit_code_most_severe(best_first[i], best_first[k]), best_first[i]);
+            assert_int_equal(exit_code_most_severe(best_first[k], best_first[i]), best_first[i]);
         }
     }
 }
@@ -133,7 +133,7 @@ static void fail_assertion(const char *which, struct text *out) {
     assert_true(read(report[0], text, sizeof text - 1) >= 0);
     close(report[0]);
     assert_int_equal(waitpid(child, &status, 0), child);
-    text_addf(out, "%s%s", WIFSIGNALED(status) ? "aborts: " : "goes on", text);
+    text_appendf(out, "%s%s", WIFSIGNALED(status) ? "aborts: " : "goes on", text);
 }
 
 TEST(a_failed_assertion_prints_its_condition_and_location_and_ends_the_program) {

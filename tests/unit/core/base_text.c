@@ -16,7 +16,7 @@ TEST(a_text_that_does_not_fit_is_cut_and_stays_a_string) {
         char buffer[] = "##########";
         struct text small = text_init(buffer, bytes);
         assert_false(small.truncated);
-        text_add(&small, "abcdef");
+        text_append(&small, "abcdef");
         EXPECT_TEXT(buffer, text_temp("%.*s", (int)bytes - 1, "abcdef"));
         assert_int_equal(small.length, strlen(buffer));
         assert_int_equal(small.truncated, bytes < 7);
@@ -32,13 +32,13 @@ TEST(a_text_is_cut_between_two_characters) {
         EXPECT_TEXT(buffer, fits);
     }
     struct text small = text_init(buffer, 3);
-    text_add(&small, "a€");
-    text_add(&small, "b"); /* would fit, but must not follow a truncation */
+    text_append(&small, "a€");
+    text_append(&small, "b"); /* would fit, but must not follow a truncation */
     EXPECT_TEXT(buffer, "a");
 }
 
 static void show(const char *untrusted, struct text *out) {
-    text_addf(out, "%s", untrusted);
+    text_appendf(out, "%s", untrusted);
     EXPECT_TEXT(text_temp("%s", out->data), out->data); /* escaping is idempotent */
     assert_int_equal(text_columns(untrusted), text_columns(out->data));
 }
@@ -63,11 +63,12 @@ TEST(formats_are_those_of_printf_but_count_characters) {
 }
 
 TEST(human_readable_times_are_rounded_down) {
-    static const int64_t us[] = { 0,       999,      1000,     9999, 10000,     999999,    1000000,
-                                  1059999, 75000000, -1500000, -300, TIME_PAST, TIME_NEVER };
+    static const int64_t us[] = { 0,         999,     1000,     9999,     10000, 999999,
+                                  1000000,   1059999, 75000000, -1500000, -300,  TIME_DISTANT_PAST,
+                                  TIME_NEVER };
     struct text out = text_local(200);
     for (size_t i = 0; i < COUNT_OF(us); i++)
-        text_addf(&out, "%s|", short_time(us[i]).data);
+        text_appendf(&out, "%s|", short_time(us[i]).data);
     EXPECT_TEXT(out.data, "0.0 ms|0.9 ms|1.0 ms|9.9 ms|10 ms|999 ms|1.00 s|"
                           "1.05 s|75.00 s|-1.50 s|-0.3 ms|-|-|");
 }
@@ -93,7 +94,7 @@ enum { UNTOUCHED = 77 };
 static void read_unsigned(const char *string, struct text *out) {
     uint64_t value = UNTOUCHED;
     if (text_parse_uint(string, strlen(string), &value))
-        text_addf(out, "%" PRIu64, value);
+        text_appendf(out, "%" PRIu64, value);
     else
         assert_int_equal(value, UNTOUCHED);
 }
@@ -101,7 +102,7 @@ static void read_unsigned(const char *string, struct text *out) {
 static void read_signed(const char *string, struct text *out) {
     int64_t value = UNTOUCHED;
     if (text_parse_int(string, strlen(string), &value))
-        text_add_int(out, value);
+        text_append_int(out, value);
     else
         assert_int_equal(value, UNTOUCHED);
 }
@@ -109,7 +110,7 @@ static void read_signed(const char *string, struct text *out) {
 static void read_duration(const char *string, struct text *out) {
     int64_t us = UNTOUCHED;
     if (text_parse_duration(string, strlen(string), &us))
-        text_add(out, short_duration(us).data);
+        text_append(out, short_duration(us).data);
     else
         assert_int_equal(us, UNTOUCHED);
 }
@@ -117,7 +118,7 @@ static void read_duration(const char *string, struct text *out) {
 static void read_percent(const char *string, struct text *out) {
     uint32_t ppm = UNTOUCHED;
     if (text_parse_percent(string, strlen(string), &ppm))
-        text_addf(out, "%u ppm", ppm);
+        text_appendf(out, "%u ppm", ppm);
     else
         assert_int_equal(ppm, UNTOUCHED);
 }
@@ -150,7 +151,7 @@ TEST(signed_numbers_have_one_sign) {
     FOR_EACH (bad, "--5", "-", "+", "", "- 5", "5.0", "9223372036854775808")
         assert_rejected(read_signed, bad);
     struct text lowest = text_local(40);
-    text_add_int(&lowest, INT64_MIN);
+    text_append_int(&lowest, INT64_MIN);
     EXPECT_TEXT(lowest.data, "-9223372036854775808");
 }
 
@@ -198,7 +199,7 @@ static void suggest(const char *typed, struct text *out) {
                                               "cut",       "cup",
                                               "cups",      "abcdefghijklmnopqrstuvwxyzabcdef" };
     const char *found = text_closest_match(typed, candidates, COUNT_OF(candidates));
-    text_add(out, found != NULL ? found : "");
+    text_append(out, found != NULL ? found : "");
     assert_null(text_closest_match(typed, candidates, 0));
 }
 
@@ -284,19 +285,19 @@ static void list_members(const char *json, struct text *out) {
     while (json_next(&json, &member)) {
         const enum json_type type = json_type_of(member.value);
         int64_t integer;
-        text_add(out, "(");
+        text_append(out, "(");
         if (member.name != NULL)
             json_decode_string(member.name, out);
-        text_add(out, type == JSON_ARRAY ? " list " : type == JSON_OBJECT ? " object " : " ");
+        text_append(out, type == JSON_ARRAY ? " list " : type == JSON_OBJECT ? " object " : " ");
         if (type == JSON_FLOAT)
-            text_add(out, "fraction");
+            text_append(out, "fraction");
         else if (type != JSON_INTEGER)
             json_copy_raw(member.value, out);
-        else if (json_integer(member.value, INT64_MIN, INT64_MAX, &integer))
-            text_add_int(out, integer);
+        else if (json_parse_integer(member.value, INT64_MIN, INT64_MAX, &integer))
+            text_append_int(out, integer);
         else
-            text_add(out, "too big");
-        text_add(out, ")");
+            text_append(out, "too big");
+        text_append(out, ")");
     }
     assert_false(json_next(&json, &member));
 }

@@ -39,16 +39,16 @@ static void watch(const char *line, struct text *out) {
     check_line(line, out);
     for (const struct event *event = passed; event < passed + passed_count; event++) {
         assert_true(event == passed || event->t_us >= event[-1].t_us);
-        text_addf(out, "%s%d ", event > passed ? ", " : "", (int)event->seq);
+        text_appendf(out, "%s%d ", event > passed ? ", " : "", (int)event->seq);
         if (event->kind != EVENT_VIOLATION)
-            text_add(out, event_name(event));
+            text_append(out, event_name(event));
         else {
-            text_addf(out, "%s%s after %u", event->expected ? "expected " : "",
-                      property_code(event->property), event->cause_seq);
+            text_appendf(out, "%s%s after %u", event->expected ? "expected " : "",
+                         property_code(event->property), event->cause_seq);
         }
     }
     if (monitor.verdict.exit != 0)
-        text_addf(out, "; exit %d", monitor.verdict.exit);
+        text_appendf(out, "; exit %d", monitor.verdict.exit);
 }
 
 TEST(violations_follow_their_cause_and_are_counted) {
@@ -101,7 +101,7 @@ TEST(replayed_events_are_counted_but_neither_checked_nor_passed_on) {
     const struct trace_verdict verdict = monitor.verdict;
     monitor_of(ENGINE_SIM);
     for (int i = 0; i < 3; i++)
-        monitor_replay(&monitor, &passed[i]);
+        monitor_replay_event(&monitor, &passed[i]);
     assert_int_equal(passed_count, 3);
     assert_memory_equal(&monitor.verdict, &verdict, sizeof verdict);
     SCRIPT(watch, "2 A writes in term 1 => 4 leader_write; exit 1");
@@ -240,7 +240,7 @@ TEST(known_leader_a_node_that_is_followed_must_soon_report_that_it_leads) {
     SCRIPT(check_line, "4000.001 => S6\n"
                        "details => known leader: C follows B in term 1, in which A has led and B "
                        "has not\n");
-    assert_int_equal(monitor_pending_until_us(&monitor, MS(3001)), TIME_PAST);
+    assert_int_equal(monitor_pending_until_us(&monitor, MS(3001)), TIME_DISTANT_PAST);
 }
 
 TEST(known_leader_a_leader_chosen_by_a_third_node_has_time_until_it_is_notified) {
@@ -401,7 +401,7 @@ TEST(an_unchecked_property_is_named_with_the_reason) {
         struct text part = text_local(200);
         unchecked_describe_reason(&unchecked, reason, &part);
         if (part.length > 0)
-            text_addf(&text, "%s%s", text.length > 0 ? "; " : "", part.data);
+            text_appendf(&text, "%s%s", text.length > 0 ? "; " : "", part.data);
     }
 
     EXPECT_TEXT(text.data, "single leader: no node [...] a lease; known leader: no node "
@@ -433,14 +433,14 @@ static int exit_under_steady_load(int percent) {
         make_event(&event, t_us, EVENT_BUSY, NODE_NONE);
         event.span_from_us = t_us - step_us;
         event.cpu_wait_us = step_us * percent / 100;
-        monitor_event(&monitor, &event);
+        monitor_handle_event(&monitor, &event);
         if (t_us != limit_us)
             continue;
 
         make_event(&event, t_us, EVENT_EXPECT, NODE_NONE);
         event.span_until_us = limit_us;
         event.is_leaderless = true;
-        monitor_event(&monitor, &event);
+        monitor_handle_event(&monitor, &event);
     }
 
     return monitor.verdict.exit;

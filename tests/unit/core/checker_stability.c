@@ -9,7 +9,7 @@
 /* A leads three programs in term 1, and both others follow it. */
 static void elect_a(void) {
     trace_begin_programs(put_to_monitor);
-    trace.header.programs.stable = true;
+    trace.header.programs.checks_stability = true;
     check_from_start(1u << PROPERTY_STABILITY);
     CHECK_LINE("0 ABC starts\n"
                "10 A leads in term 1\n"
@@ -102,7 +102,7 @@ TEST(each_fault_in_the_majority_exempts_the_leader_for_a_limited_time) {
  * from 700 ms on. */
 static void elect_a_slowly(int delay_ms, bool pauses) {
     trace_begin_programs(put_to_monitor);
-    trace.header.programs.stable = true;
+    trace.header.programs.checks_stability = true;
     trace.header.elect.timers.hop_us = MS(5);
     check_from_start(1u << PROPERTY_STABILITY);
     CHECK_LINE("0 ABC starts\n"
@@ -282,7 +282,7 @@ TEST(an_unresponsive_real_leader_has_not_stepped_down) {
     for (size_t i = 0; i < COUNT_OF(roles); i++) {
         trace_begin_programs(put_to_monitor);
         trace.header.subject = &subject_system;
-        trace.header.programs.stable = true;
+        trace.header.programs.checks_stability = true;
         check_from_start(1u << PROPERTY_STABILITY);
         CHECK_LINE("0 ABC starts\n10 A leads in term 1\n15 BC follows A in term 1\n");
         put_to_monitor(&(struct event){ .t_us = MS(15), .kind = EVENT_READY, .node = NODE_NONE });

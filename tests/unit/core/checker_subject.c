@@ -45,13 +45,13 @@ static void begin(const struct subject *subject) {
 
 TEST(custom_properties_are_numbered_once_and_apply_only_to_their_subjects) {
     begin(&toy);
-    assert_int_equal(properties_in_use(), PROPERTY_FIRST_CUSTOM + 2);
+    assert_int_equal(property_count_in_use(), PROPERTY_FIRST_CUSTOM + 2);
     assert_int_equal(property_by_name("modesty"), PROPERTY_FIRST_CUSTOM + 1);
     assert_int_equal(property_by_name(""), PROPERTY_COUNT);
 
     assert_true(property_applies(property_by_name("modesty"), &twin, QUORUM_NONE));
     assert_false(property_applies(property_by_name("modesty"), &other, QUORUM_NONE));
-    assert_false(property_applies(properties_in_use(), &toy, QUORUM_NONE));
+    assert_false(property_applies(property_count_in_use(), &toy, QUORUM_NONE));
 }
 
 TEST(a_row_and_one_function_are_enough_for_a_verdict) {
@@ -65,7 +65,7 @@ TEST(a_row_and_one_function_are_enough_for_a_verdict) {
     verdict = verdict_of(&monitor, trace.now_us, 0);
     assert_int_equal(verdict.exit, EXIT_VIOLATED);
     assert_string_equal(verdict_reason(&verdict, NULL).data, "B has led");
-    assert_int_equal(monitor_pending_until_us(&monitor, trace.now_us), TIME_PAST);
+    assert_int_equal(monitor_pending_until_us(&monitor, trace.now_us), TIME_DISTANT_PAST);
 }
 
 TEST(a_custom_property_replaces_no_standard_property) {

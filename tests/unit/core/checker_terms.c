@@ -10,10 +10,10 @@
 #include "unit/checker_fixture.h"
 
 static const struct subject *const subjects[] = { &subject_program, &subject_system };
-static const struct programs usual = { .overlap_us = MS(2000) };
+static const struct program_config usual = { .overlap_us = MS(2000) };
 
 /* A leads in term 5. */
-static void begin(const struct subject *subject, const struct programs *limits) {
+static void begin(const struct subject *subject, const struct program_config *limits) {
     trace_begin_programs(put_to_monitor);
     trace.header.subject = subject;
     trace.header.programs = *limits;
@@ -24,7 +24,7 @@ static void begin(const struct subject *subject, const struct programs *limits) 
         put_to_monitor(&(struct event){ .kind = EVENT_READY, .node = NODE_NONE });
 }
 
-static void for_each_subject(const struct programs *limits, const char *script) {
+static void for_each_subject(const struct program_config *limits, const char *script) {
     for (size_t i = 0; i < COUNT_OF(subjects); i++) {
         begin(subjects[i], limits);
         SCRIPT(check_line, script);
@@ -59,7 +59,7 @@ TEST(a_cluster_that_has_lost_its_disks_may_use_a_term_again) {
 }
 
 TEST(an_old_leader_may_linger_as_long_as_recover_allows_while_it_is_awake) {
-    static const struct programs limited = { .recover_us = MS(3000) };
+    static const struct program_config limited = { .recover_us = MS(3000) };
     for_each_subject(&usual, "1 B leads term 6\n60000\n");
     for_each_subject(
         &limited,
@@ -74,7 +74,8 @@ TEST(an_old_leader_may_linger_as_long_as_recover_allows_while_it_is_awake) {
 }
 
 TEST(an_assumed_limit_runs_only_while_the_old_leader_can_hear_of_the_new) {
-    static const struct programs assumed = { .recover_us = MS(3000), .is_recover_assumed = true };
+    static const struct program_config assumed = { .recover_us = MS(3000),
+                                                   .is_recover_assumed = true };
     for_each_subject(&assumed, "1 isolate A\n"
                                "100 B leads term 6\n"
                                "9000 heal\n"
@@ -90,7 +91,8 @@ TEST(an_older_term_does_not_exempt_a_valid_lease) {
 }
 
 TEST(terms_that_are_not_durable_may_fall_and_repeat_but_exempt_no_overlap) {
-    static const struct programs timeline = { .overlap_us = MS(2000), .has_volatile_terms = true };
+    static const struct program_config timeline = { .overlap_us = MS(2000),
+                                                    .has_nonmonotonic_terms = true };
     begin(&subject_system, &timeline);
     SCRIPT(check_line, "1 A is follower in term 1\n"
                        "2 B leads term 5\n"
@@ -154,7 +156,7 @@ static void acknowledge(uint8_t node, int from_ms, int until_ms) {
 }
 
 TEST(the_times_of_two_writers_add_up_until_the_next_fault) {
-    static struct programs limits = { .overlap_us = MS(2000) };
+    static struct program_config limits = { .overlap_us = MS(2000) };
     programs_setup(&limits)->has_clients = true;
 
     for (int has_fault = 0; has_fault < 2; has_fault++) {

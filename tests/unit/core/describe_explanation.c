@@ -98,7 +98,7 @@ static void step(const char *line, struct text *out) {
     view_init(&view, &trace.header, &cluster_state);
     explanation_for_node(&view, node_of(line), trace.now_us, &explanation);
     assert_true((has(EXPLANATION_HELD) || has(EXPLANATION_FAILED)) && has(EXPLANATION_WHAT_IF));
-    text_add(out, explanation.line[0].text);
+    text_append(out, explanation.line[0].text);
 }
 
 TEST(a_node_has_an_explanation_at_each_stage_of_an_election) {
@@ -185,7 +185,7 @@ TEST(a_campaign_long_after_the_last_vote_blames_no_single_heartbeat) {
 
 static void five_without(enum rule rule) {
     five(QUORUM_MAJORITY);
-    cluster_state.elect.broken = rule_break(cluster_state.elect.broken, rule);
+    cluster_state.elect.broken_rules = rule_set_with(cluster_state.elect.broken_rules, rule);
 }
 
 TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
@@ -246,7 +246,7 @@ TEST(every_broken_rule_is_named_in_some_explanation) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         bool named = false;
         five(QUORUM_ACTIVE);
-        cluster_state.elect.broken = rule_break(cluster_state.elect.broken, rule);
+        cluster_state.elect.broken_rules = rule_set_with(cluster_state.elect.broken_rules, rule);
         struct event about = event("A sends B's pre-vote to C");
         about.leader = B;
         for (about.kind = 0; about.kind < EVENT_CUSTOM && !named; about.kind++) {
@@ -306,7 +306,7 @@ static void check_explanation(const struct event *about, const struct event *cau
     const bool has_reasons =
         has(EXPLANATION_HELD) || has(EXPLANATION_FAILED) || has(EXPLANATION_EFFECT);
     check_brief_explanation(has_reasons);
-    if (has(EXPLANATION_RULE) && has(EXPLANATION_SOURCE) && (has_reasons || is_strange))
+    if (has(EXPLANATION_RULE) && has(EXPLANATION_REFERENCE) && (has_reasons || is_strange))
         return;
     fail_with_explanation("the rule, the source or the reasons are missing");
 }
@@ -336,27 +336,27 @@ static unsigned variants_of(enum system_event_kind kind) {
     if (kind == SYSTEM_EVENT_MANAGER || kind == SYSTEM_EVENT_SERVER)
         return COMPONENT_CHANGE_COUNT;
     if (kind == SYSTEM_EVENT_SETTING)
-        return SETTING_SOURCES;
+        return SETTING_SOURCE_COUNT;
     if (kind == SYSTEM_EVENT_FENCE)
         return FENCE_ACTION_COUNT;
     if (kind == SYSTEM_EVENT_SEARCHED)
         return SEARCH_RESULT_COUNT;
     if (kind == SYSTEM_EVENT_COMPARED)
         return COMPARISON_RESULT_COUNT;
-    return kind == SYSTEM_EVENT_WORK ? WORK_ENDS + 1 : (int)properties_in_use();
+    return kind == SYSTEM_EVENT_WORK ? WORK_ENDS + 1 : (int)property_count_in_use();
 }
 
 /* Checks each event kind with every row of every table, and messages between all nodes or none. */
 static void check_events_of(uint8_t node) {
     const bool all = runs_all_cases();
-    for (unsigned i = 0; subjects_event((int)i / DROP_COUNT) != NULL; i++) {
+    for (unsigned i = 0; subjects_event_at((int)i / DROP_COUNT) != NULL; i++) {
         const unsigned row = i % DROP_COUNT;
         const unsigned kind = i / DROP_COUNT;
         struct event about = kind < EVENT_CUSTOM ? blank_event(kind, node)
                                                  : blank_system_event(kind - EVENT_CUSTOM, node);
         about.drop_reason = row;
         about.reason = row % REASON_COUNT;
-        about.property = row % (int)properties_in_use();
+        about.property = row % (int)property_count_in_use();
         if (about.kind == EVENT_CUSTOM)
             system_event(&about)->work_kind = row % variants_of(system_event_kind(&about));
         about.term = 1 + row % 3;

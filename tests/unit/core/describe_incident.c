@@ -20,7 +20,7 @@ static struct state seen;
 static struct incident incident;
 
 static void put(const struct event *event) {
-    incident_on_event(&incident, &seen, event);
+    incident_handle_event(&incident, &seen, event);
     state_apply_event(&seen, event);
 }
 
@@ -33,7 +33,7 @@ static void step(const char *text, struct text *out) {
         system_event(&event)->write_count = (uint32_t)strtoul(line + strlen("lost "), NULL, 10);
         const struct subject *subject = seen.subject;
         seen.subject = &subject_system; /* only this subject reports lost writes */
-        incident_on_event(&incident, &seen, &event);
+        incident_handle_event(&incident, &seen, &event);
         seen.subject = subject;
         return;
     }
@@ -48,7 +48,7 @@ static void step(const char *text, struct text *out) {
     const int rows = brief ? (int)strtol(line + strlen("rows "), NULL, 10) : INCIDENT_STEPS_MAX;
     const struct incident shown = incident_condense(&incident, rows, -1, index);
     for (int i = 0; i < shown.count; i++) {
-        text_addf(out, "%s%d ", i > 0 ? "; " : "", (int)(shown.steps[i].t_us / US_PER_MS));
+        text_appendf(out, "%s%d ", i > 0 ? "; " : "", (int)(shown.steps[i].t_us / US_PER_MS));
         incident_step_describe(&shown.steps[i], brief ? INCIDENT_BRIEF : INCIDENT_SHORT, out);
     }
 }
@@ -177,7 +177,7 @@ TEST(a_second_leader_is_listed_before_the_violation_that_it_causes) {
     consume_time("1500 ");
     struct event violation = blank_event(EVENT_VIOLATION, NODE_NONE);
     violation.property = PROPERTY_ELECTION_SAFETY;
-    incident_on_event(&incident, &seen, &violation);
+    incident_handle_event(&incident, &seen, &violation);
     SCRIPT(step, "1500 C leads term 1\n");
 
     assert_int_equal(incident.steps[incident.count - 2].kind, INCIDENT_LEAD);

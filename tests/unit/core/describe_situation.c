@@ -24,8 +24,8 @@ static struct view view;
 
 static void fold(const struct event *event) {
     struct event numbered = *event;
-    numbered.seq = cluster_state.events + 1;
-    view_on_event(&view, &numbered);
+    numbered.seq = cluster_state.event_count + 1;
+    view_handle_event(&view, &numbered);
     state_apply_event(&cluster_state, &numbered);
 }
 
@@ -47,10 +47,10 @@ static void ring_of(uint8_t nodes, enum quorum_policy policy) {
 
 static void print_incident(struct text *out) {
     struct incident incident = view.incident;
-    incident_on_time(&incident, &cluster_state, trace.now_us);
+    incident_handle_time(&incident, &cluster_state, trace.now_us);
     for (int i = 0; i < incident.count; i++) {
         if (i > 0)
-            text_add(out, "; ");
+            text_append(out, "; ");
         incident_step_describe(&incident.steps[i], INCIDENT_BRIEF, out);
     }
 }
@@ -69,7 +69,7 @@ static void step(const char *line, struct text *out) {
     if (consume(&line, "summary")) {
         struct situation summary;
         situation_summarize(&cluster_state, trace.now_us, &summary);
-        text_addf(out, "%s%s", summary.text, advice[summary.advice]);
+        text_appendf(out, "%s%s", summary.text, advice[summary.advice]);
     } else if (consume(&line, "story"))
         print_incident(out);
     else
@@ -272,11 +272,11 @@ TEST(the_end_of_a_program_is_one_step_of_the_incident) {
 
 TEST(only_the_repeated_messages_of_a_steady_node_are_routine) {
     programs();
-    assert_true(view_is_routine(&view, A, "beat", MS(1210)));
-    assert_false(view_is_routine(&view, A, "ask", MS(1210)));
+    assert_true(view_is_routine_message(&view, A, "beat", MS(1210)));
+    assert_false(view_is_routine_message(&view, A, "ask", MS(1210)));
     SCRIPT(step, "1211 B leads term 2"); /* Its first heartbeat is not routine. */
-    assert_false(view_is_routine(&view, B, "beat", MS(1211)));
-    assert_true(view_is_routine(&view, B, "beat", MS(1211) + 1));
+    assert_false(view_is_routine_message(&view, B, "beat", MS(1211)));
+    assert_true(view_is_routine_message(&view, B, "beat", MS(1211) + 1));
 }
 
 TEST(a_repeated_message_to_all_is_one_line_of_the_log) {

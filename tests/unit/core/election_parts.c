@@ -38,20 +38,20 @@ static void change(const char *text, struct text *out) {
     const int64_t now_us = next_time(&line);
     const bool kills = text_equal(next_word(&line), "kill");
     for (const char *node_word = next_word(&line); *node_word != '\0'; node_word++) {
-        (kills ? membership_on_kill : membership_on_revive)(list, (uint8_t)(*node_word - 'A'),
-                                                            now_us);
+        (kills ? membership_handle_kill
+               : membership_handle_revive)(list, (uint8_t)(*node_word - 'A'), now_us);
     }
     while (membership_advance(list, now_us))
         continue;
 
-    text_addf(out, "list %u: %s", list->version, letters(list->members).data);
+    text_appendf(out, "list %u: %s", list->version, letters(list->members).data);
     const struct node_set leaving = membership_leaving(list), joining = membership_joining(list);
     if (!set_is_empty(leaving))
-        text_addf(out, ", %s to leave", letters(leaving).data);
+        text_appendf(out, ", %s to leave", letters(leaving).data);
     if (!set_is_empty(joining))
-        text_addf(out, ", %s to join", letters(joining).data);
+        text_appendf(out, ", %s to join", letters(joining).data);
     if (membership_next_change_us(list) != TIME_NEVER)
-        text_addf(out, " at %s", ms_of(membership_next_change_us(list)).data);
+        text_appendf(out, " at %s", ms_of(membership_next_change_us(list)).data);
     for (int i = list->pending_count; i < NODES_MAX; i++) { /* equal lists must be bytewise equal */
         static const struct membership_change nothing;
         assert_memory_equal(&list->pending[i], &nothing, sizeof nothing);
@@ -73,7 +73,7 @@ TEST(the_first_change_is_immediate_and_later_changes_are_made_one_by_one_in_orde
                    "1300 revive B => list 5: -, B to join at 1730\n"
                    "1730 => list 6: B\n");
     list_of(3, INTACT);
-    membership_on_kill(&space.list, C, MS(5));
+    membership_handle_kill(&space.list, C, MS(5));
     assert_int_equal(membership_next_change_us(&space.list), MS(5));
 }
 
@@ -114,7 +114,7 @@ TEST(all_ten_nodes_can_wait_for_a_change) {
 }
 
 TEST(without_the_rule_membership_delay_the_list_changes_immediately) {
-    list_of(3, rule_break(INTACT, RULE_MEMBERSHIP_DELAY));
+    list_of(3, rule_set_with(INTACT, RULE_MEMBERSHIP_DELAY));
     SCRIPT(change, "0 kill AB => list 3: C\n"
                    "0 revive B => list 4: BC\n");
 }
@@ -124,7 +124,8 @@ TEST(the_membership_has_the_members_the_down_nodes_and_the_highest_granted_term)
     SCRIPT(change, "0 kill DC => list 2: ABC, C to leave at 200\n");
     EXPECT_TEXT(letters(membership_snapshot(&space.list).members).data, "ABC");
     EXPECT_TEXT(letters(membership_snapshot(&space.list).absent).data, "D");
-    membership_on_revive(&space.list, D, MS(10)); /* not yet a member, but must receive messages */
+    membership_handle_revive(&space.list, D,
+                             MS(10)); /* not yet a member, but must receive messages */
     EXPECT_TEXT(letters(membership_snapshot(&space.list).members).data, "ABC");
     EXPECT_TEXT(letters(membership_snapshot(&space.list).absent).data, "-");
 
@@ -265,9 +266,9 @@ static void derive(const char *text, struct text *out) {
             t.pre_vote_interval_us = next_time(&line);
     }
     t = timers_derive(nodes, policy, &t);
-    text_addf(out, "TH %s, R %s, H %s, L %s, P %s, E %s", ms_of(t.hop_timeout_us).data,
-              ms_of(t.ring_us).data, ms_of(t.heartbeat_us).data, ms_of(t.lease_us).data,
-              ms_of(t.vote_timeout_us).data, ms_of(t.pre_vote_interval_us).data);
+    text_appendf(out, "TH %s, R %s, H %s, L %s, P %s, E %s", ms_of(t.hop_timeout_us).data,
+                 ms_of(t.round_us).data, ms_of(t.heartbeat_us).data, ms_of(t.lease_us).data,
+                 ms_of(t.vote_timeout_us).data, ms_of(t.pre_vote_interval_us).data);
     assert_int_equal(t.stagger_us, MS(2));
     assert_int_equal(t.leader_write_us, t.heartbeat_us);
 }
@@ -291,7 +292,7 @@ TEST(the_timers_follow_from_the_ring_and_from_those_that_the_user_sets) {
 TEST(the_bounds_of_recovery_follow_from_the_timers) {
     struct timers t = { .lease_us = 2000,
                         .vote_timeout_us = 3000,
-                        .ring_us = 10,
+                        .round_us = 10,
                         .heartbeat_us = 100,
                         .pre_vote_interval_us = 500 };
     assert_int_equal(timers_handover_us(&t), 30);                      /* 3R */
@@ -384,7 +385,7 @@ TEST(an_inequality_is_rejected_at_its_bound_with_the_numbers) {
         assert_false(timers_satisfy(&t, rows[i].inequality));
         assert_int_equal(timers_first_violation(&t), rows[i].inequality);
         struct text text = text_init(buffer, sizeof buffer);
-        timers_explain(&t, rows[i].inequality, 0, &text);
+        timers_describe_inequality(&t, rows[i].inequality, 0, &text);
         assert_string_equal(buffer, rows[i].text);
     }
 }
@@ -393,11 +394,11 @@ TEST(in_ticks_an_inequality_names_no_duration) {
     char buffer[256];
     const struct timers t = { .vote_timeout_us = 36, .lease_us = 66, .drift_ppm = 0 };
     struct text text = text_init(buffer, sizeof buffer);
-    timers_explain(&t, INEQUALITY_VOTE_COVERS_LEASE, 12, &text);
+    timers_describe_inequality(&t, INEQUALITY_VOTE_COVERS_LEASE, 12, &text);
     assert_string_equal(buffer, "the vote timeout must outlast the lease, even if clocks drift: "
                                 "vote-timeout 3 ticks, lease 5.5 ticks, drift 0 ppm");
     text = text_init(buffer, sizeof buffer);
-    timers_explain(&t, INEQUALITY_VOTE_COVERS_LEASE, 36, &text);
+    timers_describe_inequality(&t, INEQUALITY_VOTE_COVERS_LEASE, 36, &text);
     assert_non_null(strstr(buffer, "vote-timeout 1 tick, lease 1.8 ticks"));
 }
 
@@ -412,11 +413,12 @@ static void work(const char *line, struct text *out) {
         set_state(line);
     } else if (consume(&line, "deadline")) {
         const int64_t at_us =
-            leader_write_deadline(&write_schedule, &node, MS(consume_number(&line)));
-        text_add(out, at_us == TIME_PAST ? "at once" : ms_of(at_us).data);
+            leader_write_deadline_us(&write_schedule, &node, MS(consume_number(&line)));
+        text_append(out, at_us == TIME_DISTANT_PAST ? "at once" : ms_of(at_us).data);
     } else if (leader_write_step(&write_schedule, &config, &node, MS(consume_number(&line)),
                                  &write)) {
-        text_addf(out, "%s's write %u of term %u", node_name(write.node), write.count, write.term);
+        text_appendf(out, "%s's write %u of term %u", node_name(write.node), write.number,
+                     write.term);
     }
 }
 
@@ -444,15 +446,15 @@ TEST(a_leader_writes_at_intervals_while_its_lease_runs_and_shows_the_term_of_tha
 
 TEST(the_fence_refuses_a_token_below_the_highest) {
     struct fence fence = { 0 };
-    assert_true(fence_accepts(&fence, 1));
-    assert_true(fence_accepts(&fence, 1));
-    assert_true(fence_accepts(&fence, 4));
-    assert_false(fence_accepts(&fence, 3));
-    assert_false(fence_accepts(&fence, 0));
+    assert_true(fence_try_write(&fence, 1));
+    assert_true(fence_try_write(&fence, 1));
+    assert_true(fence_try_write(&fence, 4));
+    assert_false(fence_try_write(&fence, 3));
+    assert_false(fence_try_write(&fence, 0));
     assert_int_equal(fence.highest_token, 4); /* a refused write changes nothing */
-    assert_true(fence_accepts(&fence, 4));
-    assert_true(fence_accepts(&fence, UINT32_MAX));
-    assert_false(fence_accepts(&fence, UINT32_MAX - 1));
+    assert_true(fence_try_write(&fence, 4));
+    assert_true(fence_try_write(&fence, UINT32_MAX));
+    assert_false(fence_try_write(&fence, UINT32_MAX - 1));
 }
 
 /* ---- the self-check ---- */
@@ -469,7 +471,7 @@ static void check(const char *line, struct text *out) {
     if (setjmp(failed) == 0)
         elect_check_invariants(&node, &config);
     else
-        text_add(out, "impossible");
+        text_append(out, "impossible");
     require_on_failure = NULL;
 }
 
@@ -496,7 +498,7 @@ TEST(a_lease_may_outlast_its_vote_only_with_a_broken_rule_or_unsafe_timers) {
         if (unsafe)
             config.timers.vote_timeout_us--;
         else
-            config.broken = rule_break(INTACT, RULE_VOTE_ONCE);
+            config.broken_rules = rule_set_with(INTACT, RULE_VOTE_ONCE);
         SCRIPT(check, "A leader, bound 199\n"
                       "A leader, bound 199, token 2 => impossible\n");
     }
@@ -518,8 +520,8 @@ TEST(a_breakable_rule_is_found_by_name_and_names_the_property_that_catches_it) {
         assert_int_equal(rule_by_name(rule_table[rule].name), rule);
         assert_true(text_starts_with(symptom, "violates ") ||
                     strstr("causes a livelock, makes terms rise", symptom) != NULL);
-        assert_true(rule_is_broken(rule_break(INTACT, rule), rule));
-        assert_false(rule_is_broken(rule_break(INTACT, rule), (rule + 1) % RULE_COUNT));
+        assert_true(rule_is_broken(rule_set_with(INTACT, rule), rule));
+        assert_false(rule_is_broken(rule_set_with(INTACT, rule), (rule + 1) % RULE_COUNT));
     }
     assert_int_equal(rule_by_name("luck"), RULE_COUNT);
 }

@@ -655,7 +655,7 @@ TEST(the_deadline_is_the_first_instant_at_which_time_has_an_effect) {
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         struct input input = input_of("0");
         set_state(rows[i].state);
-        assert_int_equal(elect_deadline(&node, &config), MS(rows[i].deadline_ms));
+        assert_int_equal(elect_deadline_us(&node, &config), MS(rows[i].deadline_ms));
         for (int early = 1; early >= 0; early--) {
             input.now_us = MS(rows[i].deadline_ms) - early;
             elect_step(&node, &config, &input, &effects);
@@ -688,9 +688,9 @@ TEST(a_message_carries_the_reason_for_sending_it) {
     assert_int_equal(send_reason(free, "8 A's pre-vote"), REASON_VOTE_EXPIRING);
     assert_int_equal(send_reason(bound, "10 A's resignation, term 2"), REASON_RELEASED);
     assert_int_equal(send_reason(bound, "10 A's resignation, term 1"), REASON_NO_VOTE_TO_RELEASE);
-    config.broken = rule_break(config.broken, RULE_EXTINCTION);
+    config.broken_rules = rule_set_with(config.broken_rules, RULE_EXTINCTION);
     assert_int_equal(send_reason(free, "10 C's pre-vote"), REASON_HIGHER_PRIORITY);
-    config.broken = rule_break(config.broken, RULE_LEADER_STICKINESS);
+    config.broken_rules = rule_set_with(config.broken_rules, RULE_LEADER_STICKINESS);
     assert_int_equal(send_reason(bound, "10 A's pre-vote"), REASON_HIGHER_PRIORITY);
 }
 
@@ -771,7 +771,7 @@ TEST(broken_rules_of_leading) {
                  "A leader\n"
                  "50 resign => [...] | bound 50, tried 250, resigned\n"
                  "without resigned-goes-last => [...] | bound 50, tried 250\n");
-    config.broken = rule_break(config.broken, RULE_CANDIDATE_TIMEOUT);
+    config.broken_rules = rule_set_with(config.broken_rules, RULE_CANDIDATE_TIMEOUT);
     SCRIPT(step, "A candidate, beat 250\n"
                  "deadline => 250\n");
 }
@@ -802,7 +802,7 @@ TEST(broken_rules_of_campaigning) {
 TEST(a_broken_rule_changes_nothing_where_it_does_not_apply) {
     ring_of(3, QUORUM_MAJORITY);
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        config.broken = rule_break((struct rule_set){ 0 }, rule);
+        config.broken_rules = rule_set_with((struct rule_set){ 0 }, rule);
         SCRIPT(step, "B follower, term 1, voted A, follows, bound 300, tried 9\n"
                      "20\n"
                      "B follower, tried 9\n"
@@ -816,7 +816,7 @@ TEST(a_broken_rule_changes_nothing_where_it_does_not_apply) {
 
 /* This must be the last test in the file, because it checks the coverage of the others. */
 TEST(every_rule_is_broken_by_some_test) {
-    tried_without = rule_break(tried_without, RULE_MEMBERSHIP_DELAY); /* in election_parts.c */
+    tried_without = rule_set_with(tried_without, RULE_MEMBERSHIP_DELAY); /* in election_parts.c */
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         if (!rule_is_broken(tried_without, rule))
             fail_msg("none breaks %s", rule_table[rule].name);

@@ -48,10 +48,10 @@ static void step(const char *line, struct text *out) {
     if (consume(&line, "send")) {
         assert_int_equal(send(node_of(line), node_of(line + 2)), 1);
         saved[saved_count++] = sent[0];
-        text_addf(out, "due at %s", ms_of(sent[0].due_us).data);
+        text_appendf(out, "due at %s", ms_of(sent[0].due_us).data);
     } else if (consume(&line, "deliver")) {
-        text_add(out, network_receive(&network, &saved[consume_number(&line) - 1]) ? "arrives"
-                                                                                   : "is lost");
+        text_append(out, network_receive(&network, &saved[consume_number(&line) - 1]) ? "arrives"
+                                                                                      : "is lost");
     } else {
         assert_true(command_parse(line, 3, &command));
         network_command(&network, &command);
@@ -122,26 +122,26 @@ TEST(loss_and_duplication_follow_their_percentage) {
 
 TEST(an_exact_clock_adds_its_start) {
     struct node_clock clock = { .local_us = 700 };
-    assert_int_equal(node_clock_local(&clock, 0), 700);
-    assert_int_equal(node_clock_local(&clock, 123456789), 123457489);
-    assert_int_equal(node_clock_cluster(&clock, 123457489), 123456789);
+    assert_int_equal(node_clock_to_local(&clock, 0), 700);
+    assert_int_equal(node_clock_to_local(&clock, 123456789), 123457489);
+    assert_int_equal(node_clock_to_cluster(&clock, 123457489), 123456789);
 }
 
 TEST(a_fast_clock_gains_ten_milliseconds_a_second) {
     struct node_clock clock = { .local_us = 0 };
     node_clock_set_rate(&clock, 1000, 10000);
-    assert_int_equal(node_clock_local(&clock, 1000), 1000);
-    assert_int_equal(node_clock_local(&clock, 1001000), 1011000);
-    assert_int_equal(node_clock_local(&clock, 1099), 1099); /* 99.99, rounded down */
-    assert_int_equal(node_clock_local(&clock, 1100), 1101);
+    assert_int_equal(node_clock_to_local(&clock, 1000), 1000);
+    assert_int_equal(node_clock_to_local(&clock, 1001000), 1011000);
+    assert_int_equal(node_clock_to_local(&clock, 1099), 1099); /* 99.99, rounded down */
+    assert_int_equal(node_clock_to_local(&clock, 1100), 1101);
 }
 
 TEST(never_and_past_are_the_same_on_every_clock) {
     struct node_clock clock = { .local_us = 5 };
-    assert_int_equal(node_clock_local(&clock, TIME_NEVER), TIME_NEVER);
-    assert_int_equal(node_clock_local(&clock, TIME_PAST), TIME_PAST);
-    assert_int_equal(node_clock_cluster(&clock, TIME_NEVER), TIME_NEVER);
-    assert_int_equal(node_clock_cluster(&clock, TIME_PAST), TIME_PAST);
+    assert_int_equal(node_clock_to_local(&clock, TIME_NEVER), TIME_NEVER);
+    assert_int_equal(node_clock_to_local(&clock, TIME_DISTANT_PAST), TIME_DISTANT_PAST);
+    assert_int_equal(node_clock_to_cluster(&clock, TIME_NEVER), TIME_NEVER);
+    assert_int_equal(node_clock_to_cluster(&clock, TIME_DISTANT_PAST), TIME_DISTANT_PAST);
 }
 
 TEST(cluster_time_is_the_earliest_time_at_which_a_local_time_is_reached) {
@@ -153,12 +153,12 @@ TEST(cluster_time_is_the_earliest_time_at_which_a_local_time_is_reached) {
         node_clock_set_rate(&clock, rng_below(&chance, 5000000), ppm);
         node_clock_set_rate(&clock, 5000000, i % 3 == 0 ? 0 : ppm / 2);
         const int64_t t_us = rng_below(&chance, 2000000000);
-        const int64_t local_us = node_clock_local(&clock, t_us);
-        assert_true(node_clock_cluster(&clock, local_us) <= t_us);
+        const int64_t local_us = node_clock_to_local(&clock, t_us);
+        assert_true(node_clock_to_cluster(&clock, local_us) <= t_us);
         const int64_t expected_us = rng_below(&chance, 2000000000);
-        const int64_t at_us = node_clock_cluster(&clock, expected_us);
-        assert_true(node_clock_local(&clock, at_us) >= expected_us);
-        assert_true(node_clock_local(&clock, at_us - 1) < expected_us);
+        const int64_t at_us = node_clock_to_cluster(&clock, expected_us);
+        assert_true(node_clock_to_local(&clock, at_us) >= expected_us);
+        assert_true(node_clock_to_local(&clock, at_us - 1) < expected_us);
     }
 }
 
@@ -169,9 +169,9 @@ TEST(a_change_of_rate_neither_jumps_nor_turns_back) {
     rng_init(&chance, 2);
     for (int i = 0; i < 5000; i++) {
         now_us += rng_below(&chance, 100000);
-        const int64_t before_us = node_clock_local(&clock, now_us);
+        const int64_t before_us = node_clock_to_local(&clock, now_us);
         node_clock_set_rate(&clock, now_us, (int32_t)rng_below(&chance, 1800001) - 900000);
-        assert_int_equal(node_clock_local(&clock, now_us), before_us);
+        assert_int_equal(node_clock_to_local(&clock, now_us), before_us);
         assert_true(before_us >= last_us);
         last_us = before_us;
     }
@@ -187,7 +187,7 @@ TEST(however_often_the_rate_changes_nothing_is_lost_to_rounding) {
         node_clock_set_rate(&clock, now_us, ppm);
         now_us += span_us;
         exact += span_us * (PPM_PER_ONE + ppm);
-        assert_int_equal(node_clock_local(&clock, now_us), exact / PPM_PER_ONE);
+        assert_int_equal(node_clock_to_local(&clock, now_us), exact / PPM_PER_ONE);
     }
 }
 
@@ -195,6 +195,6 @@ TEST(three_centuries_do_not_overflow) {
     struct node_clock clock = { .local_us = 0 };
     const int64_t late_us = INT64_MAX / 4;
     node_clock_set_rate(&clock, 0, 900000);
-    assert_true(node_clock_local(&clock, late_us) > late_us);
-    assert_true(node_clock_cluster(&clock, node_clock_local(&clock, late_us)) <= late_us);
+    assert_true(node_clock_to_local(&clock, late_us) > late_us);
+    assert_true(node_clock_to_cluster(&clock, node_clock_to_local(&clock, late_us)) <= late_us);
 }

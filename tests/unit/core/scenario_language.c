@@ -53,7 +53,7 @@ static void reprint(const char *line, struct text *out) {
     if (statement_parse(line, strlen(line), nodes, &statement, &error))
         statement_print(&statement, out);
     else
-        text_addf(out, "%u: %s", error.column, error.message);
+        text_appendf(out, "%u: %s", error.column, error.message);
 }
 
 TEST(every_form_of_command_is_printed_as_it_was_read) {
@@ -270,10 +270,10 @@ static void check_size(const char *line, struct text *out) {
     struct statement_error error;
     reader_init(&in, line, strlen(line), NODES_MAX);
     assert_true(statement_read(&in, &statement));
-    if (statement_check(&statement, nodes, &error))
-        text_add(out, "ok");
+    if (statement_check_nodes(&statement, nodes, &error))
+        text_append(out, "ok");
     else
-        text_addf(out, "%u: %s", error.column, error.message);
+        text_appendf(out, "%u: %s", error.column, error.message);
 }
 
 TEST(a_ring_that_is_too_small_for_a_statement_is_rejected) {
@@ -299,10 +299,10 @@ static void applies_to(const char *line, struct text *out) {
     const struct trace_header election = { .subject = &subject_builtin };
     const struct trace_header programs = { .subject = &subject_program };
     struct statement_error error;
-    if (statement_validate(&statement, &election, &error))
-        text_add(out, "built-in");
-    if (statement_validate(&statement, &programs, &error))
-        text_add(out, out->length > 0 ? ", programs" : "programs");
+    if (statement_check_supported(&statement, &election, &error))
+        text_append(out, "built-in");
+    if (statement_check_supported(&statement, &programs, &error))
+        text_append(out, out->length > 0 ? ", programs" : "programs");
 }
 
 TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_election) {
@@ -325,8 +325,8 @@ static void applies_to_bare_subject(const char *line, struct text *out) {
     const struct statement statement = parsed(line);
     struct statement_error error;
     const bool is_supported =
-        statement_validate(&statement, &(struct trace_header){ .subject = &bare }, &error);
-    text_add(out, is_supported ? "suits" : error.message);
+        statement_check_supported(&statement, &(struct trace_header){ .subject = &bare }, &error);
+    text_append(out, is_supported ? "suits" : error.message);
 }
 
 TEST(a_bare_subject_rejects_the_statements_of_other_subjects_with_a_hint) {
@@ -362,13 +362,13 @@ static void resolve(const char *line, struct text *out) {
     } else {
         static struct command commands[STATEMENT_COMMANDS_MAX];
         const struct statement statement = parsed(line);
-        const int count = statement_commands(&statement, &context, commands);
+        const int count = statement_resolve_commands(&statement, &context, commands);
         for (int i = 0; i < count; i++) {
-            text_add_separator(out, i, count, ", ");
+            text_append_separator(out, i, count, ", ");
             command_print(&commands[i], out);
         }
         if (count == 0)
-            text_add(out, "nothing");
+            text_append(out, "nothing");
     }
 }
 
@@ -497,7 +497,7 @@ static struct completions offered;
 static void complete(const char *line, struct text *out) {
     completion_find(SYNTAX_STATEMENT, line, strcspn(line, "_"), 3, &offered);
     for (int i = 0; i < offered.count; i++)
-        text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
+        text_appendf(out, "%s%s", i ? "," : "", offered.word[i]);
 }
 
 TEST(completion_offers_what_can_come_at_the_cursor) {
@@ -564,11 +564,12 @@ static void condition_after(const char *word, const char *text, const char *end,
     if (*word == '\0' ? condition_parse(line, 5, &statement.condition, &error)
                       : statement_parse(line, strlen(line), 5, &statement, &error)) {
         condition_print(&statement.condition, out);
-        for (int i = 0; subjects_condition(i) != NULL; i++)
+        for (int i = 0; subjects_condition_at(i) != NULL; i++)
             kinds_seen |=
-                (uint32_t)(subjects_condition(i) == condition_info_of(&statement.condition)) << i;
+                (uint32_t)(subjects_condition_at(i) == condition_info_of(&statement.condition))
+                << i;
     } else {
-        text_addf(out, "%zu: %s", error.column - strlen(word), error.message);
+        text_appendf(out, "%zu: %s", error.column - strlen(word), error.message);
     }
 }
 
@@ -594,8 +595,8 @@ TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
                       "agreement in E C     => agreement in C E\n"
                       "term A B>=4294967295 => term A B >= 4294967295\n"
                       "lease < 0.2s         => lease < 200ms\n");
-    for (int i = 0; subjects_condition(i) != NULL; i++)
-        assert_int_equal(kinds_seen >> i & 1, (subjects_condition(i)->flags & EXPECT_ONLY) == 0);
+    for (int i = 0; subjects_condition_at(i) != NULL; i++)
+        assert_int_equal(kinds_seen >> i & 1, (subjects_condition_at(i)->flags & EXPECT_ONLY) == 0);
 }
 
 TEST(expect_wait_and_breakpoints_give_the_same_errors) {
@@ -620,7 +621,7 @@ static void breakpoint(const char *line, struct text *out) {
     const uint8_t nodes = consume_nodes(&line);
     struct statement_error error;
     assert_false(condition_parse(line, nodes, &(struct condition){ 0 }, &error));
-    text_addf(out, "%u: %s", error.column, error.message);
+    text_appendf(out, "%u: %s", error.column, error.message);
 }
 
 TEST(only_expect_has_a_time_limit) {
@@ -640,17 +641,17 @@ enum { ERRORS_MAX = 8 };
 static struct scenario scenario;
 static struct statement_error errors[ERRORS_MAX];
 
-static void add_errors(int count, struct text *out) {
+static void append_errors(int count, struct text *out) {
     for (int i = 0; i < count; i++)
-        text_addf(out, "%s%u:%u: %s", i ? " / " : "", errors[i].line, errors[i].column,
-                  errors[i].message);
+        text_appendf(out, "%s%u:%u: %s", i ? " / " : "", errors[i].line, errors[i].column,
+                     errors[i].message);
 }
 
 /* Returns the file as printed after parsing, or its errors. */
 static const char *reprinted(const char *bytes, size_t length, const char *name) {
     static char printed[SCENARIO_LINES_MAX * 16];
     struct text out = text_init(printed, sizeof printed);
-    add_errors(scenario_parse(bytes, length, name, &scenario, errors, ERRORS_MAX), &out);
+    append_errors(scenario_parse(bytes, length, name, &scenario, errors, ERRORS_MAX), &out);
     if (out.length == 0)
         scenario_print(&scenario, &out);
     return printed;
@@ -659,9 +660,9 @@ static const char *reprinted(const char *bytes, size_t length, const char *name)
 static void file(const char *lines, struct text *out) {
     struct text text = text_local(400);
     for (const char *at = lines; *at != '\0'; at++)
-        text_add_char(&text, *at == ';' ? '\n' : *at);
+        text_append_char(&text, *at == ';' ? '\n' : *at);
     for (const char *at = reprinted(text.data, text.length, ""); *at != '\0'; at++)
-        text_add_char(out, *at == '\n' ? ';' : *at);
+        text_append_char(out, *at == '\n' ? ';' : *at);
 }
 
 TEST(a_file_is_printed_as_it_was_read) {
@@ -682,13 +683,13 @@ TEST(a_file_is_printed_as_it_was_read) {
         "say A leader dies.\nsay\nsay Watch the others.\n"
         "ask kill leader\nwait leader in others\n+2s wait key Space\nend\n";
     EXPECT_TEXT(reprinted(text, strlen(text), "file"), text);
-    const struct settings *header = &scenario.header;
+    const struct settings *header = &scenario.settings;
     assert_true(header->timers.vote_timeout_us == 1200000 && header->timers.drift_ppm == 20000);
     assert_true(rule_is_broken(header->broken_rules, RULE_HOP_SKIP) &&
                 header->engine == ENGINE_SIM);
     assert_int_equal(header->ring.node[1], 2);
     const uint64_t commands = SETTING_BIT(PROGRAM) | settings_command_line_only();
-    assert_int_equal(header->specified | commands, (UINT64_C(1) << settings_count()) - 1);
+    assert_int_equal(header->specified_mask | commands, (UINT64_C(1) << settings_count()) - 1);
 }
 
 TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {
@@ -697,7 +698,7 @@ TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {
     assert_int_equal(scenario.line[0].line, 5);
     SCRIPT(file, "nodes 3 => nodes 3;\n"
                  " =>\n");
-    assert_int_equal(scenario.header.nodes, 5);
+    assert_int_equal(scenario.settings.nodes, 5);
 }
 
 TEST(a_bad_setting_is_reported_with_line_and_column) {
@@ -760,7 +761,7 @@ TEST(for_each_is_expanded_for_all_nodes_and_a_run_gets_only_its_own_lines) {
     assert_int_equal(scenario_count_expectations(scenario.line, scenario.count, run.subject, 3), 3);
 
     struct text text = text_local(100);
-    scenario_add_loop_statement(scenario.line, 1, &text);
+    scenario_append_loop_statement(scenario.line, 1, &text);
     EXPECT_TEXT(text.data, "expect role X down within 1s");
 }
 
@@ -796,7 +797,7 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     struct text out = text_local(400);
     SCRIPT(file,
            "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
-    add_errors(
+    append_errors(
         scenario_validate(&scenario,
                           &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 4 },
                           errors, ERRORS_MAX),
@@ -813,18 +814,18 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
 TEST(too_many_lines_are_rejected_with_the_limit) {
     struct text text = text_local(SCENARIO_LINES_MAX * 16);
     for (int i = 0; i < SCENARIO_LINES_MAX; i++)
-        text_add(&text, "+0s kill A\n");
+        text_append(&text, "+0s kill A\n");
     EXPECT_TEXT(reprinted(text.data, text.length, ""), text.data);
-    text_add(&text, "+0s kill A\n+0s kill A\n");
+    text_append(&text, "+0s kill A\n+0s kill A\n");
     EXPECT_TEXT(reprinted(text.data, text.length, ""),
                 "2049:1: too many timed lines: a scenario holds at most 2048");
 }
 
 TEST(a_name_taken_from_a_file_names_no_dir_and_is_cut_between_characters) {
     reprinted("", 0, "a/b%c");
-    EXPECT_TEXT(scenario.header.name, "a_b_c");
+    EXPECT_TEXT(scenario.settings.name, "a_b_c");
     reprinted("", 0, text_temp("%0*d€", NAME_BYTES - 2, 0));
-    assert_int_equal(strlen(scenario.header.name), NAME_BYTES - 2);
+    assert_int_equal(strlen(scenario.settings.name), NAME_BYTES - 2);
 }
 
 /* ---- settings on the command line ---- */
@@ -843,14 +844,14 @@ static void override(const char *line, struct text *out) {
         line = value + strcspn(value, " ");
         if (settings_set(&options, which, text_temp("%.*s", (int)(line - value), value), &error))
             continue;
-        text_add(out, error.message);
+        text_append(out, error.message);
         return;
     }
-    settings_override(&scenario.header, &options);
-    if (settings_check(&scenario.header, &error))
-        settings_print(&scenario.header, out);
+    settings_override(&scenario.settings, &options);
+    if (settings_check_ring(&scenario.settings, &error))
+        settings_print(&scenario.settings, out);
     else
-        text_addf(out, "%u: %s", error.column, error.message);
+        text_appendf(out, "%u: %s", error.column, error.message);
     for (char *end; (end = strchr(out->data, '\n')) != NULL;)
         *end = ';';
 }
@@ -877,8 +878,8 @@ TEST(options_override_only_what_they_give_and_commands_are_never_printed) {
     SCRIPT(file, "nodes 3;quorum majority => nodes 3;quorum majority;");
     SCRIPT(override, "quorum=none seed=0x10 unsafe= program=./raft state=./state client=./client"
                      " => nodes 3;quorum none;seed 16;unsafe;");
-    assert_int_equal(scenario.header.line[SETTING_NODES], 1);
-    assert_int_equal(scenario.header.line[SETTING_QUORUM], 0);
+    assert_int_equal(scenario.settings.line[SETTING_NODES], 1);
+    assert_int_equal(scenario.settings.line[SETTING_QUORUM], 0);
 }
 
 TEST(settings_are_printed_as_they_were_specified) {
@@ -897,7 +898,7 @@ TEST(broken_rules_add_up_until_none) {
     SCRIPT(override,
            "break=vote-once break=higher-term => break vote-once wait-after-revive higher-term;\n"
            "break=none+vote-timeout         => break none vote-timeout;\n");
-    assert_int_equal(scenario.header.broken_rules.bits, 1u << RULE_VOTE_TIMEOUT);
+    assert_int_equal(scenario.settings.broken_rules.bits, 1u << RULE_VOTE_TIMEOUT);
 }
 
 TEST(a_ring_names_every_node_once) {

@@ -32,10 +32,10 @@ static int64_t now_us;
 
 static void emit(struct event event) {
     event.t_us = now_us;
-    event.seq = cluster_state.events + 1;
-    runner_on_time(&runner, now_us);
+    event.seq = cluster_state.event_count + 1;
+    runner_handle_time(&runner, now_us);
     state_apply_event(&cluster_state, &event);
-    runner_on_event(&runner, &event);
+    runner_handle_event(&runner, &event);
 }
 
 static void load(const char *text) {
@@ -45,7 +45,7 @@ static void load(const char *text) {
         .timers = { .lease_us = 100000,
                     .vote_timeout_us = 100000,
                     .pre_vote_interval_us = 50000,
-                    .ring_us = 10000 },
+                    .round_us = 10000 },
     };
     struct statement_error error;
     if (scenario_parse(text, strlen(text), "", &scenario, &error, 1))
@@ -108,8 +108,8 @@ static void apply_event(const char *line, struct text *out) {
     if (node != NODE_NONE) {
         node_event(node, line);
     } else if (consume(&line, "key")) {
-        if (!runner_on_key(&runner, line))
-            text_add(out, "ignored, ");
+        if (!runner_handle_key(&runner, line))
+            text_append(out, "ignored, ");
     } else if (consume(&line, "violation")) {
         const uint8_t property = (uint8_t)property_by_name(line);
         emit((struct event){ .kind = EVENT_VIOLATION, .node = NODE_NONE, .property = property });
@@ -129,17 +129,17 @@ static void pass_time(const char *line, struct text *out) {
     }
 }
 
-static void add_page(struct text *out) {
+static void append_page(struct text *out) {
     static const char *const wants[] = {
         [PAGE_NOTHING] = "", [PAGE_KEY] = "press ", [PAGE_COMMAND] = "do ", [PAGE_EVENT] = "watch "
     };
     struct runner_page page;
-    if (!runner_page(&runner, now_us, &page))
+    if (!runner_get_page(&runner, now_us, &page))
         return;
-    text_addf(out, "%d/%d '", page.step, page.steps);
+    text_appendf(out, "%d/%d '", page.step, page.steps);
     for (int i = 0; i < page.line_count; i++)
-        text_addf(out, "%s%s", i ? "|" : "", page.line[i]);
-    text_addf(out, "'%s%s%s, ", *page.text ? " " : "", wants[page.awaits], page.text);
+        text_appendf(out, "%s%s", i ? "|" : "", page.line[i]);
+    text_appendf(out, "'%s%s%s, ", *page.text ? " " : "", wants[page.awaits], page.text);
 }
 
 static void run(const char *line, struct text *out) {
@@ -149,25 +149,25 @@ static void run(const char *line, struct text *out) {
         runner_next(&runner, now_us, &next);
         for (const char *message;
              !runner.is_interactive && (message = runner_next_text(&runner)) != NULL;)
-            text_addf(out, "'%s', ", message);
+            text_appendf(out, "'%s', ", message);
         for (int i = 0; next.kind == RUNNER_SUBMIT && i < next.command_count; i++) {
-            submitted = next.command[i];
+            submitted = next.commands[i];
             command_print(&submitted, out);
-            text_add(out, ", ");
+            text_append(out, ", ");
         }
         if (next.kind == RUNNER_EXPECT && next.is_met)
-            text_addf(out, "%u holds, ", next.line);
+            text_appendf(out, "%u holds, ", next.line);
         if (next.kind == RUNNER_EXPECT && !next.is_met)
-            text_addf(out, "%u fails: %s, ", next.line, next.text);
+            text_appendf(out, "%u fails: %s, ", next.line, next.text);
         assert_false(out->truncated);
     } while (next.kind != RUNNER_WAIT && next.kind != RUNNER_DONE);
 
     if (runner.is_interactive)
-        add_page(out);
+        append_page(out);
     if (next.kind == RUNNER_DONE)
-        text_add(out, "done");
+        text_append(out, "done");
     else if (next.until_us != TIME_NEVER && (!runner.is_interactive || next.until_us < US_PER_S))
-        text_addf(out, "until %s", short_duration(next.until_us).data);
+        text_appendf(out, "until %s", short_duration(next.until_us).data);
     else if (out->length > 0)
         out->data[out->length -= 2] = '\0';
 }
@@ -245,8 +245,8 @@ TEST(several_links_are_cut_in_one_instant_and_done_together) {
 
 static void query_state(const char *line, struct text *out) {
     pass_time(line, out);
-    text_addf(out, "%s leads, A is %s", node_name(state_leader(&cluster_state, now_us)),
-              status_short_name(state_status(&cluster_state, 0, now_us)));
+    text_appendf(out, "%s leads, A is %s", node_name(state_leader(&cluster_state, now_us)),
+                 status_short_name(state_status(&cluster_state, 0, now_us)));
 }
 
 TEST(the_leader_has_an_unexpired_lease_of_the_highest_term_and_then_the_first_name) {
@@ -465,7 +465,7 @@ static void nodes_allowed_to_exit(const char *lines, struct text *out) {
     char text[200];
     snprintf(text, sizeof text, "0s %.*s\n0s%s within 1s", length, lines, lines + length + 1);
     load(text);
-    text_add(out, short_set(scenario_expected_exits(&scenario)).data);
+    text_append(out, short_set(scenario_expected_exits(&scenario)).data);
 }
 
 TEST(a_program_may_exit_if_it_is_expected_to_be_down_and_is_not_killed) {
@@ -656,7 +656,7 @@ TEST(enter_skips_every_task_but_not_time) {
 TEST(a_long_text_continues_on_the_next_page) {
     struct text lesson = text_local(400);
     for (int i = 0; i <= PAGE_LINES_MAX; i++)
-        text_add(&lesson, "say x\n");
+        text_append(&lesson, "say x\n");
     load_lesson(lesson.data);
     SCRIPT(run, "0           => 1/2 'x|x|x|x|x|x|x|x|x|x|x|x' press Enter\n"
                 "0 key Enter => 2/2 'x' press Enter\n");

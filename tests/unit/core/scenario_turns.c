@@ -11,7 +11,7 @@
 #include "core/trace/header.h"
 #include "core/trace/survives.h"
 
-enum { SEEDS = 2000, SURVIVES_ALL = SURVIVES_IF_CLAIMED, MESSAGES = 3 };
+enum { SEEDS = 2000, SURVIVES_ALL = SURVIVES_OPT_IN, MESSAGES = 3 };
 
 static struct trace_header programs(uint8_t nodes) {
     return (struct trace_header){ .subject = &subject_program, .elect.nodes = nodes };
@@ -21,7 +21,7 @@ static struct schedule_generator generator_for(uint8_t nodes, unsigned survives,
     const struct trace_header header = programs(nodes);
     const struct program_profile profile = { .failover_us = US_PER_S,
                                              .uses_storage = true,
-                                             .survives.claimed = survives };
+                                             .tolerance.claimed = survives };
     return schedule_generator_for_simulation(&header, &profile, messages);
 }
 
@@ -36,7 +36,7 @@ static void assert_executable(const char *statements, uint8_t nodes) {
         const char *line = text_next_line(&at, end, &length);
 
         if (!statement_parse(line, length, nodes, &statement, &error) ||
-            !statement_validate(&statement, &header, &error))
+            !statement_check_supported(&statement, &header, &error))
             fail_msg("%u nodes: %s\n%s", nodes, error.message, statements);
     }
 }
@@ -47,7 +47,7 @@ TEST(every_available_fault_can_be_injected_into_programs) {
 
     for (uint8_t nodes = 2; nodes <= NODES_MAX; nodes++) {
         const struct schedule_generator generator = generator_for(nodes, SURVIVES_ALL, MESSAGES);
-        for (int i = 0; i < generator.count; i++) {
+        for (int i = 0; i < generator.template_count; i++) {
             const struct scheduled_fault fault = { .definition = generator.templates[i],
                                                    .link = { 0, 1 } };
             struct text begin = text_local(200);
@@ -72,17 +72,18 @@ struct drawn {
 static void record_fault(struct drawn *self, const struct schedule_generator *generator,
                          const struct scheduled_fault *fault) {
     const struct fault_template *form = fault->definition;
-    const bool breaks_disk = form->family == FAMILY_DISK && fault_template_has(form, TRAIT_DAMAGES);
+    const bool breaks_disk =
+        form->family == FAMILY_DISK && fault_template_has_trait(form, TRAIT_DESTRUCTIVE);
 
     int index = 0;
-    while (index < generator->count && generator->templates[index] != form)
+    while (index < generator->template_count && generator->templates[index] != form)
         index++;
 
-    assert_true(index < generator->count && generator->targets[index] != 0);
+    assert_true(index < generator->template_count && generator->targets[index] != 0);
     assert_int_equal(form->traits & TRAIT_REAL_TIME, 0);
     assert_true(fault->link[0] < generator->nodes && fault->link[1] < generator->nodes);
-    assert_true(form->family != FAMILY_TELL || fault->message < generator->message_count);
-    assert_true(!fault->is_permanent || fault_template_has(form, TRAIT_REPAIR_OPTIONAL) ||
+    assert_true(form->family != FAMILY_TELL || fault->message_index < generator->message_count);
+    assert_true(!fault->is_permanent || fault_template_has_trait(form, TRAIT_REPAIR_OPTIONAL) ||
                 form->family == FAMILY_LATENCY);
 
     self->needs |= (unsigned)(form->family == FAMILY_WIPE) << SURVIVES_WIPE |
@@ -99,7 +100,7 @@ static struct drawn draw_many(struct schedule_generator generator) {
         const struct schedule schedule = schedule_generate(&generator, seed);
         assert_uint_in_range(schedule.count, 1, SCHEDULE_CAPACITY);
         for (int i = 0; i < schedule.count; i++)
-            record_fault(&drawn, &generator, &schedule.fault[i]);
+            record_fault(&drawn, &generator, &schedule.faults[i]);
     }
 
     return drawn;
@@ -123,7 +124,7 @@ TEST(an_optional_fault_is_generated_only_if_the_program_declares_it) {
 static bool draws(unsigned waived, const char *word) {
     const struct trace_header header = programs(5);
     const struct program_profile profile = { US_PER_S, .uses_storage = true,
-                                             .survives.waived = (uint16_t)waived };
+                                             .tolerance.waived = (uint16_t)waived };
     struct schedule_generator generator =
         schedule_generator_for_simulation(&header, &profile, MESSAGES);
 
@@ -132,7 +133,7 @@ static bool draws(unsigned waived, const char *word) {
         generator.has_permanent_faults = seed % 5 == 0;
         const struct schedule schedule = schedule_generate(&generator, seed);
         for (int i = 0; i < schedule.count; i++) {
-            if (strstr(schedule.fault[i].definition->inject, word) != NULL)
+            if (strstr(schedule.faults[i].definition->inject, word) != NULL)
                 return true;
         }
     }
@@ -181,9 +182,9 @@ static struct schedule two_turns_without(uint64_t dropped) {
                                    fault_at(TRIGGER_WITH_PREVIOUS, "kill", TARGET_VOTERS),
                                    fault_at(TRIGGER_WITH_PREVIOUS, "isolate", TARGET_NEXT),
                                    fault_at(TRIGGER_ELECTION, "kill", TARGET_LEADER) } };
-    schedule.fault[0].skips = 2;
-    schedule.fault[0].delay_hops = 1;
-    schedule.fault[0].delay_tenths = 9;
+    schedule.faults[0].steps_to_skip = 2;
+    schedule.faults[0].delay_hops = 1;
+    schedule.faults[0].delay_tenths = 9;
 
     schedule_drop(&schedule, dropped);
     return schedule;
@@ -191,18 +192,18 @@ static struct schedule two_turns_without(uint64_t dropped) {
 
 TEST(a_turn_keeps_its_trigger_as_long_as_it_has_a_fault) {
     const struct schedule saved = two_turns_without(1 << 0 | 1 << 1);
-    const struct scheduled_fault *first = &saved.fault[0];
+    const struct scheduled_fault *first = &saved.faults[0];
 
     assert_int_equal(saved.count, 2);
     assert_true(first->target == TARGET_NEXT && first->trigger == TRIGGER_VOTE);
-    assert_true(first->skips == 2 && first->delay_hops == 1 && first->delay_tenths == 9);
-    assert_int_equal(two_turns_without(1 << 1).fault[1].trigger, TRIGGER_WITH_PREVIOUS);
+    assert_true(first->steps_to_skip == 2 && first->delay_hops == 1 && first->delay_tenths == 9);
+    assert_int_equal(two_turns_without(1 << 1).faults[1].trigger, TRIGGER_WITH_PREVIOUS);
 }
 
 TEST(a_turn_that_is_dropped_leaves_the_next_one_alone) {
     const struct schedule saved = two_turns_without(schedule_prefix_mask(3));
 
     assert_int_equal(saved.count, 1);
-    assert_true(saved.fault[0].trigger == TRIGGER_ELECTION && saved.fault[0].skips == 0);
+    assert_true(saved.faults[0].trigger == TRIGGER_ELECTION && saved.faults[0].steps_to_skip == 0);
     assert_int_equal(two_turns_without(UINT64_MAX).count, 0);
 }

@@ -64,7 +64,7 @@ static void counting_ring(uint8_t nodes, enum quorum_policy policy, int hop_ms, 
 
 static int candidacies(uint8_t nodes, enum quorum_policy policy, int hop_ms, bool reversed) {
     counting_ring(nodes, policy, hop_ms, reversed);
-    run_for(2 * timers->ring_us);
+    run_for(2 * timers->round_us);
     assert_int_equal(agreed(), A);
     return sent[MESSAGE_PRE_VOTE];
 }
@@ -162,9 +162,9 @@ static uint8_t hand_over(void) {
             const struct network_node *node = &sim.network.node[i];
             if (!node->alive || node->elect.role != ROLE_FOLLOWER)
                 continue;
-            const int64_t at_us = elect_pre_vote_deadline(&node->elect, &sim.network.config);
+            const int64_t at_us = elect_pre_vote_deadline_us(&node->elect, &sim.network.config);
             assert_int_equal(state_next_pre_vote_us(&seen, i),
-                             node_clock_cluster(&node->clock, at_us));
+                             node_clock_to_cluster(&node->clock, at_us));
             assert_int_equal(seen.node[i].resigned, node->elect.resigned);
         }
     }
@@ -227,7 +227,7 @@ static void cut_random_rings(enum quorum_policy policy, bool slow_before) {
         random_ring((uint8_t)(3 + rng_below(&chance, NODES_MAX - 2)), policy, seed);
         /* During the first election, or under a leader. */
         const int64_t scale_us =
-            rng_below(&chance, 2) == 0 ? timers->ring_us : 3 * timers->lease_us;
+            rng_below(&chance, 2) == 0 ? timers->round_us : 3 * timers->lease_us;
         run_for(scale_us * rng_below(&chance, 1000) / 1000);
         /* Nodes back off.  Messages that are still in flight afterwards are lost. */
         if (slow_before) {
@@ -257,7 +257,7 @@ TEST(a_connected_quorum_has_a_steady_leader_after_a_period_of_slow_links) {
 static bool survives_a_node_that_cannot_send(enum quorum_policy policy, uint8_t receive_only,
                                              struct rule_set broken) {
     ring_of(4, policy);
-    sim.network.config.broken = broken;
+    sim.network.config.broken_rules = broken;
     run_for(MS(1000));
     command(text_temp("cut %s > %s", node_name(receive_only), node_name((receive_only + 1) % 4)));
     command(text_temp("cut %s > %s", node_name(receive_only), node_name((receive_only + 2) % 4)));
@@ -270,8 +270,8 @@ TEST(a_node_that_receives_but_cannot_send_stops_a_ring_only_without_direct_messa
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         for (uint8_t receive_only = A; receive_only <= D; receive_only++) {
             assert_true(survives_a_node_that_cannot_send(policy, receive_only, intact));
-            stopped += !survives_a_node_that_cannot_send(policy, receive_only,
-                                                         rule_break(intact, RULE_DIRECT_MESSAGES));
+            stopped += !survives_a_node_that_cannot_send(
+                policy, receive_only, rule_set_with(intact, RULE_DIRECT_MESSAGES));
         }
     }
     assert_true(stopped > 0);
@@ -286,9 +286,9 @@ static void set_node(uint8_t node, enum role role, struct hard_state hard_state,
     elect->role = role;
     elect->hard_state = hard_state;
     elect->vote_until_us = now_us + vote_until_us;
-    elect->candidate_since_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us;
-    elect->next_heartbeat_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us + heartbeat_us;
-    sim_schedule(&sim, node);
+    elect->candidate_since_us = role == ROLE_FOLLOWER ? TIME_DISTANT_PAST : now_us;
+    elect->next_heartbeat_us = role == ROLE_FOLLOWER ? TIME_DISTANT_PAST : now_us + heartbeat_us;
+    sim_reschedule(&sim, node);
 }
 
 /* A and B are both elected, and each gets two of four votes, with C's and D's.  D votes late in L,
@@ -309,7 +309,7 @@ static struct safety_checker checker;
 
 static void check_safety(const struct event *event) {
     struct violations found = { 0 };
-    safety_checker_event(&checker, event, &found);
+    safety_checker_handle_event(&checker, event, &found);
     if (found.count > 0)
         fail_msg("%s", found.items[0].detail);
 }

@@ -19,8 +19,8 @@ static void print_arrival(struct event_sink *self, const struct event *event) {
     if (event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
         return;
 
-    text_addf(output, "%s#%d %s %s", output->length > 0 ? ", " : "", (int)event->id,
-              event->kind == EVENT_DELIVER ? "at" : "lost at", ms_of(event->t_us).data);
+    text_appendf(output, "%s#%d %s %s", output->length > 0 ? ", " : "", (int)event->id,
+                 event->kind == EVENT_DELIVER ? "at" : "lost at", ms_of(event->t_us).data);
 }
 
 static struct event_sink sink = { print_arrival };
@@ -43,8 +43,8 @@ static void silent_nodes(void) {
     static const struct node_kind silent = { .start = on_start,
                                              .stop = on_stop,
                                              .receive = ignore_frame,
-                                             .next_local_us = never,
-                                             .command = ignore_command,
+                                             .next_timer_local_us = never,
+                                             .handle_command = ignore_command,
                                              .links_changed = sim_links_changed };
     const struct elect_config config =
         config_of(3, QUORUM_NONE, (struct timers){ .hop_us = MS(1) });

@@ -21,7 +21,7 @@
 static struct incident incident;
 
 static void update_incident(const struct event *event) {
-    incident_on_event(&incident, &seen, event);
+    incident_handle_event(&incident, &seen, event);
 }
 
 /* `MS COMMAND` submits the command and runs for MS milliseconds.  An unfinished incident ends in
@@ -34,14 +34,14 @@ static void then(const char *text, struct text *out) {
     if (for_us > 0)
         run_for(for_us);
     struct incident now = incident;
-    incident_on_time(&now, &seen, sim.network.now_us);
+    incident_handle_time(&now, &seen, sim.network.now_us);
     for (int i = 0; i < now.count; i++) {
         if (i > 0)
-            text_add(out, "; ");
+            text_append(out, "; ");
         incident_step_describe(&now.steps[i], INCIDENT_BRIEF, out);
     }
     if (!now.is_over)
-        text_add(out, " ...");
+        text_append(out, " ...");
 }
 
 static void a_second_of(uint8_t nodes, enum quorum_policy policy) {
@@ -125,7 +125,7 @@ TEST(a_fault_at_the_very_end_of_an_incident_begins_another) {
     command("kill A");
     while (!incident.is_over) {
         run_for(100);
-        incident_on_time(&incident, &seen, sim.network.now_us);
+        incident_handle_time(&incident, &seen, sim.network.now_us);
     }
     SCRIPT(then, "0 kill B => B is killed ...\n"
                  "0 note nothing => B is killed ...\n"
@@ -170,7 +170,7 @@ static void check_incident(const struct incident *whole) {
         assert_uint_in_range(text_columns(brief.data), 1, 18);
         assert_uint_in_range(text_columns(full.data), 1, 35);
         assert_int_equal(text_columns(incident_step_info_of(step)->glyph), 1);
-        assert_true(step->first_event <= step->last_event && step->last_event <= seen.events);
+        assert_true(step->first_event <= step->last_event && step->last_event <= seen.event_count);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));
     }
 }
@@ -184,7 +184,8 @@ static void check_each_incident(const struct event *event) {
 
 /* Adds an incident without a recent cause, for which random faults are too frequent. */
 static void lose_messages_for_long(struct fault_plan *plan) {
-    assert_true(command_parse("loss 30", plan->config.nodes, &plan->fault[plan->count++].command));
+    assert_true(command_parse("loss 30", plan->config.nodes,
+                              &plan->commands[plan->command_count++].command));
     plan->is_recorded = true;
     plan->faults_end_us = 20 * plan->config.timers.lease_us;
     plan->end_us = plan->faults_end_us + 2 * plan_recovery_us(plan);
@@ -200,7 +201,7 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
                                               .nodes_max = NODES_MAX,
                                               .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
                                               .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
-        plan_draw(&plan, &options, seed);
+        plan_generate(&plan, &options, seed);
         if (plan.config.nodes == NODES_MIN && seed < 80 && options.policy != QUORUM_NONE)
             lose_messages_for_long(&plan);
         state_init(&seen,
@@ -209,7 +210,7 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
         on_event = check_each_incident;
         trial_execute(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
         assert_int_equal(result.cause, CAUSE_PASSED);
-        incident_on_time(&incident, &seen, result.end_us);
+        incident_handle_time(&incident, &seen, result.end_us);
         check_incident(&incident);
         if (state_leader(&seen, result.end_us) == NODE_NONE)
             continue; /* all nodes are down */

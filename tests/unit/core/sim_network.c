@@ -29,7 +29,7 @@ static void led_by_a(enum quorum_policy policy, const char *kinds) {
 TEST(all_nodes_start_together_and_the_first_leader_leads_after_two_rounds) {
     prepare(config_of(3, QUORUM_ACTIVE, (struct timers){ 0 }), 42);
     sim_start(&sim, &sink);
-    assert_true(seen.events == 3 && set_equal(state_live(&seen), set_all(3)));
+    assert_true(seen.event_count == 3 && set_equal(state_live(&seen), set_all(3)));
     show("pre_vote role follow lease leader_write write");
     EXPECT_TRACE("0 A campaigns\n"
                  "3 A is candidate in term 1\n"
@@ -244,7 +244,7 @@ TEST(without_an_active_list_a_down_node_is_found_by_its_timeout) {
     led_by_a(QUORUM_MAJORITY, "membership skip lease");
     EXPECT_TRACE("60 kill C\n");
     membership_init(&sim.network.membership, 3, &sim.network.config.timers,
-                    sim.network.config.broken);
+                    sim.network.config.broken_rules);
     EXPECT_TRACE("129 B skips C\n"
                  "130 A leases term 1 by AB until 331\n"
                  "200\n");
@@ -356,7 +356,7 @@ TEST(the_events_show_who_leads_and_who_agrees) {
 /* ---- a seed gives the same bytes with every compiler and optimization level ---- */
 
 static struct trace_header header = { .subject = &subject_builtin,
-                                      .program = "ringleader",
+                                      .tool_version = "ringleader",
                                       .engine = ENGINE_SIM,
                                       .seed = 42,
                                       .ring = { A, C, B, D, E } };
@@ -364,9 +364,9 @@ static struct text jsonl;
 
 static void write_event(const struct event *event) {
     struct event numbered = *event;
-    numbered.seq = seen.events + 1;
+    numbered.seq = seen.event_count + 1;
     jsonl_write_event(&numbered, &header, &jsonl);
-    text_add(&jsonl, "\n");
+    text_append(&jsonl, "\n");
 }
 
 enum { TRACE_BYTES = 400000 };
@@ -376,7 +376,7 @@ static void run_every_command(char out[TRACE_BYTES]) {
     elect_set_ring(&header.elect, header.ring, 5);
     jsonl = text_init(out, TRACE_BYTES);
     jsonl_write_header(&header, &jsonl);
-    text_add(&jsonl, "\n");
+    text_append(&jsonl, "\n");
     prepare(header.elect, header.seed);
     on_event = write_event;
     sim_start(&sim, &sink);

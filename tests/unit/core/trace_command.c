@@ -92,12 +92,12 @@ static void cut(const char *line, struct text *out) {
     assert_true(command_parse(line, 3, &command) && cuts_apply(&cuts, &command));
     for (uint8_t from = A; from <= C; from++) {
         const struct node_set reached = set_minus(set_all(3), cuts.blocked[from]);
-        assert_true(cuts_reach(&cuts, from, from));
-        text_addf(out, "%s>%s ", node_name(from), letters(set_without(reached, from)).data);
+        assert_true(cuts_can_reach(&cuts, from, from));
+        text_appendf(out, "%s>%s ", node_name(from), letters(set_without(reached, from)).data);
     }
-    text_addf(out, "(%u, %u)", cuts.generation[A][B], cuts.generation[B][A]);
+    text_appendf(out, "(%u, %u)", cuts.generation[A][B], cuts.generation[B][A]);
     if (cuts_any(&cuts))
-        text_add(out, cuts_are_clean(&cuts) ? " in groups" : " half-connected");
+        text_append(out, cuts_are_clean(&cuts) ? " in groups" : " half-connected");
 }
 
 /* A partition replaces all earlier cuts; the other commands add to them. */

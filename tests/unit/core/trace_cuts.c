@@ -12,11 +12,13 @@ static struct cuts cuts;
 static void a_to_b(const char *line, struct text *out) {
     const uint32_t generation = cuts.generation[A][B];
     struct command command;
-    assert_true(command_parse(line, cuts.nodes, &command) && cuts_apply(&cuts, &command));
+    assert_true(command_parse(line, cuts.node_count, &command) && cuts_apply(&cuts, &command));
 
-    assert_false(cuts_reach(&cuts, A, B) && cuts_is_held(&cuts, A, B));
-    text_add(out, cuts_reach(&cuts, A, B) ? "open" : cuts_is_held(&cuts, A, B) ? "held" : "cut");
-    text_add(out, cuts.generation[A][B] != generation ? ", loses" : "");
+    assert_false(cuts_can_reach(&cuts, A, B) && cuts_is_held(&cuts, A, B));
+    text_append(out, cuts_can_reach(&cuts, A, B) ? "open"
+                     : cuts_is_held(&cuts, A, B) ? "held"
+                                                 : "cut");
+    text_append(out, cuts.generation[A][B] != generation ? ", loses" : "");
 }
 
 static struct cuts cuts_after(const char *line) {
@@ -64,7 +66,7 @@ TEST(a_held_link_counts_as_cut_but_is_not_the_same) {
     const struct cuts held_only = cuts_without_held(&held), cut_only = cuts_without_held(&cut);
 
     assert_true(cuts_any(&held) && cuts_any_held(&held) && !cuts_any_held(&cut));
-    assert_true(set_equal(cuts_mutual(&held, A), nodes_of("AC")));
+    assert_true(set_equal(cuts_two_way_peers(&held, A), nodes_of("AC")));
     assert_false(cuts_equal(&held, &cut));
     assert_true(!cuts_any(&held_only) && cuts_equal(&cut_only, &cut));
 }

@@ -85,7 +85,7 @@ static void event(const char *fields) {
 static const char *description(struct rule_set broken) {
     static char buffer[512];
     struct text text = text_init(buffer, sizeof buffer);
-    event_describe(&record.event, &(struct elect_config){ .broken = broken }, &text);
+    event_describe(&record.event, &(struct elect_config){ .broken_rules = broken }, &text);
     return buffer;
 }
 
@@ -166,15 +166,15 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     check("'role','node':'B','role':'candidate','term':4,'membership_version':2,"
           "'why':'its pre-vote showed that a quorum would vote for it'",
           "B requests votes, term 4: its pre-vote showed that a quorum would vote for it");
-    EXPECT_TEXT(description(rule_break(none, RULE_PRE_VOTE_QUORUM)),
+    EXPECT_TEXT(description(rule_set_with(none, RULE_PRE_VOTE_QUORUM)),
                 "B requests votes, term 4: its pre-vote returned, and no quorum is required for "
                 "that (--break pre-vote-quorum)");
     record.event.role = ROLE_LEADER;
     record.event.reason = REASON_QUORUM_VOTED;
-    EXPECT_TEXT(description(rule_break(none, RULE_REPLY_QUORUM)),
+    EXPECT_TEXT(description(rule_set_with(none, RULE_REPLY_QUORUM)),
                 "B leads, term 4: its heartbeat returned in time, in its term; nobody "
                 "counts its votes (--break reply-quorum)");
-    EXPECT_TEXT(description(rule_break(none, RULE_LEASE_FROM_SEND)),
+    EXPECT_TEXT(description(rule_set_with(none, RULE_LEASE_FROM_SEND)),
                 "B leads, term 4: its heartbeat returned, with the votes of a quorum in "
                 "its term; the lease counts from its arrival (--break lease-from-send)");
 }
@@ -240,7 +240,7 @@ static void parse(const char *quoted, struct text *out) {
     header.subject = &subject_builtin;
     header.elect = (struct elect_config){ .nodes = 3 };
     if (!read_bytes(line, strlen(line)))
-        text_add(out, info.text);
+        text_append(out, info.text);
 }
 
 /* Like parse(), for an event from the value of `event` on.  The error must begin with that
@@ -252,7 +252,7 @@ static void parse_event(const char *fields, struct text *out) {
     if (error.length == 0)
         return;
     assert_true(text_starts_with(error.data, prefix));
-    text_add(out, error.data + strlen(prefix));
+    text_append(out, error.data + strlen(prefix));
 }
 
 TEST(a_line_that_is_not_one_json_object_is_rejected_with_the_column) {
@@ -374,7 +374,7 @@ TEST(unknown_fields_are_ignored_and_those_that_are_optional_may_be_missing) {
  * matter. */
 static void parse_header(const char *fields, struct text *out) {
     struct text line = text_local(1000);
-    text_addf(&line, "{%s", fields);
+    text_appendf(&line, "{%s", fields);
     FOR_EACH (good, "'v':2", "'program':'p'", "'engine':'sim'", "'scenario':''",
               "'quorum':'majority'", "'nodes':['A','B','C']", "'ring':['A','B','C']", "'seed':'42'",
               "'drift_ppm':10000",
@@ -383,9 +383,9 @@ static void parse_header(const char *fields, struct text *out) {
               "'broken':[]", "'type':'header'") {
         const char *name = text_temp("%.*s", (int)strcspn(good, ":"), good);
         if (strstr(fields, name) == NULL)
-            text_addf(&line, ",%s", good);
+            text_appendf(&line, ",%s", good);
     }
-    text_add(&line, "}");
+    text_append(&line, "}");
     parse(line.data, out);
 }
 
@@ -394,7 +394,7 @@ TEST(a_header_is_read) {
     assert_true(record.kind == LINE_HEADER && record.header.seed == 42 &&
                 record.header.ring[0] == B);
     assert_true(record.header.elect.nodes == 3 && record.header.elect.policy == QUORUM_MAJORITY);
-    assert_int_equal(record.header.elect.timers.ring_us, 28000);
+    assert_int_equal(record.header.elect.timers.round_us, 28000);
 }
 
 TEST(a_bad_header_is_rejected) {

@@ -6,9 +6,9 @@
 /* Prints the names of A, B and J, or the beginning of the error. */
 static void named(const char *names, struct text *out) {
     if (node_names_validate(names) != NULL)
-        text_addf(out, "%.17s", node_names_validate(names));
+        text_appendf(out, "%.17s", node_names_validate(names));
     else
-        node_names_add(names, set_with(set_all(2), NODES_MAX - 1), " ", out);
+        node_names_append(names, set_with(set_all(2), NODES_MAX - 1), " ", out);
 }
 
 TEST(a_first_name_counts_up_and_a_list_names_as_many_as_it_has) {

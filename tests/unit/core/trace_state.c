@@ -29,24 +29,24 @@ static void step(const char *line, struct text *out) {
     const int64_t now_us = trace.now_us;
     const struct availability times = state_availability(&cluster_state, now_us);
     if (consume(&line, "status of")) {
-        text_add(out, statuses[state_status(&cluster_state, node_of(line), now_us)]);
+        text_append(out, statuses[state_status(&cluster_state, node_of(line), now_us)]);
     } else if (consume(&line, "leader of")) {
-        text_add(out, node_name(state_accepted_leader(&cluster_state, node_of(line), now_us)));
+        text_append(out, node_name(state_accepted_leader(&cluster_state, node_of(line), now_us)));
     } else if (consume(&line, "agreed by")) {
-        text_add(out, node_name(state_agreed_leader(&cluster_state, nodes_of(line), now_us)));
+        text_append(out, node_name(state_agreed_leader(&cluster_state, nodes_of(line), now_us)));
     } else if (consume(&line, "leaders")) {
-        text_addf(out, "%s, first %s", letters(state_leaders(&cluster_state, now_us)).data,
-                  node_name(state_leader(&cluster_state, now_us)));
+        text_appendf(out, "%s, first %s", letters(state_leaders(&cluster_state, now_us)).data,
+                     node_name(state_leader(&cluster_state, now_us)));
     } else if (consume(&line, "side of")) {
-        text_add(out, letters(state_component(&cluster_state, node_of(line))).data);
+        text_append(out, letters(state_component(&cluster_state, node_of(line))).data);
     } else if (consume(&line, "largest side")) {
-        text_add(out, letters(state_connected(&cluster_state)).data);
+        text_append(out, letters(state_main_component(&cluster_state)).data);
     } else if (consume(&line, "longest outage")) {
-        text_add(out, ms_of(times.longest_outage.length_us).data);
+        text_append(out, ms_of(times.longest_outage.length_us).data);
         outage_describe(&times.longest_outage, out);
     } else if (consume(&line, "in all")) {
-        text_addf(out, "%s without a leader, %s with two", ms_of(times.downtime_us).data,
-                  ms_of(times.overlap_us).data);
+        text_appendf(out, "%s without a leader, %s with two", ms_of(times.downtime_us).data,
+                     ms_of(times.overlap_us).data);
     } else {
         put_line(line);
     }
@@ -155,12 +155,12 @@ TEST(a_resignation_takes_effect_with_the_role_and_for_each_follower_with_its_rel
     const struct command resign = { .kind = COMMAND_RESIGN, .nodes = set_of(A) };
     five(QUORUM_MAJORITY);
     SCRIPT(step, "10 A wins term 4 by ABC");
-    assert_false(state_reflects(&cluster_state, &resign));
+    assert_false(state_reflects_command(&cluster_state, &resign));
     SCRIPT(step, "20 A resigns in term 4\n"
                  "20 leader of B => A\n"
                  "21 B releases A in term 4\n"
                  "21 leader of B => nobody\n");
-    assert_true(state_reflects(&cluster_state, &resign));
+    assert_true(state_reflects_command(&cluster_state, &resign));
 }
 
 TEST(a_renewal_is_no_election_but_a_return_is) {
@@ -244,6 +244,6 @@ TEST(events_that_name_no_node_are_harmless) {
         event.command = (struct command){ .kind = COMMAND_CUT, .from = NODE_NONE, .to = 12 };
         fold(&event);
     }
-    assert_int_equal(cluster_state.events, 5 + EVENT_CUSTOM);
+    assert_int_equal(cluster_state.event_count, 5 + EVENT_CUSTOM);
     EXPECT_TEXT(letters(state_live(&cluster_state)).data, "ABCDE");
 }

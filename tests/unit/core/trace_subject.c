@@ -25,10 +25,10 @@ TEST(the_traits_of_a_subject_fit_together) {
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct subject *it = *each;
         assert_true(it->has_known_rules != it->reports_roles);
-        assert_true(it->has_known_rules != it->names_messages);
+        assert_true(it->has_known_rules != it->has_message_types);
         assert_true(implies(it->has_vote_timeout, it->has_known_quorum));
         assert_true(implies(it->is_polled, it->reports_roles));
-        assert_true(implies(it->sends_packets, it->names_messages));
+        assert_true(implies(it->sends_packets, it->has_message_types));
         assert_true(implies(it->speaks_node_protocol, it->runs_command));
     }
 }
@@ -48,7 +48,7 @@ static const char *checked_in(const struct subject *subject, enum quorum_policy 
     struct text out = text_init(names, sizeof names);
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         if (property_applies(i, subject, policy))
-            text_addf(&out, "%s%s", out.length > 0 ? " " : "", property_code(i));
+            text_appendf(&out, "%s%s", out.length > 0 ? " " : "", property_code(i));
     }
     return names;
 }

@@ -22,9 +22,9 @@ static int64_t sum_us[SUMMARY_TIME_METRIC_COUNT];
 
 static void on_interval(struct summary_intervals *self, const struct summary_interval *interval) {
     sum_us[interval->metric] += interval->until_us - interval->from_us;
-    text_addf(&output_text, "%s%s %d-%d", output_text.length > 0 ? ", " : "",
-              summary_info[interval->metric].name, (int)(interval->from_us / US_PER_MS),
-              (int)(interval->until_us / US_PER_MS));
+    text_appendf(&output_text, "%s%s %d-%d", output_text.length > 0 ? ", " : "",
+                 summary_info[interval->metric].name, (int)(interval->from_us / US_PER_MS),
+                 (int)(interval->until_us / US_PER_MS));
 }
 
 /* Prints a completed failover along with the intervals. */
@@ -83,12 +83,12 @@ static void step(const char *line, struct text *out) {
         summary_describe_store(&store, SUMMARY_ASCII, out);
     } else if (text_equal(line, "claims")) {
         const struct summary summary = summary_of(&cluster, trace.now_us);
-        text_add(out, summary_has_excess_claims(&summary) ? "hidden: " : "plain: ");
+        text_append(out, summary_has_excess_claims(&summary) ? "hidden: " : "plain: ");
         summary_describe_claims(&summary, out);
     } else if (text_equal(line, "intervals")) {
         print_failover(trace.now_us);
         summary_intervals_end(&intervals, &cluster, trace.now_us);
-        text_add(out, output);
+        text_append(out, output);
     } else if (text_equal(line, "ready") || text_equal(line, "checked")) {
         struct event event = line[0] == 'r' ? blank_event(EVENT_READY, NODE_NONE)
                                             : blank_system_event(SYSTEM_EVENT_READ, NODE_NONE);
@@ -108,7 +108,7 @@ static void put_store_role(uint8_t node, const char *role) {
 TEST(a_store_has_its_own_metrics_and_an_instance_does_not_connect_its_sides) {
     begin(&subject_service, true);
     trace.header.elect.nodes = 4;
-    system_setup(&trace.header)->store_nodes = 3;
+    system_setup(&trace.header)->store_node_count = 3;
     system_setup(&trace.header)->works[0] = 'x';
     state_init(&cluster, &trace.header);
 
@@ -134,7 +134,7 @@ static void begin_primaries(uint8_t nodes, enum kind kind) {
     begin(&subject_system, true);
     trace.header.elect.nodes = nodes;
     trace.header.programs.kinds.declared[kind] = set_intersect(set_of(3), set_all(nodes));
-    text_copy(trace.header.programs.leaders, sizeof trace.header.programs.leaders, "many");
+    text_copy(trace.header.programs.leader_mode, sizeof trace.header.programs.leader_mode, "many");
     state_init(&cluster, &trace.header);
     if (nodes > 3)
         SCRIPT(step, "0 D starts\n");

@@ -31,13 +31,13 @@ static void report(struct node_set nodes, const char *verb, const char *value) {
     const char *next = strchr(value, '+');
     const struct voter_view view = { letters(value), letters(next != NULL ? next + 1 : "") };
 
-    for (uint8_t node = 0; node < voters.nodes; node++) {
+    for (uint8_t node = 0; node < voters.node_count; node++) {
         if (set_has(nodes, node) && text_equal(verb, "are"))
             voters_set_role(&voters, node, value);
         else if (set_has(nodes, node))
             voters_set_view(&voters, node, view, forms);
 
-        for (uint8_t i = 0; i < voters.nodes; i++)
+        for (uint8_t i = 0; i < voters.node_count; i++)
             voters_try_adopt(&voters, i, SET_EMPTY);
     }
 }
@@ -48,7 +48,7 @@ static void step(const char *line, struct text *out) {
     (void)sscanf(line, "%15s %15s %15s %15s %15s", word[0], word[1], word[2], word[3], word[4]);
 
     if (text_equal(word[0], "owed")) {
-        text_add(out, voters_can_elect(&voters, letters(word[2]), uncut) ? "yes" : "no");
+        text_append(out, voters_can_elect(&voters, letters(word[2]), uncut) ? "yes" : "no");
         return;
     }
 
@@ -63,9 +63,9 @@ static void step(const char *line, struct text *out) {
         report(letters(word[0]), word[1], word[2]);
     }
 
-    text_add(out, short_letters(voters_current(&voters)).data);
+    text_append(out, short_letters(voters_current(&voters)).data);
     if (!set_equal(voters_current(&voters), voters_electable(&voters)))
-        text_addf(out, " elect %s", short_letters(voters_electable(&voters)).data);
+        text_appendf(out, " elect %s", short_letters(voters_electable(&voters)).data);
 }
 
 TEST(roles_determine_who_votes_and_who_can_lead) {

@@ -45,8 +45,8 @@ static void step(const char *line, struct text *out) {
     assert_true(consume(&line, "at"));
     active_faults_repair(&active_faults, MS(consume_number(&line)), &context, &batch);
     for (int i = 0; i < batch.count; i++) {
-        text_add(out, i > 0 ? "; " : "");
-        command_print(&batch.command[i], out);
+        text_append(out, i > 0 ? "; " : "");
+        command_print(&batch.commands[i], out);
     }
 }
 

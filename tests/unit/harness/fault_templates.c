@@ -10,16 +10,16 @@
 
 static const struct fault_template faults[] = {
     { "deaf", "loss 99 all > {target}", "loss 0", .family = FAMILY_PARTITION,
-      .traits = TRAIT_NOT_ALL, .description = "it hears next to nothing",
+      .traits = TRAIT_TARGET_NOT_ALL, .description = "it hears next to nothing",
       .survey = &(const struct fault_survey){ .target = "next" } },
     { 0 },
 };
 
 static bool is_drawn(const struct subject *subject, const struct fault_template *fault) {
     const struct schedule_generator menu =
-        schedule_generator_for(&(struct trace_header){ .subject = subject, .elect.nodes = 3 });
+        schedule_generator_for_run(&(struct trace_header){ .subject = subject, .elect.nodes = 3 });
     for (uint64_t seed = 0; seed < 500; seed++) {
-        if (schedule_generate(&menu, seed).fault[0].definition == fault)
+        if (schedule_generate(&menu, seed).faults[0].definition == fault)
             return true;
     }
 

@@ -9,16 +9,16 @@
 static int count_clusters(uint8_t nodes, double cores, int64_t memory_mib, int64_t disk_mib) {
     static struct trace_header header = { .subject = &subject_system };
     header.elect.nodes = nodes;
-    system_setup(&header)->node_cost = (struct resources){ 100, 200, 50 };
+    system_setup(&header)->node_resources = (struct resources){ 100, 200, 50 };
 
     const struct machine machine = { .cores = 64,
                                      .quota_cores = cores,
                                      .free_memory_bytes = memory_mib * MIB_BYTES,
                                      .free_disk_bytes = disk_mib * MIB_BYTES };
     int count = 0;
-    for (struct resources total = header_cost(&header); machine_has_capacity(&machine, total);
-         count++)
-        resources_add(&total, header_cost(&header), 1);
+    for (struct resources total = header_resource_usage(&header);
+         machine_has_capacity(&machine, total); count++)
+        resources_add(&total, header_resource_usage(&header), 1);
     return count;
 }
 

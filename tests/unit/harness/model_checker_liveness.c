@@ -8,7 +8,7 @@
 
 #include "unit/model_checker_fixture.h"
 
-enum { STATES = 9, NO_PATH = -100000, CHAIN = 2 * POLL_STEPS };
+enum { STATES = 9, NO_PATH = -100000, CHAIN = 2 * LIMIT_CHECK_INTERVAL };
 
 static struct graph {
     int ticks[STATES][STATES]; /* duration of the move, or NO_PATH */
@@ -18,7 +18,7 @@ static struct graph {
 
 static void add(struct successors *out, uint32_t state, int ticks) {
     const bool leaderless = state >= STATES || graph.leaderless[state];
-    memcpy(out->states + out->used, &state, sizeof state);
+    memcpy(out->states + out->used_bytes, &state, sizeof state);
     successors_add(out, (struct successor){ .bytes = sizeof state,
                                             .ticks = (uint8_t)ticks,
                                             .flags = leaderless ? STATE_LEADERLESS : 0,
@@ -30,8 +30,8 @@ static void start(void *context, uint32_t index, struct successors *out) {
 }
 
 /* The states beyond the graph form one long cycle. */
-static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
-                             struct successors *out) {
+static enum expand_result expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+                                 struct successors *out) {
     uint32_t from;
     memcpy(&from, state, bytes);
     if (from >= STATES)
@@ -47,7 +47,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
 
 static const struct model model = { .initial_state_count = STATES,
                                     .successors_max = STATES + 1,
-                                    .bytes_max = sizeof(uint32_t),
+                                    .state_bytes_max = sizeof(uint32_t),
                                     .records_edges = true,
                                     .initial_state = start,
                                     .expand = expand };
@@ -56,8 +56,8 @@ static const struct search_limits ample = { .jobs = 1,
                                             .memory_max_bytes = 1 << 26 };
 
 static uint32_t state_at(const struct search_path *path, uint32_t step) {
-    uint32_t state = step == 0 ? path->start : 0;
-    while (step > 0 && search_fingerprint(&state, sizeof state) != path->fingerprint[step - 1])
+    uint32_t state = step == 0 ? path->initial_index : 0;
+    while (step > 0 && search_fingerprint(&state, sizeof state) != path->fingerprints[step - 1])
         state++;
     return state;
 }
@@ -74,7 +74,7 @@ static void generate_graph(struct rng *chance) {
 }
 
 /* Computes the kind of livelock, and the expected statistics if there is no cycle. */
-static struct explore_liveness by_definition(struct livelock *out) {
+static struct explore_liveness by_definition(struct liveness_violation *out) {
     struct explore_liveness stats = { 0 };
     int longest[STATES][STATES]; /* Floyd-Warshall */
     bool unstable[STATES];
@@ -97,59 +97,59 @@ static struct explore_liveness by_definition(struct livelock *out) {
         for (int i = 0; i < STATES * STATES && !leaves; i++) {
             const int last = i / STATES, before = last == a ? 0 : longest[a][last];
             if (unstable[last] && before >= 0 &&
-                before + graph.ticks[last][i % STATES] > stats.ticks_max)
-                stats.ticks_max = before + graph.ticks[last][i % STATES];
+                before + graph.ticks[last][i % STATES] > stats.longest_recovery_ticks)
+                stats.longest_recovery_ticks = before + graph.ticks[last][i % STATES];
         }
     }
-    out->kind = stats.ticks_max > graph.bound_ticks ? LIVELOCK_SLOW : LIVELOCK_NONE;
+    out->kind = stats.longest_recovery_ticks > graph.bound_ticks ? LIVENESS_SLOW : LIVENESS_OK;
     for (int a = 0; a < STATES; a++) {
-        if (longest[a][a] >= 0 && unstable[a] && out->kind != LIVELOCK_LEADERLESS)
-            out->kind = graph.leaderless[a] ? LIVELOCK_LEADERLESS : LIVELOCK_UNSTABLE;
+        if (longest[a][a] >= 0 && unstable[a] && out->kind != LIVENESS_LEADERLESS)
+            out->kind = graph.leaderless[a] ? LIVENESS_LEADERLESS : LIVENESS_UNSTABLE;
     }
     return stats;
 }
 
 TEST(random_graphs_get_the_result_of_the_definitions) {
-    int kinds[LIVELOCK_UNSTABLE + 1] = { 0 };
+    int kinds[LIVENESS_UNSTABLE + 1] = { 0 };
     struct rng chance;
     rng_init(&chance, 1);
     for (int round = 0; round < 1500; round++) {
         struct search_stats stats;
         struct explore_liveness found = { 0 };
-        struct livelock livelock, expected;
+        struct liveness_violation livelock, expected;
         generate_graph(&chance);
         const struct explore_liveness due = by_definition(&expected);
         struct search *search = search_run(&model, &ample, &stats);
-        search_liveness(search, false, &found, &livelock);
+        search_check_liveness(search, false, &found, &livelock);
         search_close(search);
         assert_int_equal(livelock.kind, expected.kind);
         assert_int_equal(found.undecided_states, due.undecided_states);
         if (livelock.loop_start < 0)
-            assert_int_equal(found.ticks_max, due.ticks_max);
+            assert_int_equal(found.longest_recovery_ticks, due.longest_recovery_ticks);
 
         const struct search_path *path = &livelock.path;
         int ticks = 0;
         for (uint32_t i = 0; i < path->length; i++)
             ticks += graph.ticks[state_at(path, i)][state_at(path, i + 1)];
         assert_true(ticks >= 0); /* each step is a move */
-        if (livelock.kind == LIVELOCK_SLOW)
-            assert_int_equal(ticks, due.ticks_max);
+        if (livelock.kind == LIVENESS_SLOW)
+            assert_int_equal(ticks, due.longest_recovery_ticks);
         if (livelock.loop_start >= 0) {
             assert_true((uint32_t)livelock.loop_start < path->length);
             assert_int_equal(state_at(path, (uint32_t)livelock.loop_start),
                              state_at(path, path->length));
         }
-        free(path->fingerprint);
+        free(path->fingerprints);
         kinds[livelock.kind]++;
     }
-    for (int i = 0; i <= LIVELOCK_UNSTABLE; i++)
-        assert_true(kinds[i] > 0 || i == LIVELOCK_UNBOUNDED_TERMS);
+    for (int i = 0; i <= LIVENESS_UNSTABLE; i++)
+        assert_true(kinds[i] > 0 || i == LIVENESS_UNBOUNDED_TERMS);
 }
 
 static uint64_t checked;
 
 static void note_progress(const struct search_stats *stats) {
-    checked = stats->liveness_checked;
+    checked = stats->liveness_checked_states;
 }
 
 static bool once_checking_starts(void) {
@@ -161,18 +161,18 @@ static enum search_limit check_the_long_cycle(const struct search_limits *limits
     struct model cycle = model;
     struct search_stats stats;
     struct explore_liveness found = { 0 };
-    struct livelock livelock;
+    struct liveness_violation livelock;
     cycle.context = &cycle;
     struct search *search = search_run(&cycle, limits, &stats);
-    assert_int_equal(stats.limit, LIMIT_NONE);
-    search_liveness(search, false, &found, &livelock);
+    assert_int_equal(stats.limit_reached, LIMIT_NONE);
+    search_check_liveness(search, false, &found, &livelock);
     stats = search->stats;
-    assert_true(stats.bytes <= limits->memory_max_bytes);
-    assert_int_equal(found.is_checked, stats.limit == LIMIT_NONE);
+    assert_true(stats.peak_memory_bytes <= limits->memory_max_bytes);
+    assert_int_equal(found.is_checked, stats.limit_reached == LIMIT_NONE);
     assert_int_equal(livelock.path.length, found.is_checked ? CHAIN : 0);
-    free(livelock.path.fingerprint);
+    free(livelock.path.fingerprints);
     search_close(search);
-    return stats.limit;
+    return stats.limit_reached;
 }
 
 TEST(limits_hold_while_liveness_is_checked) {
@@ -182,6 +182,6 @@ TEST(limits_hold_while_liveness_is_checked) {
     assert_int_equal(check_the_long_cycle(&limits), LIMIT_MEMORY);
     limits = ample;
     limits.progress = note_progress;
-    limits.interrupted = once_checking_starts;
+    limits.is_interrupted = once_checking_starts;
     assert_int_equal(check_the_long_cycle(&limits), LIMIT_INTERRUPT);
 }

@@ -59,31 +59,31 @@ static void mirror_fault(struct move move, uint8_t nodes) {
     struct command command = { .kind = COMMAND_HEAL, .from = NODE_NONE, .to = NODE_NONE };
     switch (move.kind) {
     case MOVE_KILL:
-        command_node(COMMAND_KILL, move.a);
+        command_node(COMMAND_KILL, move.operand);
         return;
     case MOVE_REVIVE:
-        command_node(COMMAND_REVIVE, move.a);
+        command_node(COMMAND_REVIVE, move.operand);
         return;
     case MOVE_PAUSE:
     case MOVE_PAUSE_BEFORE_WRITE:
-        command_node(COMMAND_PAUSE, move.a);
+        command_node(COMMAND_PAUSE, move.operand);
         return;
     case MOVE_RESUME:
-        command_node(COMMAND_RESUME, move.a);
+        command_node(COMMAND_RESUME, move.operand);
         return;
     case MOVE_RESIGN:
-        command_node(COMMAND_RESIGN, move.a);
+        command_node(COMMAND_RESIGN, move.operand);
         return;
     case MOVE_PARTITION:
         command.kind = COMMAND_PARTITION;
         command.group_count = 2;
-        command.group[0].bits = move.a;
+        command.group[0].bits = move.operand;
         command.group[1] = set_minus(set_all(nodes), command.group[0]);
         break;
     case MOVE_CUT:
         command.kind = COMMAND_CUT;
-        command.from = move.a;
-        command.to = move.b;
+        command.from = move.operand;
+        command.to = move.receiver;
         command.one_way = true;
         break;
     default:
@@ -94,7 +94,7 @@ static void mirror_fault(struct move move, uint8_t nodes) {
 
 static void duplicate(uint64_t id) {
     struct frame copy = frames[id];
-    copy.id = ++network.last_id;
+    copy.id = ++network.last_message_id;
     (void)transmit(&network, &copy);
 }
 
@@ -102,23 +102,23 @@ static void duplicate(uint64_t id) {
 static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
     switch (move.kind) {
     case MOVE_DELIVER:
-        network_receive(&network, &frames[explored.flight[move.a].id]);
+        network_receive(&network, &frames[explored.inflight[move.operand].id]);
         return;
     case MOVE_DUPLICATE:
-        duplicate(explored.flight[move.a].id);
+        duplicate(explored.inflight[move.operand].id);
         return;
     case MOVE_LOSE:
     case MOVE_DELAY:
         return; /* it is delivered later, or never */
     case MOVE_TIMER:
-        network_run_timers(&network, move.a);
+        network_run_timers(&network, move.operand);
         return;
     case MOVE_UPDATE_MEMBERS:
         network_update_membership(&network);
         return;
     case MOVE_TICK:
     case MOVE_TICK_LATE:
-        network.now_us += move.a * tick_us;
+        network.now_us += move.operand * tick_us;
         return;
     default:
         mirror_fault(move, nodes);
@@ -168,16 +168,16 @@ static void assert_same_ring(const struct explore_config *config) {
         assert_same_node(i);
     if (config->elect.policy != QUORUM_ACTIVE)
         return;
-    assert_int_equal(explored.active.members.bits, network.membership.members.bits);
-    assert_int_equal(explored.active.version, network.membership.version);
-    assert_int_equal(explored.active.pending_count, network.membership.pending_count);
+    assert_int_equal(explored.active_list.members.bits, network.membership.members.bits);
+    assert_int_equal(explored.active_list.version, network.membership.version);
+    assert_int_equal(explored.active_list.pending_count, network.membership.pending_count);
 }
 
 static void walk_both(struct setup setup, uint64_t seed) {
     struct explore_config config = config_for(setup);
     struct rng rng;
     struct move moves[MOVES_MAX];
-    config.channel = CHANNEL_MAX; /* the network has no bound */
+    config.queue_capacity = QUEUE_CAPACITY_MAX; /* the network has no bound */
     rng_init(&rng, seed);
     explore_initial_state(&explored, &config, 0, &move_log);
     reduce_normalize(&explored);
@@ -189,12 +189,12 @@ static void walk_both(struct setup setup, uint64_t seed) {
     for (uint8_t i = 0; i < setup.nodes; i++)
         network_start(&network, i);
     assert_same_ring(&config);
-    for (int i = 0; i < STEPS && !explored.overflow; i++) {
+    for (int i = 0; i < STEPS && !explored.has_overflowed; i++) {
         const struct move move = pick_move(&rng, moves, explore_enabled_moves(&explored, moves));
         /* A model state keeps the active list only if the policy uses it. */
         if (setup.policy != QUORUM_ACTIVE) {
             membership_init(&network.membership, setup.nodes, &config.elect.timers,
-                            config.elect.broken);
+                            config.elect.broken_rules);
         }
         mirror(move, setup.nodes, config.tick_us);
         explore_apply(&explored, move, &move_log);
@@ -261,7 +261,7 @@ static struct safety_checker full_checker; /* sees the whole walk */
 static bool full_checker_finds_violation(void) {
     struct violations found = { 0 };
     for (int i = 0; i < original_log.count; i++) {
-        safety_checker_event(&full_checker, &original_log.event[i], &found);
+        safety_checker_handle_event(&full_checker, &original_log.event[i], &found);
     }
     for (int i = 0; i < found.count; i++) {
         if (property_applies(found.items[i].property, &subject_builtin,

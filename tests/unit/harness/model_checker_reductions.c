@@ -43,7 +43,7 @@ static uint8_t next_states[MOVES_MAX * PACK_BYTES_MAX];
 
 /* Returns the successors of a state under `config`, valid until the next call. */
 static struct successors expand(const uint8_t *at, size_t bytes) {
-    struct successors out = { .next = next, .states = next_states };
+    struct successors out = { .items = next, .states = next_states };
     election_model(&config).expand(&config, at, bytes, true, &out);
     return out;
 }
@@ -99,7 +99,7 @@ static void explore(struct reached *self, const struct explore_config *requested
     reached_free(self);
     self->reductions = config.reductions;
     for (uint32_t i = 0; i < model.initial_state_count; i++) {
-        struct successors out = { .next = next, .states = next_states };
+        struct successors out = { .items = next, .states = next_states };
         model.initial_state(&config, i, &out);
         reach_all(self, out);
     }
@@ -144,17 +144,17 @@ static bool is_within_a_tick(const struct move *moves, int count) {
 /* Delivers the acknowledgements that the reduced search delivers immediately. */
 static void deliver_acks(struct explore_state *explored) {
     uint8_t saved = 0;
-    for (int i = 0; i < explored->flight_count; i++) {
-        const struct flight flight = explored->flight[i];
+    for (int i = 0; i < explored->inflight_count; i++) {
+        const struct inflight_message flight = explored->inflight[i];
         if (flight.message.kind == MESSAGE_ACKNOWLEDGEMENT && !flight.is_late &&
             reduce_ack_is_immediate(explored, flight.to, &flight.message)) {
             elect_handle_ack(&explored->node[flight.to].elect, &explored->config->elect.timers,
                              &flight.message, local_us(explored, flight.to));
         } else {
-            explored->flight[saved++] = flight;
+            explored->inflight[saved++] = flight;
         }
     }
-    explored->flight_count = saved;
+    explored->inflight_count = saved;
 }
 
 static bool is_skipped(enum reduction off, const struct explore_state *explored) {
@@ -164,8 +164,8 @@ static bool is_skipped(enum reduction off, const struct explore_state *explored)
         return count == 1 && moves[0].kind == MOVE_TICK;
     if (off == REDUCE_ORDER || off == REDUCE_UNUSED_MESSAGES || off == REDUCE_CUTS)
         return is_within_a_tick(moves, count);
-    for (int i = 0; i < explored->flight_count; i++) {
-        if (explored->flight[i].message.kind != MESSAGE_ACKNOWLEDGEMENT)
+    for (int i = 0; i < explored->inflight_count; i++) {
+        if (explored->inflight[i].message.kind != MESSAGE_ACKNOWLEDGEMENT)
             continue;
         return off == REDUCE_ACKS || off == REDUCE_UNUSED_ACKS;
     }
@@ -181,7 +181,7 @@ static size_t missing(struct setup setup, enum reduction off) {
         1 << REDUCE_ACKS | 1 << REDUCE_UNUSED_ACKS | 1 << REDUCE_TERMS | 1 << REDUCE_HOPS;
     full.reductions &= (uint16_t) ~(1 << off);
     if (off == REDUCE_TERMS)
-        full.term_spread = 5; /* absolute terms are unbounded */
+        full.max_term_spread = 5; /* absolute terms are unbounded */
     reduced = full;
     reduced.reductions |= (uint16_t)(1 << off);
     if (without.count == 0 || full.reductions != without.reductions)
@@ -306,7 +306,7 @@ static bool finds_violation(const uint8_t *at, size_t bytes) {
     if (out.violation_rank != 0 || next[0].ticks > 0)
         return out.violation_rank != 0;
     assert_true(out.count <= 4);
-    memcpy(states, out.states, out.used);
+    memcpy(states, out.states, out.used_bytes);
     memcpy(after, next, sizeof after);
     for (size_t i = 0, offset = 0; i < out.count; offset += after[i++].bytes) {
         if (finds_violation(states + offset, after[i].bytes))
@@ -350,8 +350,10 @@ TEST(a_step_that_ends_a_lease_is_not_moved_before_anothers_grant) {
                                     .term = 2,
                                     .votes = { 4 },
                                     .sent_us = now_us };
-    explored.flight[explored.flight_count++] = (struct flight){ .message = mine, .to = 1 };
-    explored.flight[explored.flight_count++] = (struct flight){ .message = others, .to = 0 };
+    explored.inflight[explored.inflight_count++] =
+        (struct inflight_message){ .message = mine, .to = 1 };
+    explored.inflight[explored.inflight_count++] =
+        (struct inflight_message){ .message = others, .to = 0 };
     reduce_normalize(&explored);
     assert_true(finds_violation(packed, pack_state(&explored, packed)));
 }

@@ -53,7 +53,7 @@ TEST(tiny_rings_have_exactly_these_states) {
     };
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         run(rows[i].setup, &result);
-        assert_false(result.violated);
+        assert_false(result.is_violated);
         assert_int_equal(result.stats.states, rows[i].states);
         assert_int_equal(result.stats.transitions, rows[i].transitions);
         assert_int_equal(result.stats.depth, rows[i].depth);
@@ -69,7 +69,7 @@ TEST(three_threads_check_liveness_like_one) {
     run(setup, &other);
     assert_int_equal(result.stats.states, other.stats.states);
     assert_int_equal(result.liveness.undecided_states, other.liveness.undecided_states);
-    assert_int_equal(result.liveness.ticks_max, other.liveness.ticks_max);
+    assert_int_equal(result.liveness.longest_recovery_ticks, other.liveness.longest_recovery_ticks);
 }
 
 TEST(reductions_change_no_verdict) {
@@ -106,14 +106,15 @@ TEST(reductions_change_no_verdict) {
         run(setup, &result);
         setup.full = true;
         run(setup, &other);
-        assert_int_equal(other.stats.limit, LIMIT_NONE);
-        assert_int_equal(result.violated, other.violated);
+        assert_int_equal(other.stats.limit_reached, LIMIT_NONE);
+        assert_int_equal(result.is_violated, other.is_violated);
         assert_int_equal(result.path.violation.property, other.path.violation.property);
         assert_true(result.path.length <= other.path.length);
         if (setup.broken[0] != NULL)
             continue;
-        assert_false(result.violated);
-        assert_int_equal(result.liveness.ticks_max, other.liveness.ticks_max);
+        assert_false(result.is_violated);
+        assert_int_equal(result.liveness.longest_recovery_ticks,
+                         other.liveness.longest_recovery_ticks);
         assert_true(result.stats.states < other.stats.states);
     }
 }
@@ -154,11 +155,11 @@ TEST(reductions_change_no_verdict_on_random_rings) {
         assert_true(explore_run(&config, &limits, &result));
         config.reductions &= 1 << REDUCE_TERMS;
         assert_true(explore_run(&config, &limits, &other));
-        if (other.stats.limit != LIMIT_NONE)
+        if (other.stats.limit_reached != LIMIT_NONE)
             continue;
-        if (result.violated != other.violated)
+        if (result.is_violated != other.is_violated)
             fail_msg("seed %d", seed);
-        found += other.violated;
+        found += other.is_violated;
     }
     assert_true(found > 0);
 }
@@ -182,9 +183,9 @@ TEST(a_livelock_returns_to_its_first_state) {
         if (i == path->loop_start)
             (void)pack_state(&ring, first);
         (void)explore_enabled_moves(&ring, moves);
-        assert_true(i < path->loop_start || moves[path->move[i]].kind < MOVE_FIRST_FAULT);
+        assert_true(i < path->loop_start || moves[path->move_indexes[i]].kind < MOVE_FIRST_FAULT);
         state_checker_restore(&checker, &ring);
-        explore_apply(&ring, moves[path->move[i]], &log);
+        explore_apply(&ring, moves[path->move_indexes[i]], &log);
         assert_false(state_checker_check_move(&checker, &ring, &log, &violation));
         reduce_normalize(&ring);
     }
@@ -196,11 +197,11 @@ TEST(liveness_is_not_checked_beyond_the_memory_limit) {
     const struct setup setup = RING(3, MAJORITY, "1 kill, 1 partition", .liveness = true);
     run(setup, &result);
     assert_true(result.liveness.is_checked);
-    limits.memory_max_bytes = result.stats.bytes - 1;
+    limits.memory_max_bytes = result.stats.peak_memory_bytes - 1;
     run(setup, &other);
-    assert_int_equal(other.stats.limit, LIMIT_MEMORY);
+    assert_int_equal(other.stats.limit_reached, LIMIT_MEMORY);
     assert_false(other.liveness.is_checked);
-    assert_true(other.stats.bytes <= limits.memory_max_bytes);
+    assert_true(other.stats.peak_memory_bytes <= limits.memory_max_bytes);
 }
 
 /* Replays the path of a walk with the search's own steps, on packed states. */
@@ -208,15 +209,15 @@ static uint32_t violation_at_the_end(struct explore_path *path) {
     static struct successor next[MOVES_MAX];
     static uint8_t space[MOVES_MAX * PACK_BYTES_MAX], state[PACK_BYTES_MAX];
     const struct model model = election_model(&path->config);
-    struct successors out = { .next = next, .states = space };
+    struct successors out = { .items = next, .states = space };
     model.initial_state(model.context, path->initial_index, &out);
-    for (int i = 0, move = 0; i < path->length; move = path->move[i++]) {
+    for (int i = 0, move = 0; i < path->length; move = path->move_indexes[i++]) {
         const uint8_t *at = space;
         assert_true((size_t)move < out.count);
         for (int k = 0; k < move; k++)
             at += next[k].bytes;
         memcpy(state, at, next[move].bytes);
-        out = (struct successors){ .next = next, .states = space };
+        out = (struct successors){ .items = next, .states = space };
         (void)model.expand(model.context, state, next[move].bytes, true, &out);
         if (out.violation_rank != 0)
             break;
@@ -230,12 +231,12 @@ TEST(walks_find_deep_violations_with_any_number_of_threads) {
         RING(5, MAJORITY, "2 kills, 2 losses, 1 partition, 1 pause", .broken = { "vote-once" });
     limits.states_max = 30000;
     run(setup, &result);
-    assert_true(result.violated && result.path.is_from_walk);
+    assert_true(result.is_violated && result.path.is_from_simulation);
     assert_true(result.path.length > (int)result.stats.depth);
     assert_int_equal(violation_at_the_end(&result.path), 1);
     limits.jobs = 2;
     run(setup, &other);
-    assert_true(other.violated && other.path.is_from_walk);
+    assert_true(other.is_violated && other.path.is_from_simulation);
 }
 
 /* Runs as many random walks as accompany a search with this number of transitions. */
@@ -260,7 +261,7 @@ TEST(walks_check_recovery_like_the_search) {
         struct setup setup = setups[i];
         setup.liveness = true;
         assert_int_equal(walks_find(setup, 4000000), setup.broken[0] != NULL);
-        if (other.violated)
+        if (other.is_violated)
             assert_int_equal(other.path.violation.property, PROPERTY_RECOVERY);
     }
 }

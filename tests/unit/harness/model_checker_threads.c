@@ -15,7 +15,7 @@ struct point {
 static void add(struct successors *out, int x, int y) {
     if (x == WIDTH || y == HEIGHT)
         return;
-    memcpy(out->states + out->used, &(struct point){ x, y }, sizeof(struct point));
+    memcpy(out->states + out->used_bytes, &(struct point){ x, y }, sizeof(struct point));
     successors_add(out, (struct successor){ .bytes = sizeof(struct point) });
 }
 
@@ -25,8 +25,8 @@ static void start(void *context, uint32_t index, struct successors *out) {
 }
 
 /* `context` is NULL, or the column in which moves are violations.  The lowest rank is in row 7. */
-static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
-                             struct successors *out) {
+static enum expand_result expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+                                 struct successors *out) {
     struct point at;
     memcpy(&at, state, bytes);
     add(out, at.x + 1, at.y);
@@ -40,8 +40,8 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
 
 static const struct model grid = { .initial_state_count = HEIGHT,
                                    .successors_max = 2,
-                                   .bytes_max = sizeof(struct point),
-                                   .finish_level = true,
+                                   .state_bytes_max = sizeof(struct point),
+                                   .finishes_level = true,
                                    .initial_state = start,
                                    .expand = expand };
 
@@ -59,8 +59,8 @@ TEST(every_state_and_move_is_counted_once) {
         assert_int_equal(stats.states, WIDTH * HEIGHT);
         assert_int_equal(stats.transitions, (WIDTH - 1) * HEIGHT + WIDTH * (HEIGHT - 1));
         assert_int_equal(stats.depth, WIDTH - 1);
-        assert_int_equal(stats.limit, LIMIT_NONE);
-        assert_true(stats.bytes < 24 * stats.states);
+        assert_int_equal(stats.limit_reached, LIMIT_NONE);
+        assert_true(stats.peak_memory_bytes < 24 * stats.states);
     }
 }
 
@@ -72,11 +72,11 @@ TEST(the_best_violation_of_a_level_is_found_by_a_shortest_path) {
     model.context = &(int){ 20 };
     struct search *search = search_run(&model, &limits, &stats);
     assert_int_equal(stats.violation_rank, 1);
-    assert_true(search_path(search, stats.violating_state, &path));
-    assert_int_equal(path.start, 7);
+    assert_true(search_build_path(search, stats.violating_state, &path));
+    assert_int_equal(path.initial_index, 7);
     assert_int_equal(path.length, 20);
-    assert_int_equal(path.fingerprint[19], search_fingerprint(&(struct point){ 20, 7 }, 4));
-    free(path.fingerprint);
+    assert_int_equal(path.fingerprints[19], search_fingerprint(&(struct point){ 20, 7 }, 4));
+    free(path.fingerprints);
     search_close(search);
 }
 
@@ -89,17 +89,17 @@ TEST(a_limit_ends_the_search_and_is_named) {
     struct search_stats stats;
     limits.states_max = 1000;
     search_close(search_run(&grid, &limits, &stats));
-    assert_int_equal(stats.limit, LIMIT_STATES);
+    assert_int_equal(stats.limit_reached, LIMIT_STATES);
     assert_uint_in_range(stats.states, 1000, 1001);
 
     limits = limits_for(2);
     limits.memory_max_bytes = 8 << 20;
     search_close(search_run(&grid, &limits, &stats));
-    assert_int_equal(stats.limit, LIMIT_MEMORY);
-    assert_true(stats.bytes <= limits.memory_max_bytes);
+    assert_int_equal(stats.limit_reached, LIMIT_MEMORY);
+    assert_true(stats.peak_memory_bytes <= limits.memory_max_bytes);
 
     limits = limits_for(2);
-    limits.interrupted = always;
+    limits.is_interrupted = always;
     search_close(search_run(&grid, &limits, &stats));
-    assert_int_equal(stats.limit, LIMIT_INTERRUPT);
+    assert_int_equal(stats.limit_reached, LIMIT_INTERRUPT);
 }

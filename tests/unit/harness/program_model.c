@@ -31,12 +31,21 @@ AFTER_EACH_TEST {
 /* Small enough to search without reductions.  Seeds with pre-vote are 1, 5, 9 and so on. */
 static struct explore_config ring_for(int seed) {
     static const struct explore_config rings[] = {
-        { .elect.nodes = 3, .highest_term = 2, .channel = 1, .bound = { [BOUND_KILLS] = 1 } },
-        { .elect.nodes = 2, .highest_term = 2, .channel = 2, .bound = { [BOUND_KILLS] = 1 } },
-        { .elect.nodes = 3, .highest_term = 2, .channel = 2, .bound = { [BOUND_DUPLICATES] = 1 } },
+        { .elect.nodes = 3,
+          .highest_term = 2,
+          .queue_capacity = 1,
+          .bound = { [BOUND_KILLS] = 1 } },
+        { .elect.nodes = 2,
+          .highest_term = 2,
+          .queue_capacity = 2,
+          .bound = { [BOUND_KILLS] = 1 } },
+        { .elect.nodes = 3,
+          .highest_term = 2,
+          .queue_capacity = 2,
+          .bound = { [BOUND_DUPLICATES] = 1 } },
         { .elect.nodes = 3,
           .highest_term = 1,
-          .channel = 2,
+          .queue_capacity = 2,
           .bound = { [BOUND_KILLS] = 1, [BOUND_LOSSES] = 1, [BOUND_DUPLICATES] = 1 } },
     };
     struct explore_config config = rings[seed % 4];
@@ -61,7 +70,7 @@ static void check_seed(int seed, struct explore_config config, bool reduce) {
         assert_int_equal(system(text_temp("cc -o %s tests/data/nodes/random-bugs.c", node)), 0);
     snprintf(command, sizeof command, "exec %s %d", node, seed);
     config.uses_symmetry = reduce;
-    config.first_pass = reduce ? 200 : 0;
+    config.first_pass_states = reduce ? 200 : 0;
     check_program(command, config);
 }
 
@@ -71,18 +80,18 @@ static void check_seed(int seed, struct explore_config config, bool reduce) {
 static bool is_confirmed(void) {
     static struct monitor monitor;
     monitor_init(&monitor, &check.header, NULL);
-    monitor.checked_properties = UINT32_C(1) << check.violated;
+    monitor.checked_properties = UINT32_C(1) << check.violated_property;
     assert_true(program_check_replay(&check, &monitor.sink));
     const int64_t open_us = monitor_pending_until_us(&monitor, monitor.state.now_us);
-    if (open_us != TIME_PAST)
+    if (open_us != TIME_DISTANT_PAST)
         monitor_check_deadlines(&monitor, open_us + 1);
     return monitor.verdict.violations > 0;
 }
 
 static const char *verdict(void) {
-    if (check.violated != PROPERTY_COUNT)
-        return property_code(check.violated);
-    assert_int_equal(check.stats.limit, LIMIT_NONE);
+    if (check.violated_property != PROPERTY_COUNT)
+        return property_code(check.violated_property);
+    assert_int_equal(check.stats.limit_reached, LIMIT_NONE);
     if (!check.has_seen_leader)
         return "nobody leads";
     return check.unchecked.reason[PROPERTY_RECOVERY] == UNCHECKED_NONE ? "holds" : "safe";
@@ -95,29 +104,29 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
         struct explore_config config = ring_for(seed);
         check_seed(seed, config, true);
         const char *reduced = verdict();
-        const enum property broken = check.violated;
-        const uint32_t steps = check.steps;
+        const enum property broken = check.violated_property;
+        const uint32_t steps = check.step_count;
         const bool fails = broken != PROPERTY_COUNT;
         found[broken]++;
         proved += check.uses_sets;
-        const bool walked = check.is_from_walk; /* a random walk has an arbitrary length */
+        const bool walked = check.is_from_simulation; /* a random walk has an arbitrary length */
         walks += walked;
-        guided += fails && !walked && check.explorer->tried_sets && check.stats.states < 200;
+        guided += fails && !walked && check.explorer->has_tried_sets && check.stats.states < 200;
         if (fails && (check.uses_sets || !is_confirmed()))
             fail_msg("seed %d: no counterexample", seed);
 
         check_seed(seed, config, false);
         assert_false(check.uses_sets || check.used_symmetry);
         /* Two properties are violated. */
-        if (fails && check.violated != broken && broken != PROPERTY_RECOVERY) {
+        if (fails && check.violated_property != broken && broken != PROPERTY_RECOVERY) {
             config.properties = UINT32_C(1) << broken;
             check_seed(seed, config, false);
         }
-        if (walked && check.violated == PROPERTY_NODE_PROTOCOL)
+        if (walked && check.violated_property == PROPERTY_NODE_PROTOCOL)
             continue; /* found earlier, and always checked */
-        if (!text_equal(reduced, verdict()) || (!walked && steps > check.steps + 2)) {
+        if (!text_equal(reduced, verdict()) || (!walked && steps > check.step_count + 2)) {
             fail_msg("seed %d: %s in %u steps, but without reductions %s in %u", seed, reduced,
-                     steps, verdict(), check.steps);
+                     steps, verdict(), check.step_count);
         }
     }
     assert_true(found[PROPERTY_ELECTION_SAFETY] > 0 && found[PROPERTY_VOTE_AND_TERM] > 0 &&
@@ -158,13 +167,13 @@ static int compare_saved(const void *a, const void *b) {
 
 /* Saves the state, and all its renamings if symmetry reduction merged them. */
 static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
-    const struct scope *scope = context;
+    const struct move_scope *scope = context;
     struct explorer *explorer = scope->explorer;
     for (int p = 0; p < (!scope->uses_symmetry ? 1 : explorer->nodes == 2 ? 2 : 6); p++) {
         assert_true(saved_count < SAVED_MAX &&
-                    explorer->length <= (int)COUNT_OF(saved_state->state));
+                    explorer->state_length <= (int)COUNT_OF(saved_state->state));
         struct saved_state *one = &saved_state[saved_count++];
-        memcpy(one->state, bytes, (size_t)explorer->length * sizeof *one->state);
+        memcpy(one->state, bytes, (size_t)explorer->state_length * sizeof *one->state);
         if (p > 0)
             model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
         one->key = key_of(explorer, one->state);
@@ -174,9 +183,9 @@ static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uin
 
 static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
                          const uint16_t *state) {
-    for (int at = explorer->links_offset; at < explorer->length; at++) {
-        uint16_t set = sets[at - (at - explorer->links_offset) % explorer->channel];
-        while (set != 0 && explorer->cache.set[set].highest != state[at])
+    for (int at = explorer->links_offset; at < explorer->state_length; at++) {
+        uint16_t set = sets[at - (at - explorer->links_offset) % explorer->link_capacity];
+        while (set != 0 && explorer->cache.set[set].max_value != state[at])
             set = explorer->cache.set[set].rest;
         if (state[at] != 0 && set == 0)
             return false;
@@ -185,7 +194,7 @@ static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
 }
 
 static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
-    const struct explorer *explorer = ((const struct scope *)context)->explorer;
+    const struct explorer *explorer = ((const struct move_scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const struct saved_state expected = { .key = key_of(explorer, state) };
     const struct saved_state *at =
@@ -203,23 +212,23 @@ static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uin
 static void visit_all(bool sets, bool symmetric) {
     struct explorer *explorer = check.explorer;
     check.uses_sets = false;
-    assert_true(model_start(explorer, explorer->path));
+    assert_true(model_init(explorer, explorer->path));
     if (symmetric)
         model_symmetry_open(explorer);
     symmetric =
         /* The recovery check has since explored higher terms. */
-        symmetric && model_symmetry_holds(explorer);
+        symmetric && model_symmetry_verify(explorer);
     if (sets)
-        model_start_sets(explorer);
-    struct scope scope = { explorer, explorer->path->state, symmetric, .uses_sets = sets,
-                           .max_term = check.config.highest_term };
+        model_switch_to_sets(explorer);
+    struct move_scope scope = { explorer, explorer->path->state, symmetric, .uses_sets = sets,
+                                .max_term = check.config.highest_term };
     struct model model = model_for_search(&scope);
     struct search_stats stats;
     model.visit = sets ? save_state : find_cover;
     search_close(search_run(&model, &limits, &stats));
     free(explorer->symmetry);
     explorer->symmetry = NULL;
-    assert_true(stats.violation_rank == 0 && stats.limit == LIMIT_NONE);
+    assert_true(stats.violation_rank == 0 && stats.limit_reached == LIMIT_NONE);
     assert_int_equal(explorer->cache.err, ERR_NONE);
 }
 
@@ -253,7 +262,7 @@ static void check_shell(const char *response) {
         "send ringleader state '\"term\":1,\"role\":\"'$role'\",\"memory\":'${n:=$m}; m=$n; done",
         SHELL, response);
     struct explore_config config = {
-        .elect.nodes = 2, .highest_term = 1, .channel = 2, .first_pass = 1
+        .elect.nodes = 2, .highest_term = 1, .queue_capacity = 2, .first_pass_states = 1
     };
     config.properties = UINT32_MAX;
     config.bound[BOUND_DUPLICATES] = 1;
@@ -268,7 +277,7 @@ TEST(a_failure_only_beyond_the_bounds_is_not_a_violation) {
     assert_true(!check.uses_sets && check.method.sets_failed);
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || role=leader; [ $n -le 3 ] || n=3");
     EXPECT_TEXT(verdict(), "holds");
-    assert_true(!check.uses_sets && check.explorer->tried_sets);
+    assert_true(!check.uses_sets && check.explorer->has_tried_sets);
     check_shell("n=1");
     assert_true(check.uses_sets);
 }

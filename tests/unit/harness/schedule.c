@@ -21,7 +21,7 @@ static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
                    .timers.vote_timeout_us = 3 * US_PER_S },
     };
     system_setup(&header)->has_clients = store_nodes == 0;
-    system_setup(&header)->store_nodes = store_nodes;
+    system_setup(&header)->store_node_count = store_nodes;
     return header;
 }
 
@@ -35,7 +35,7 @@ TEST(every_template_and_trigger_for_systems_is_generated_and_makes_a_valid_scena
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct trace_header header = cluster_of((uint8_t)(2 + seed % 5), (uint8_t)(seed % 4));
-        const struct schedule_generator generator = schedule_generator_for(&header);
+        const struct schedule_generator generator = schedule_generator_for_run(&header);
         const struct schedule schedule = schedule_generate(&generator, seed);
         struct schedule_script script;
         struct statement_error error;
@@ -43,14 +43,14 @@ TEST(every_template_and_trigger_for_systems_is_generated_and_makes_a_valid_scena
         schedule_script_write(&schedule, &header, &script);
         if (scenario_parse(script.text, strlen(script.text), "drawn", &scenario, &error, 1) > 0)
             fail_msg("line %u: %s\n%s", error.line, error.message, script.text);
-        assert_int_equal(scenario.count, script.count);
+        assert_int_equal(scenario.count, script.statement_count);
 
         for (int i = 0; i < schedule.count; i++) {
-            assert_true(statement_check(&scenario.line[script.injections[i]].statement,
-                                        header.elect.nodes, &error));
+            assert_true(statement_check_nodes(&scenario.line[script.injection_indexes[i]].statement,
+                                              header.elect.nodes, &error));
             for (int nth = 0; (form = fault_template_at(header.subject, nth)) != NULL; nth++)
-                is_drawn[nth] |= form == schedule.fault[i].definition;
-            triggers |= 1u << schedule.fault[i].trigger;
+                is_drawn[nth] |= form == schedule.faults[i].definition;
+            triggers |= 1u << schedule.faults[i].trigger;
         }
     }
 
@@ -69,8 +69,8 @@ TEST(each_template_can_have_each_enabled_target) {
         header.programs.kinds.declared[kind] = set_of((uint8_t)kind);
 
     const struct trace_header service = cluster_of(3, 3);
-    const struct schedule_generator generators[] = { schedule_generator_for(&header),
-                                                     schedule_generator_for(&service) };
+    const struct schedule_generator generators[] = { schedule_generator_for_run(&header),
+                                                     schedule_generator_for_run(&service) };
 
     for (int i = 0; i < 2 * GENERATOR_TEMPLATES_MAX * TARGET_COUNT; i++) {
         const struct schedule_generator *generator = &generators[i % 2];
@@ -92,9 +92,10 @@ TEST(each_template_can_have_each_enabled_target) {
 
 static void assert_survivable(const struct schedule *schedule) {
     for (int i = 0; i < schedule->count; i++) {
-        const struct scheduled_fault *fault = &schedule->fault[i];
-        assert_false(fault_overlaps(fault) && (i == 0 || fault_overlaps(fault - 1)));
-        if (!fault_template_has(fault->definition, TRAIT_DAMAGES))
+        const struct scheduled_fault *fault = &schedule->faults[i];
+        assert_false(fault_overlaps_previous(fault) &&
+                     (i == 0 || fault_overlaps_previous(fault - 1)));
+        if (!fault_template_has_trait(fault->definition, TRAIT_DESTRUCTIVE))
             continue;
 
         assert_true(fault->target == TARGET_LEADER || fault->target == TARGET_NEXT);
@@ -107,7 +108,7 @@ static void assert_survivable(const struct schedule *schedule) {
 
 TEST(no_schedule_and_no_part_of_one_damages_a_disk_amid_other_faults) {
     const struct trace_header header = cluster_of(5, 0);
-    const struct schedule_generator generator = schedule_generator_for(&header);
+    const struct schedule_generator generator = schedule_generator_for_run(&header);
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_generate(&generator, seed);
@@ -125,7 +126,7 @@ static int count_drawn(struct schedule_generator generator,
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_generate(&generator, seed);
         for (int i = 0; i < schedule.count; i++)
-            count += test(&schedule.fault[i]);
+            count += test(&schedule.faults[i]);
     }
 
     return count;
@@ -137,21 +138,21 @@ static bool risks_majority(const struct scheduled_fault *fault) {
 
 TEST(a_system_that_needs_a_bootstrap_keeps_its_majority) {
     struct trace_header header = cluster_of(3, 0);
-    assert_true(count_drawn(schedule_generator_for(&header), risks_majority) > 0);
+    assert_true(count_drawn(schedule_generator_for_run(&header), risks_majority) > 0);
 
     text_copy(system_setup(&header)->actions, sizeof system_setup(&header)->actions,
               "resign bootstrap");
-    assert_int_equal(count_drawn(schedule_generator_for(&header), risks_majority), 0);
+    assert_int_equal(count_drawn(schedule_generator_for_run(&header), risks_majority), 0);
 }
 
 static bool outlasts_partner(const struct scheduled_fault *fault) {
-    return fault_overlaps(fault) && fault[-1].definition->repair[0] != '\0' &&
-           fault->length_tenths > fault[-1].length_tenths;
+    return fault_overlaps_previous(fault) && fault[-1].definition->repair[0] != '\0' &&
+           fault->duration_tenths > fault[-1].duration_tenths;
 }
 
 TEST(the_first_of_two_concurrent_faults_is_no_shorter_without_the_second) {
     const struct trace_header header = cluster_of(3, 0);
-    assert_int_equal(count_drawn(schedule_generator_for(&header), outlasts_partner), 0);
+    assert_int_equal(count_drawn(schedule_generator_for_run(&header), outlasts_partner), 0);
 }
 
 TEST(a_generator_without_faults_gives_an_empty_schedule) {
@@ -178,7 +179,7 @@ TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_on
                                           "`pause leader` for 7.5 s",
                                           "`cut leader next` for 10.5 s" };
     const struct trace_header header = cluster_of(3, 0);
-    struct schedule_generator generator = schedule_generator_for(&header);
+    struct schedule_generator generator = schedule_generator_for_run(&header);
     for (size_t i = 0; i < COUNT_OF(common); i++) {
         assert_true(starts_with_fault(&generator, common[i]));
         assert_true(starts_with_fault(
@@ -191,7 +192,7 @@ TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_on
 
 TEST(the_first_seeds_of_a_service_also_target_its_store) {
     const struct trace_header header = cluster_of(3, 1);
-    const struct schedule_generator generator = schedule_generator_for(&header);
+    const struct schedule_generator generator = schedule_generator_for_run(&header);
 
     assert_true(starts_with_fault(&generator, "`pause leader` for 7.5 s"));
     assert_true(starts_with_fault(&generator, "`pause store` for 7.5 s"));
@@ -221,7 +222,7 @@ static struct schedule four_faults(void) {
 TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
     const struct trace_header header = cluster_of(3, 0);
     const struct schedule all = four_faults();
-    const struct schedule episode = schedule_select(&all, schedule_last_episode(&all));
+    const struct schedule episode = schedule_select(&all, schedule_last_episode_mask(&all));
     struct schedule_script script;
 
     schedule_script_write(&episode, &header, &script);
@@ -253,9 +254,10 @@ static unsigned shrink(unsigned needed, int misses, int *waves) {
     const struct schedule schedule = four_faults();
     struct shrinker shrinker;
     int runs[SHRINKER_CANDIDATES_MAX] = { 0 };
-    shrinker_init(&shrinker, (struct shrink_task){
-                                 schedule.count, .guess = { { schedule_last_episode(&schedule) } },
-                                 .tries = 2, .tries_empty = needed == 0 });
+    shrinker_init(&shrinker,
+                  (struct shrink_task){ schedule.count,
+                                        .guess = { { schedule_last_episode_mask(&schedule) } },
+                                        .passes_required = 2, .tries_empty = needed == 0 });
 
     for (*waves = 0; !shrinker_is_done(&shrinker); ++*waves) {
         struct item_set parts[SHRINKER_CANDIDATES_MAX];
@@ -300,7 +302,7 @@ TEST(a_few_needed_items_among_many_take_far_fewer_runs_than_there_are_items) {
     struct item_set part;
     int runs = 0;
 
-    shrinker_init(&shrinker, (struct shrink_task){ .count = ITEMS_MAX, .tries = 1 });
+    shrinker_init(&shrinker, (struct shrink_task){ .item_count = ITEMS_MAX, .passes_required = 1 });
     for (; shrinker_next(&shrinker, &part); runs++)
         shrinker_report(&shrinker, part, item_set_has(part, 3) && item_set_has(part, 148));
 

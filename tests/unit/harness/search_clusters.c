@@ -11,10 +11,10 @@ static int exit_with(int passed, int others, enum test_total sort) {
     struct text reason = text_local(200);
     results_init(&results, NULL);
 
-    results.total[TOTAL_CLUSTERS_NEEDED] = 4;
-    results.total[TOTAL_CLUSTER_RUNS] = passed + others;
-    results.total[TOTAL_CLUSTERS_PASSED] = passed;
-    results.total[sort] = others;
+    results.totals[TOTAL_CLUSTERS_NEEDED] = 4;
+    results.totals[TOTAL_CLUSTER_RUNS] = passed + others;
+    results.totals[TOTAL_CLUSTERS_PASSED] = passed;
+    results.totals[sort] = others;
     return search_clusters_conclude(&results, &reason);
 }
 

@@ -21,7 +21,7 @@ static void follow(const struct event *event, unsigned changes) {
         ((changes & NO_VIOLATION) != 0 && event->kind == EVENT_VIOLATION))
         return;
 
-    monitor_replay(&monitor, event);
+    monitor_replay_event(&monitor, event);
 }
 
 /* Starts a survey whose first row is a recorded Redis partition, up to until_us.  The partition
@@ -50,7 +50,7 @@ static struct entry *record(int64_t until_us, unsigned changes) {
             busy.span_from_us = busy.t_us;
             busy.t_us = event.t_us;
             busy.cpu_wait_us = (busy.t_us - busy.span_from_us) / 2;
-            monitor_replay(&monitor, &busy);
+            monitor_replay_event(&monitor, &busy);
         }
     }
 
@@ -107,8 +107,8 @@ TEST(two_leader_claims_without_two_writers_get_a_note) {
 static void add_runs(const char *line) {
     char name[24], down[8], split[8], lost[8], outcome[8];
     begin_results();
-    results.total[SURVEY_COLUMNS] = (1 << SUMMARY_METRIC_COUNT) - 1;
-    results.total[SURVEY_NAME_COLS] = 12;
+    results.totals[SURVEY_COLUMNS] = (1 << SUMMARY_METRIC_COUNT) - 1;
+    results.totals[SURVEY_NAME_WIDTH] = 12;
 
     for (int length;
          sscanf(line, "%23s %7s %7s %7s %7[a-z]%n", name, down, split, lost, outcome, &length) == 5;
@@ -123,12 +123,12 @@ static void add_runs(const char *line) {
         entry->summary.is_ongoing[SUMMARY_DOWNTIME] = strchr(down, '+') != NULL;
         entry->summary.split_brain_us = atoi(split) * US_PER_S;
         entry->summary.lost_writes = atoi(lost);
-        entry->metric[SURVEY_LAST_STEP_US] = entry->metric[SURVEY_FAILED_BY] = SUMMARY_UNMEASURED;
-        entry->exit = text_equal(outcome, "open") ? EXIT_INCONCLUSIVE : EXIT_PASS;
+        entry->metrics[SURVEY_LAST_STEP_US] = entry->metrics[SURVEY_FAILED_BY] = SUMMARY_UNMEASURED;
+        entry->exit_code = text_equal(outcome, "open") ? EXIT_INCONCLUSIVE : EXIT_PASS;
 
         if (text_equal(outcome, "lost") || text_equal(outcome, "split")) {
-            entry->exit = EXIT_VIOLATED;
-            entry->metric[SURVEY_FAILED_BY] =
+            entry->exit_code = EXIT_VIOLATED;
+            entry->metrics[SURVEY_FAILED_BY] =
                 outcome[0] == 'l' ? SUMMARY_LOST_WRITES : SUMMARY_SPLIT_BRAIN;
             entry->advice = outcome[0] == 'l' ? "replicate\n" : "fence\n";
         }
@@ -138,7 +138,7 @@ static void add_runs(const char *line) {
 static void conclude(const char *line, struct text *out) {
     add_runs(line);
     results_conclude(&results, 0);
-    text_addf(out, "%d %s", results.exit, results.reason);
+    text_appendf(out, "%d %s", results.exit_code, results.reason);
 }
 
 TEST(the_conclusion_describes_the_worst_row) {
@@ -169,7 +169,7 @@ TEST(repeated_runs_give_the_median_and_the_worst_and_one_failure_fails_them) {
 
 TEST(a_row_with_missing_runs_is_printed_at_the_end) {
     add_runs("kill 5 0 0 pass, pause 1 0 0 pass, pause 2 0 0 pass");
-    results.total[SURVEY_REPEATS] = 2;
+    results.totals[SURVEY_REPEATS] = 2;
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]verdict\n  pause [...]\n    worst of 2 [...]\n  kill [...]");
 }
@@ -177,7 +177,7 @@ TEST(a_row_with_missing_runs_is_printed_at_the_end) {
 TEST(only_verbose_output_has_notes_on_rows_that_pass) {
     for (enum audience audience = FOR_TERMINAL; audience <= FOR_VERBOSE; audience++) {
         add_runs("kill 5 0 0 pass, hung-disk 0 0 0 skip");
-        results.entry[0]->notes = "3 stale reads\n";
+        results.entries[0]->notes = "3 stale reads\n";
         EXPECT_TEXT(printed(RESULTS_TEXT, audience),
                     audience == FOR_VERBOSE
                         ? "[...]- kill: 3 stale reads.\n[...]"
@@ -187,11 +187,11 @@ TEST(only_verbose_output_has_notes_on_rows_that_pass) {
 
 TEST(a_sum_of_outages_is_called_a_sum) {
     add_runs("kill 5 0 0 pass");
-    results.entry[0]->metric[SURVEY_OUTAGE_US] = 5 * US_PER_S;
+    results.entries[0]->metrics[SURVEY_OUTAGE_US] = 5 * US_PER_S;
     assert_null(strstr(printed(RESULTS_TEXT, FOR_TERMINAL), "sum"));
 
     add_runs("kill 5 0 0 pass");
-    results.entry[0]->metric[SURVEY_OUTAGE_US] = 2 * US_PER_S;
+    results.entries[0]->metrics[SURVEY_OUTAGE_US] = 2 * US_PER_S;
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]downtime: The sum[...]5.0 s, a sum of outages of up to 2.0 s\n");
 }
@@ -199,8 +199,8 @@ TEST(a_sum_of_outages_is_called_a_sum) {
 TEST(the_table_of_a_store_has_only_rows_that_affected_it) {
     for (int lost = 0; lost <= 1; lost++) {
         add_runs("kill 5 0 0 pass, store-kill 1 0 0 pass");
-        results.entry[0]->has_store = results.entry[1]->has_store = true;
-        results.entry[1]->store.lost_writes = lost;
+        results.entries[0]->has_store_summary = results.entries[1]->has_store_summary = true;
+        results.entries[1]->store_summary.lost_writes = lost;
         EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                     lost > 0 ? "[...]the store itself [...] lost writes\n  store-kill [...]"
                              : "[...]PASS\nPASS  survey[...]");

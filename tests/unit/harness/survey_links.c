@@ -35,7 +35,7 @@ static void put(enum event_kind kind, uint8_t node, const char *role) {
         text_copy(event.role_name, sizeof event.role_name, role);
     }
 
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 /* Reports `role` for the node.  "down" and "up" stop and start the node instead. */
@@ -82,9 +82,9 @@ static void links_of(const char *roles, struct text *out) {
     start_cluster(roles);
     survey_links_find(&links, &monitor.state, state_leader(&monitor.state, now_us), all_differ);
     for (int i = 0; i < links.count; i++)
-        text_addf(out, "%s%s%s", i > 0 ? " " : "", node_name(links.link[i].end[0].node),
-                  node_name(links.link[i].end[1].node));
-    text_add(out, links.count == 0 ? "none" : "");
+        text_appendf(out, "%s%s%s", i > 0 ? " " : "", node_name(links.links[i].end[0].node),
+                     node_name(links.links[i].end[1].node));
+    text_append(out, links.count == 0 ? "none" : "");
 }
 
 TEST(every_link_of_a_custom_system_is_cut) {

@@ -75,8 +75,8 @@ static struct fact {
 
 static void put(struct event event) {
     event.t_us = now_us;
-    monitor_event(&monitor, &event);
-    survey_row_event(&row, &monitor, &event);
+    monitor_handle_event(&monitor, &event);
+    survey_row_handle_event(&row, &monitor, &event);
 }
 
 static struct event event_of(enum event_kind kind, uint8_t node) {
@@ -87,7 +87,7 @@ static struct event event_of(enum event_kind kind, uint8_t node) {
 
 static struct event system_event_of(enum system_event_kind kind, uint8_t node) {
     struct event event;
-    system_event_make(&event, now_us, kind, node);
+    system_event_init(&event, now_us, kind, node);
     return event;
 }
 
@@ -181,7 +181,7 @@ static void run_instance(uint8_t node) {
 
     if (waits != (work->instance[node].store_wait_since_us != TIME_NEVER)) {
         struct event event = system_event_of(SYSTEM_EVENT_STORE_WAIT, node);
-        event.has_exited = !waits;
+        event.has_ended = !waits;
         event.span_from_us = now_us;
         put(event);
     }
@@ -196,12 +196,14 @@ static void run_instance(uint8_t node) {
 }
 
 static void run_store(uint8_t node) {
-    const bool leads = fact_now(node, "leads") != NULL ||
-                       (node == instances && monitor.state.node[node].revived_us == TIME_PAST);
+    const bool leads =
+        fact_now(node, "leads") != NULL ||
+        (node == instances && monitor.state.node[node].revived_us == TIME_DISTANT_PAST);
     if (fact_now(node, "starts") != NULL)
         set_role(node, ROLE_NAME_STARTING);
     else
-        set_role(node, leads && system_setup(&header)->store_nodes > 1 ? "store-leader" : "store");
+        set_role(node,
+                 leads && system_setup(&header)->store_node_count > 1 ? "store-leader" : "store");
 }
 
 static void run_client(uint8_t client) {
@@ -236,7 +238,7 @@ static void run_member(uint8_t node) {
         put(event);
 
     system_state(&monitor.state)->node[node].has_running_action = fact_now(node, "acts") != NULL;
-    row.impacts.count[IMPACT_ACTIONS_DONE] += begins_now(node, "resigned");
+    row.impacts.count[IMPACT_ADAPTER_ACTIONS_RUN] += begins_now(node, "resigned");
     run_client(node);
 }
 
@@ -292,7 +294,7 @@ static bool run_script(void) {
             continue;
 
         const struct selector_context node_word = selector_context_current(&monitor.state, leader);
-        const int count = statement_commands(statement, &node_word, commands);
+        const int count = statement_resolve_commands(statement, &node_word, commands);
         assert_true(count > 0);
         for (int i = 0; i < count; i++)
             execute(&commands[i]);
@@ -304,7 +306,7 @@ static bool run_script(void) {
 /* Mirrors survey_run.c. */
 static void advance_row(void) {
     while (!has_ended && run_script()) {
-        const struct survey_action action = survey_row_next(&row, &monitor, now_us);
+        const struct survey_action action = survey_row_next_action(&row, &monitor, now_us);
         const struct command compare = health_compare_command();
         if (action.kind == SURVEY_WAIT)
             return;
@@ -374,11 +376,12 @@ static void read_setting(const char *word, int64_t us) {
     system_setup(&header)->has_external_client &= !text_equal(word, "inside");
     system_setup(&header)->is_failover_assumed |= text_equal(word, "assumed");
     if (text_equal(word, "operator"))
-        text_copy(system_setup(&header)->procedures, ACTION_LIST_BYTES, "wipe=clone kill=rejoin");
+        text_copy(system_setup(&header)->post_fault_actions, ACTION_LIST_BYTES,
+                  "wipe=clone kill=rejoin");
     has_no_effect |= text_equal(word, "void");
     for (size_t i = 0; i < COUNT_OF(settings); i++) {
         if (text_equal(word, settings[i].word))
-            *settings[i].us = time_max(us, OVERLAP_ANY_US);
+            *settings[i].us = time_max(us, OVERLAP_FORBIDDEN_US);
     }
 }
 
@@ -410,10 +413,10 @@ static void begin_survey(uint8_t store_nodes) {
         .engine = ENGINE_THREADS,
         .subject = &subject_service,
         .elect = { .nodes = instances + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
-        .programs = { .command = "./service", .overlap_us = WORK_OVERLAP_US }
+        .programs = { .command = "./service", .overlap_us = WORK_DEFAULT_OVERLAP_US }
     };
     *system_setup(&header) = (struct system_setup){ .works = "job",
-                                                    .store_nodes = store_nodes,
+                                                    .store_node_count = store_nodes,
                                                     .failover_us = 10 * US_PER_S };
     for (uint8_t i = 0; i < header.elect.nodes; i++) {
         header.ring[i] = i;
@@ -425,7 +428,7 @@ static void begin_database(void) {
     begin_survey(0);
     header.subject = &subject_system;
     header.programs.overlap_us = 0;
-    *system_setup(&header) = (struct system_setup){ .system = "Database",
+    *system_setup(&header) = (struct system_setup){ .system_version = "Database",
                                                     .has_clients = true,
                                                     .has_external_client = true,
                                                     .failover_us = 4 * US_PER_S };
@@ -440,7 +443,7 @@ static void end_run(void) {
         put(read);
     }
 
-    if (survey_row_missed_phase(&row) != SURVEY_PHASES && monitor.verdict.exit == EXIT_PASS)
+    if (survey_row_failed_phase(&row) != SURVEY_PHASE_COUNT && monitor.verdict.exit == EXIT_PASS)
         execute(&(struct command){ .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP, .note = "-" });
     survey_statements_parse(row.script, &script);
 }
@@ -497,34 +500,34 @@ static void run_alone(const char *line) {
 /* Prints the durations of the failover, the recovery and the last step, in seconds. */
 static void lengths(const char *line, struct text *out) {
     run_alone(line);
-    for (enum survey_phase i = PHASE_FAILOVER; i < SURVEY_PHASES; i++)
-        text_addf(out, "%s%d", i > PHASE_FAILOVER ? " " : "",
-                  (int)((row.phase[i].until_us - row.phase[i].from_us) / US_PER_S));
+    for (enum survey_phase i = PHASE_FAILOVER; i < SURVEY_PHASE_COUNT; i++)
+        text_appendf(out, "%s%d", i > PHASE_FAILOVER ? " " : "",
+                     (int)((row.phase[i].until_us - row.phase[i].from_us) / US_PER_S));
 }
 
 /* Prints the row of the table. */
 static void cells(const char *line, struct text *out) {
     run_alone(line);
     for (enum summary_metric number = 0; number < SUMMARY_TIME_METRIC_COUNT; number++)
-        text_addf(out, "%s | ", summary_cell(&entry->summary, number).data);
+        text_appendf(out, "%s | ", summary_cell(&entry->summary, number).data);
 
-    if (entry->metric[SURVEY_LAST_STEP_US] >= 0)
-        text_addf(out, "%s | ", summary_time(entry->metric[SURVEY_LAST_STEP_US]).data);
-    text_add(out, entry_verdict_word(entry));
+    if (entry->metrics[SURVEY_LAST_STEP_US] >= 0)
+        text_appendf(out, "%s | ", summary_time(entry->metrics[SURVEY_LAST_STEP_US]).data);
+    text_append(out, entry_verdict_word(entry));
 }
 
 /* Prints the verdict, the reason for a failure, the notes, and each piece of advice after ">". */
 static void describe_result(const char *line, struct text *out) {
     run_alone(line);
-    text_add(out, entry_verdict_word(entry));
-    if (entry->exit != EXIT_PASS)
-        text_addf(out, ": %s", entry->reason);
+    text_append(out, entry_verdict_word(entry));
+    if (entry->exit_code != EXIT_PASS)
+        text_appendf(out, ": %s", entry->reason);
 
     struct text tokens_of_line = text_local(1000);
     for (const char *at = entry->notes; results_next_line(&at, &tokens_of_line);)
-        text_addf(out, "; %s", tokens_of_line.data);
+        text_appendf(out, "; %s", tokens_of_line.data);
     for (const char *at = entry->advice; results_next_line(&at, &tokens_of_line);)
-        text_addf(out, " > %s", tokens_of_line.data);
+        text_appendf(out, " > %s", tokens_of_line.data);
 }
 
 /* ---- the four phases ---- */
@@ -622,15 +625,15 @@ TEST(the_evidence_is_in_the_details_and_in_json) {
 TEST(no_row_passes_if_nothing_works_after_its_fault) {
     const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
-        if (fault->survey->scope == FOR_SYSTEM)
+        if (fault->survey->scope == SCOPE_SYSTEM)
             begin_database();
         else
             begin_survey(3);
-        if (survey_upgrades(fault->survey))
+        if (survey_needs_upgrade(fault->survey))
             text_copy(system_setup(&header)->actions, ACTION_LIST_BYTES, VERB_UPGRADE);
 
         run_row(text_temp("%s: A works 0..1", fault->name));
-        assert_int_not_equal(entry->exit, EXIT_PASS);
+        assert_int_not_equal(entry->exit_code, EXIT_PASS);
     }
 }
 
@@ -955,7 +958,7 @@ static void faults(const char *line, struct text *out) {
     begin_survey((uint8_t)atoi(line));
     for (int i = 0; survey_fault_at(i) != NULL; i++) {
         if (survey_fault_find(survey_fault_at(i)->name, &header) == survey_fault_at(i))
-            text_addf(out, "%s%s", out->length > 0 ? " " : "", survey_fault_at(i)->name);
+            text_appendf(out, "%s%s", out->length > 0 ? " " : "", survey_fault_at(i)->name);
     }
 }
 

@@ -44,7 +44,7 @@ static bool passes(struct event_sink *to) {
 
 static void generate_plan(enum quorum_policy policy, uint64_t seed) {
     options = options_for(policy);
-    plan_draw(&plan, &options, seed);
+    plan_generate(&plan, &options, seed);
 }
 
 /* Runs the seed, and stores its commands in `plan`. */
@@ -86,17 +86,17 @@ static uint32_t check_commands(const struct fault_plan *executed_plan) {
     const struct timers *timers = &executed_plan->config.timers;
     uint32_t kinds = 0;
 
-    for (const struct fault *fault = executed_plan->fault;
-         fault < executed_plan->fault + executed_plan->count; fault++) {
+    for (const struct planned_command *fault = executed_plan->commands;
+         fault < executed_plan->commands + executed_plan->command_count; fault++) {
         const struct command *command = &fault->command;
-        assert_uint_in_range(fault->at_us, fault > executed_plan->fault ? fault[-1].at_us : 0,
+        assert_uint_in_range(fault->at_us, fault > executed_plan->commands ? fault[-1].at_us : 0,
                              executed_plan->faults_end_us);
         check_command(command);
         kinds |= 1u << command->kind;
         if (executed_plan->config.policy != QUORUM_NONE)
             continue;
 
-        assert_non_null(strstr("kill delay duplicate drift resign", command_word(command)));
+        assert_non_null(strstr("kill delay duplicate drift resign", command_keyword(command)));
         assert_true(2 * (command->delay_us + timers->hop_us) < timers->hop_timeout_us);
         assert_true(command->ppm <= PPM_PER_ONE / 10);
     }
@@ -113,8 +113,8 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
             continue;
         assert_int_equal(plan.config.nodes, before.nodes - 1);
         assert_int_equal(plan.config.timers.vote_timeout_us, before.timers.vote_timeout_us);
-        for (int i = 0; i < plan.count; i++)
-            check_command(&plan.fault[i].command);
+        for (int i = 0; i < plan.command_count; i++)
+            check_command(&plan.commands[i].command);
         struct node_set met = SET_EMPTY;
         uint8_t node = A;
         for (; !set_has(met, node); node = plan.config.next[node])
@@ -124,13 +124,13 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
 }
 
 static void without_b(const char *line, struct text *out) {
-    plan_draw(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
+    plan_generate(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
     assert_false(plan_remove_node(&plan, B)); /* never below the requested minimum */
     plan.nodes_min = NODES_MIN;
-    plan.count = 1;
-    assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_remove_node(&plan, B));
-    if (plan.count > 0)
-        command_print(&plan.fault[0].command, out);
+    plan.command_count = 1;
+    assert_true(command_parse(line, 4, &plan.commands[0].command) && plan_remove_node(&plan, B));
+    if (plan.command_count > 0)
+        command_print(&plan.commands[0].command, out);
 }
 
 TEST(removing_a_node_renames_the_later_nodes) {
@@ -164,8 +164,8 @@ static void survives(enum quorum_policy policy) {
     uint64_t seen = 0, half_connected = 0;
     uint32_t kinds = 0;
     for (uint64_t seed = 1; seed <= seeds; seed++) {
-        plan_draw(&plan, &options, seed);
-        const struct trace_header header = plan_header(&plan, "");
+        plan_generate(&plan, &options, seed);
+        const struct trace_header header = plan_trace_header(&plan, "");
         state_init(&last, &header);
         if (!passes(&(struct event_sink){ fold }))
             fail_msg("seed %d: %s", (int)seed, trial.violation.detail);
@@ -184,7 +184,7 @@ static void survives(enum quorum_policy policy) {
         assert_uint_in_range(half_connected, seeds / 8, seeds / 2);
         FOR_EACH (word, "kill", "pause", "partition", "isolate", "cut", "delay", "loss",
                   "duplicate", "reorder", "drift", "resign")
-            assert_true(kinds >> (command_by_word(word) - command_info) & 1);
+            assert_true(kinds >> (command_by_keyword(word) - command_info) & 1);
     }
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_sanitized(); kind++) {
@@ -248,9 +248,9 @@ static void find(enum rule rule) {
     options = options_for(row->policy);
     if (row->nodes != 0)
         options.nodes_min = options.nodes_max = row->nodes;
-    options.broken = rule_break(options.broken, rule);
+    options.broken = rule_set_with(options.broken, rule);
     for (int seed = 1; seed <= row->within; seed++) {
-        plan_draw(&plan, &options, (uint64_t)seed);
+        plan_generate(&plan, &options, (uint64_t)seed);
         if (!passes(NULL))
             return;
     }
@@ -258,12 +258,13 @@ static void find(enum rule rule) {
 }
 
 static void check_scenario(void) {
-    struct scenario *scenario = trial_scenario(&trial);
-    run_execute(&(struct run_spec){ plan_header(&plan, ""), .scenario = scenario }, NULL, &result);
+    struct scenario *scenario = trial_to_scenario(&trial);
+    run_execute(&(struct run_spec){ plan_trace_header(&plan, ""), .scenario = scenario }, NULL,
+                &result);
     free(scenario);
 
-    assert_int_equal(result.failure[0].event.seq, trial.violation.seq);
-    assert_string_equal(result.failure[0].event.detail, trial.violation.detail);
+    assert_int_equal(result.failures[0].event.seq, trial.violation.seq);
+    assert_string_equal(result.failures[0].event.detail, trial.violation.detail);
 }
 
 TEST(broken_rules_are_found_and_their_scenarios_fail_alike) {
@@ -282,8 +283,8 @@ TEST(broken_rules_are_found_and_their_scenarios_fail_alike) {
 
 static int count_repairs(void) {
     int count = 0;
-    for (int i = 0; i < plan.count; i++)
-        count += plan.fault[i].is_final_repair;
+    for (int i = 0; i < plan.command_count; i++)
+        count += plan.commands[i].is_final_repair;
     return count;
 }
 
@@ -293,7 +294,7 @@ TEST(a_shrunk_plan_fails_in_the_same_way_and_keeps_the_repair_that_it_needs) {
         find(rule_by_name(rule));
         while (!trial.has_failed || plan_count_faults(&trial.recorded) < 8) {
             assert_true(plan.seed < 300);
-            plan_draw(&plan, &options, plan.seed + 1);
+            plan_generate(&plan, &options, plan.seed + 1);
             (void)passes(NULL);
         }
 
@@ -317,8 +318,8 @@ AFTER_EACH_TEST {
 
 TEST(a_long_run_is_cancelled_immediately) {
     options = options_for(QUORUM_MAJORITY);
-    options.faults_us = 1000000 * US_PER_S;
-    plan_draw(&plan, &options, 1);
+    options.fault_phase_us = 1000000 * US_PER_S;
+    plan_generate(&plan, &options, 1);
     spec.deadline_us = 1;
     assert_true(passes(NULL));
     assert_int_equal(result.cause, CAUSE_INTERRUPTED);

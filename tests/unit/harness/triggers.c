@@ -30,11 +30,11 @@ static void print_steps(struct text *out) {
         triggers = before;
         const struct node_set nodes = triggers_consume(&triggers, &seen, trigger);
         if (!set_is_empty(nodes))
-            text_addf(out, "%s%s: %s", out->length > 0 ? "; " : "", names[trigger],
-                      letters(nodes).data);
+            text_appendf(out, "%s%s: %s", out->length > 0 ? "; " : "", names[trigger],
+                         letters(nodes).data);
     }
 
-    text_add(out, out->length == 0 ? "none" : "");
+    text_append(out, out->length == 0 ? "none" : "");
 }
 
 /* Accepts the lines of trace_fixture.h, `timer X` and `steps`. */

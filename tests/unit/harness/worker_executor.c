@@ -58,7 +58,7 @@ static const struct campaign campaign = { .private_data_bytes = sizeof(struct fa
                                           .execute = run_fake };
 
 static void open_pool(int width) {
-    const struct campaign_limits limits = { .jobs = width };
+    const struct campaign_limits limits = { .max_parallel_runs = width };
     shared = sys_shared_memory(sizeof *shared);
     assert_int_equal(worker_executor.open(&limits, &pool, &(struct err_info){ "" }), ERR_NONE);
 }
@@ -82,7 +82,7 @@ static void add(struct fake fake) {
     job->run.priority = fake.priority;
     job->run.spec.header.subject = &subject_system;
     job->run.spec.header.elect.nodes = 3;
-    system_setup(&job->run.spec.header)->node_cost.millicores = fake.millicores;
+    system_setup(&job->run.spec.header)->node_resources.millicores = fake.millicores;
     text_copy(job->run.name, sizeof job->run.name, "kill");
     job->run.private_data = memcpy(job->private_data, &fake, sizeof fake);
 
@@ -121,7 +121,7 @@ TEST(jobs_start_by_priority_and_bring_their_output) {
     assert_int_equal(next_ended(), 1);
     assert_int_equal(next_ended(), 0);
     assert_int_equal(next_ended(), 2);
-    assert_string_equal(jobs[2]->output, "job 3");
+    assert_string_equal(jobs[2]->stdout_text, "job 3");
     assert_int_equal(fake_at(2)->found_running, 1);
 }
 
@@ -168,7 +168,7 @@ TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_dir) {
     assert_int_equal(access(shared->dir, F_OK), -1);
 
     assert_int_equal(next_ended(), 1);
-    assert_string_equal(jobs[1]->output, "job 2");
+    assert_string_equal(jobs[1]->stdout_text, "job 2");
 }
 
 TEST(a_cancelled_job_is_stopped_and_gives_no_result) {

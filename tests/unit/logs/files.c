@@ -39,10 +39,10 @@ static const char *times(const struct facts *facts) {
     uint32_t steps = 0;
     for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
         for (; steps < fact->backward_jumps; steps++)
-            text_add(&out, " /");
-        text_addf(&out, " %s", short_decimal(ms_of(fact->line.at.from_us), 1000).data);
+            text_append(&out, " /");
+        text_appendf(&out, " %s", short_decimal(ms_of(fact->line.at.from_us), 1000).data);
         if (fact->occurrences > 1)
-            text_addf(&out, "x%u", fact->occurrences);
+            text_appendf(&out, "x%u", fact->occurrences);
     }
 
     assert_int_equal(steps, log->backward_jumps);
@@ -59,7 +59,7 @@ static void facts_of(const char *plan, struct text *out) {
             log_at(consume_number(&plan) * 1000, message);
         plan += strspn(plan, "; ");
     }
-    text_add(out, times(end_log()));
+    text_append(out, times(end_log()));
 }
 
 TEST(a_line_without_a_timestamp_has_no_time_and_is_not_counted_with_one_that_has) {
@@ -77,7 +77,7 @@ TEST(lines_keep_their_order_and_timestamps_that_run_backwards_are_counted) {
     const struct time_jump *largest = &reader->facts.logs->largest_jump;
     EXPECT_TEXT(largest->before.text, "2024-03-05 00:01:00.000 begins");
     EXPECT_TEXT(largest->after.text, "2024-03-05 00:00:09.000 begins");
-    assert_int_equal(largest->after.number, 6);
+    assert_int_equal(largest->after.line_no, 6);
 }
 
 TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
@@ -102,7 +102,7 @@ TEST(names_order_the_parts_of_a_log_where_timestamps_cannot) {
     }
     const struct facts *facts = end_log();
     for (size_t i = 0; i < facts->log_count; i++)
-        text_addf(&order, "%s ", facts->logs[i].path);
+        text_appendf(&order, "%s ", facts->logs[i].path);
     EXPECT_TEXT(order.data,
                 "a.log.1 a.log.10.gz a.log.2 a.log b.log-20240304.bz2 b.log-20240305 b.log ");
 }
@@ -114,7 +114,7 @@ TEST(of_equal_lines_the_first_and_the_last_are_retained_and_all_are_counted) {
     const struct fact *facts = reader->facts.logs->facts;
     EXPECT_TEXT(facts[0].line.text, AT "00.000 I lead");
     EXPECT_TEXT(facts[1].line.text, AT "52.000 I lead");
-    assert_int_equal(facts[1].line.number - facts[0].line.number, 5);
+    assert_int_equal(facts[1].line.line_no - facts[0].line.line_no, 5);
 
     SCRIPT(facts_of, "id=3: 0 1 200 207 => 0 207x3\n"
                      "I lead: 0 1 2; took 1s: 3; I lead: 4 5 => 0 3 5x4\n"
@@ -176,8 +176,8 @@ static void members_of(const char *line, struct text *out) {
         paths[count++] = strsep(&rest, " ");
     stems_find(paths, count, stems);
     for (size_t i = 0; i < count; i++) {
-        text_add(out, i > 0 ? " " : "");
-        text_add_n(out, stems[i].data, stems[i].length);
+        text_append(out, i > 0 ? " " : "");
+        text_append_n(out, stems[i].data, stems[i].length);
     }
 }
 
@@ -217,7 +217,7 @@ static void enter_dir(void) {
     assert_true(mkdtemp(dir) != NULL && chdir(dir) == 0 && atexit(remove_dir) == 0);
     struct text log = text_init(text, sizeof text);
     for (unsigned i = 0; i < 6000; i++)
-        text_addf(&log, "%s %u\n", date_of(MARCH_5_US + i * US_PER_S), i * 2654435761u);
+        text_appendf(&log, "%s %u\n", date_of(MARCH_5_US + i * US_PER_S), i * 2654435761u);
     FILE *plain = fopen("A.log", "w"), *zstd = fopen("zstd", "w");
     fwrite(text, 1, log.length, plain);
     fwrite(packed, 1, ZSTD_compress(packed, sizeof packed, text, log.length, 1), zstd);
@@ -234,17 +234,17 @@ static void open_path(const char *line, struct text *out) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     enum err err = log_files_read(reader, line, &info);
     if (err == ERR_NONE)
-        err = log_reader_check(reader, &info);
+        err = log_reader_check_has_logs(reader, &info);
     if (err != ERR_NONE) {
-        text_addf(out, "%s: %s", err_text(err), info.text);
+        text_appendf(out, "%s: %s", err_text(err), info.text);
         return;
     }
     const struct facts *facts = log_reader_finish(reader);
     for (size_t i = 0; i < facts->log_count; i++)
-        text_addf(out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
+        text_appendf(out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
     for (size_t i = 0; i < facts->skipped_count; i++)
-        text_addf(out, "-%s ", facts->skipped[i]);
-    text_add(out, totals(facts));
+        text_appendf(out, "-%s ", facts->skipped_paths[i]);
+    text_append(out, totals(facts));
 }
 
 TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
@@ -358,6 +358,6 @@ TEST(a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it) {
                       "$ printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > zones/A.log.1\n"
                       "zones => zones/A.log.1=A zones/A.log=A zones/B.log=B [...]\n");
     const struct log *logs = reader->facts.logs;
-    assert_true(logs[1].has_zone && logs[1].zone_s == 7200 && !logs[2].has_zone);
+    assert_true(logs[1].has_zone && logs[1].utc_offset_s == 7200 && !logs[2].has_zone);
     assert_int_equal(ms_of(logs[1].facts->line.at.from_us), 9000);
 }

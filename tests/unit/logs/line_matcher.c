@@ -34,8 +34,8 @@ TEST(a_problem_has_its_message_its_peer_and_advice) {
     assert_string_equal(found.text, "-failover-abort-no-good-slave master shop 192.0.2.11 6379");
     assert_string_equal(found.peer, "192.0.2.11:6379");
     assert_non_null(
-        strstr(line_matcher_advice(matcher, found.rules, found.problem), "replica-priority"));
-    assert_string_equal(line_matcher_advice(matcher, found.rules, "no-such-problem"), "");
+        strstr(line_matcher_advice(matcher, found.rule_file, found.problem), "replica-priority"));
+    assert_string_equal(line_matcher_advice(matcher, found.rule_file, "no-such-problem"), "");
 }
 
 TEST(roles_and_lost_peers_have_classes_of_their_own) {
@@ -52,7 +52,7 @@ TEST(only_the_rules_of_the_system_and_of_its_parts_apply) {
         "2025-03-03 01:00:00.100 UTC [9] FATAL:  sorry, too many clients already";
     use("patroni");
     assert_int_equal(match(NO_REPLICA).class, MATCH_NONE);
-    assert_string_equal(match(of_postgres).rules, "postgresql");
+    assert_string_equal(match(of_postgres).rule_file, "postgresql");
 
     use("redis");
     assert_int_equal(match(of_postgres).class, MATCH_NONE);
@@ -60,25 +60,26 @@ TEST(only_the_rules_of_the_system_and_of_its_parts_apply) {
 
 TEST(an_unknown_system_gets_the_rules_that_fit_its_lines) {
     use("");
-    assert_string_equal(match(NO_REPLICA).rules, "redis");
+    assert_string_equal(match(NO_REPLICA).rule_file, "redis");
 }
 
 TEST(lines_that_differ_in_numbers_are_equal_but_lines_that_differ_in_peers_are_not) {
     use("etcd");
-    const uint32_t key = match("raft2025/03/03 01:00:00 INFO: a1b2 became candidate at term 3").key;
-    assert_int_equal(match("raft2025/03/03 01:00:02 INFO: a1b2 became candidate at term 4").key,
-                     key);
+    const uint32_t key =
+        match("raft2025/03/03 01:00:00 INFO: a1b2 became candidate at term 3").dedup_key;
+    assert_int_equal(
+        match("raft2025/03/03 01:00:02 INFO: a1b2 became candidate at term 4").dedup_key, key);
 
     use("redis");
-    assert_int_not_equal(match(SENTINEL "+sdown master shop 192.0.2.11 6379").key,
-                         match(SENTINEL "+sdown master shop 192.0.2.12 6379").key);
+    assert_int_not_equal(match(SENTINEL "+sdown master shop 192.0.2.11 6379").dedup_key,
+                         match(SENTINEL "+sdown master shop 192.0.2.12 6379").dedup_key);
 }
 
 TEST(a_long_line_is_shortened_around_its_match_and_has_no_password) {
     struct text line = text_local(2000);
-    text_addf(&line,
-              SENTINEL "[thread]%300s state: Unable to AUTH to MASTER: password=phrase %300s", "x",
-              "y");
+    text_appendf(&line,
+                 SENTINEL "[thread]%300s state: Unable to AUTH to MASTER: password=phrase %300s",
+                 "x", "y");
     use("redis");
 
     const struct line_match found = match(line.data);

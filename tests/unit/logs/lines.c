@@ -18,19 +18,19 @@ static void timestamp_of(const char *line, struct text *out) {
     const struct facts *facts = read_log(line);
     const struct log *log = facts->logs;
     if (facts->log_count == 0 || !log->has_time) {
-        text_add(out, "none");
+        text_append(out, "none");
         return;
     }
 
     const struct span at = input->origins.data->builder.last.at;
     EXPECT_TEXT(date_of(at.from_us), "2024-03-05 07:08:[...]");
-    text_addf(out, "%s+%d ", date_of(at.from_us) + strlen("2024-03-05 07:08:"),
-              (int)((at.to_us - at.from_us) / US_PER_MS));
+    text_appendf(out, "%s+%d ", date_of(at.from_us) + strlen("2024-03-05 07:08:"),
+                 (int)((at.to_us - at.from_us) / US_PER_MS));
     if (log->has_zone)
-        calendar_add_zone(out, log->zone_s);
+        calendar_append_zone(out, log->utc_offset_s);
     else
-        text_add(out, "-");
-    text_addf(out, "%s%s", *log->source != '\0' ? " " : "", log->source);
+        text_append(out, "-");
+    text_appendf(out, "%s%s", *log->source != '\0' ? " " : "", log->source);
 }
 
 TEST(every_format_gives_the_same_time) {
@@ -134,8 +134,8 @@ static const char *dates(const struct facts *facts) {
     struct text out = text_init(bytes, sizeof bytes);
     assert_int_equal(facts->log_count, 1);
     for (size_t i = 0; i < facts->logs->fact_count; i++)
-        text_addf(&out, "%s%.16s", i > 0 ? ", " : "",
-                  date_of(facts->logs->facts[i].line.at.from_us));
+        text_appendf(&out, "%s%.16s", i > 0 ? ", " : "",
+                     date_of(facts->logs->facts[i].line.at.from_us));
     return bytes;
 }
 
@@ -149,7 +149,7 @@ static void dates_of(const char *timestamps, struct text *out) {
         feed(text_temp("%.*s begins\n", length, timestamps));
         timestamps += length;
     }
-    text_add(out, dates(end_log()));
+    text_append(out, dates(end_log()));
 }
 
 TEST(a_missing_year_is_the_latest_that_the_date_of_the_file_allows) {
@@ -184,7 +184,7 @@ TEST(a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_l
                                "{\"ts\":1615214526.18,\"msg\":\"begins\"}\n"
                                "I0308 16:12:07.000000 1 a.go:1] begins\n")),
                 "2021-03-08 14:42, 2021-03-08 14:42, 2021-03-08 15:12");
-    assert_int_equal(reader->facts.logs->zone_s, 3600);
+    assert_int_equal(reader->facts.logs->utc_offset_s, 3600);
     EXPECT_TEXT(dates(read_log("23:59:00.1 begins\n"
                                "00:01:00.1 begins\n"
                                "2020-05-02 00:02:00 begins\n"
@@ -215,7 +215,7 @@ TEST(a_truncated_line_yields_no_wrong_fact) {
     EXPECT_TEXT(dates(facts), "2024-03-05 07:05, 2024-03-05 07:07, 2024-03-05 07:08, "
                               "2024-03-05 07:10, 2024-03-05 07:11, 2024-03-05 07:12");
     EXPECT_TEXT(totals(facts), "1 logs, 9 lines, 4 damaged, 0 without a stamp");
-    assert_int_equal(facts->logs->facts[5].line.number, 5);
+    assert_int_equal(facts->logs->facts[5].line.line_no, 5);
 }
 
 TEST(the_fragments_that_the_kubelet_writes_are_joined) {
@@ -227,7 +227,7 @@ TEST(the_fragments_that_the_kubelet_writes_are_joined) {
     const struct log *log = facts->logs;
     EXPECT_TEXT(totals(facts), "1 logs, 3 lines, 1 damaged, [...]");
     assert_true(log->backward_jumps == 0 && log->fact_count == 2 && log->facts[0].term == 7);
-    assert_true(log->facts[0].line.number == 1 && log->facts[1].line.number == 5);
+    assert_true(log->facts[0].line.line_no == 1 && log->facts[1].line.line_no == 5);
 }
 
 TEST(the_fragments_that_docker_writes_are_joined_if_they_are_16_kb_long) {
@@ -287,7 +287,7 @@ static void explain(const char *rules, const char *line) {
 
 static void text_for_patterns(const char *line, struct text *out) {
     explain(FEW_RULES, line);
-    text_add(out, found.text);
+    text_append(out, found.text);
 }
 
 TEST(patterns_see_a_line_without_its_timestamps_and_json_as_fields) {
@@ -322,16 +322,16 @@ static void match(const char *both, struct text *out) {
                                        fact->names.group, fact->names.key };
         for (int i = 0; i < 5; i++) {
             if (*values[i] != '\0')
-                text_addf(&fields, " %s=%s", names[i], values[i]);
+                text_appendf(&fields, " %s=%s", names[i], values[i]);
         }
         if (fact->term != FACT_NO_TERM)
-            text_addf(&fields, " term=%u", fact->term);
+            text_appendf(&fields, " term=%u", fact->term);
         if (fact->count != 0)
-            text_addf(&fields, " count=%u", fact->count);
+            text_appendf(&fields, " count=%u", fact->count);
         if (fact->duration_us >= 0)
-            text_addf(&fields, " us=%ld", (long)fact->duration_us);
+            text_appendf(&fields, " us=%ld", (long)fact->duration_us);
     }
-    text_add(out, fields.length > 0 ? fields.data + 1 : found.fact_count > 0 ? "yes" : "no");
+    text_append(out, fields.length > 0 ? fields.data + 1 : found.fact_count > 0 ? "yes" : "no");
 }
 
 TEST(each_field_matches_its_kind_of_text) {
@@ -427,24 +427,25 @@ TEST(of_each_system_the_first_matching_rule_counts_and_all_that_only_give_names)
 TEST(settings_are_read_and_have_defaults) {
     explain("stop\t# x", "# x");
     assert_int_equal(found.facts[0].rule->system->leadership_model, LEADS_BY_MAJORITY);
-    EXPECT_TEXT(found.facts[0].rule->system->term, "term");
+    EXPECT_TEXT(found.facts[0].rule->system->term_word, "term");
 
     explain("# logs: My own\r\n= leads alone # no quorum\n= term epoch\n= minor meta\n\n"
             "steps-down lost <ask >no \"two  blanks\"   # {term}",
             "# 1");
     const struct log_rule *rule = found.facts[0].rule;
     const struct log_system *it = rule->system;
-    EXPECT_TEXT(text_temp("%s|%s|%s|%s|%s|%s|%s", it->name, it->title, it->term, it->minor,
-                          rule->receives, rule->sends, rule->detail),
+    EXPECT_TEXT(text_temp("%s|%s|%s|%s|%s|%s|%s", it->name, it->title, it->term_word,
+                          it->minor_group_word, rule->received_message, rule->sent_message,
+                          rule->detail),
                 "mine|My own|epoch|meta|ask|no|two  blanks");
     assert_int_equal(it->leadership_model, LEADS_ALONE);
-    assert_true(rule->meanings == (MEANS(STEPS_DOWN) | MEANS(LOST)) && rule->line == 6);
+    assert_true(rule->meanings == (MEANS(STEPS_DOWN) | MEANS(LOST)) && rule->line_no == 6);
 }
 
 static void rule_error(const char *rule, struct text *out) {
     assert_int_equal(load_rules(rule), ERR_USAGE);
     EXPECT_TEXT(info.text, "rules/mine.logs:[...]");
-    text_add(out, info.text + strlen("rules/mine.logs:"));
+    text_append(out, info.text + strlen("rules/mine.logs:"));
 }
 
 TEST(an_error_in_the_rules_is_reported_with_its_location) {

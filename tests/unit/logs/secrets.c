@@ -18,7 +18,7 @@ static void hidden(const char *line, struct text *out) {
     replace(copy, "`^", "\"\\");
     secrets_redact(copy);
     replace(copy, "\"\\", "`^");
-    text_add(out, text_equal(copy, line) ? "unchanged" : copy);
+    text_append(out, text_equal(copy, line) ? "unchanged" : copy);
 }
 
 TEST(the_value_of_a_key_is_hidden_however_it_is_quoted) {

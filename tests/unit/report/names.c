@@ -18,9 +18,9 @@ static const char *fitted(int cols) {
     static char buffer[NODES_MAX * (NAME_BYTES + 5)];
     struct text text = text_init(buffer, sizeof buffer);
     struct names names;
-    names_fit(&names, &whole, cols);
+    names_shorten(&names, &whole, cols);
     for (int i = 0; i < names.count; i++)
-        text_addf(&text, "%s%s", i > 0 ? ", " : "", names.name[i]);
+        text_appendf(&text, "%s%s", i > 0 ? ", " : "", names.name[i]);
     return buffer;
 }
 
@@ -40,8 +40,8 @@ TEST(names_are_shortened_by_what_they_have_in_common) {
 static void assert_apart_at_any_width(void) {
     for (int cols = NAME_COLS_MIN; cols <= NAME_BYTES; cols++) {
         struct names names;
-        names_fit(&names, &whole, cols);
-        assert_uint_in_range(names_cols(&names), 1, cols);
+        names_shorten(&names, &whole, cols);
+        assert_uint_in_range(names_max_cols(&names), 1, cols);
         for (int one = 0; one < names.count; one++) {
             assert_null(strchr(names.name[one], '\033'));
             for (int other = 0; other < one; other++) {

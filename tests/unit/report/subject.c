@@ -10,7 +10,7 @@
 #include "core/trace/subject.h"
 
 static const struct subject toy = { .name = "toy" };
-static const struct command_info jam = { .word = "jam",
+static const struct command_info jam = { .keyword = "jam",
                                          .help = "a link jams",
                                          .shape = SHAPE_PAIR };
 static const struct trace_header header = { .subject = &toy,
@@ -32,8 +32,8 @@ TEST(a_custom_fault_is_listed_with_its_help) {
     };
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
-    run_record_on_event(record, &event);
-    run_record_end(record, 1);
+    run_record_handle_event(record, &event);
+    run_record_finish(record, 1);
 
     struct document document = { 0 };
     sections_add_actions(&document, record);

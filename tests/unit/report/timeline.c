@@ -10,9 +10,9 @@ static struct timeline timeline;
 TEST(a_full_lane_joins_its_short_intervals_and_keeps_the_long_one) {
     int count;
     timeline_init(&timeline, &header);
-    timeline_set(&timeline, 0, (struct lane_interval){ 0, LANE_DOWN, 0 });
+    timeline_begin_interval(&timeline, 0, (struct lane_interval){ 0, LANE_DOWN, 0 });
     for (int i = 0; i < 5 * TIMELINE_INTERVALS_MAX; i++)
-        timeline_set(
+        timeline_begin_interval(
             &timeline, 0,
             (struct lane_interval){ US_PER_S + i, i % 2 ? LANE_LEADER : LANE_FOLLOWER, 0 });
 

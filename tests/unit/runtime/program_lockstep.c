@@ -127,7 +127,7 @@ static const char *errors(const struct record *record) {
     struct text out = text_init(bytes, sizeof bytes);
     for (const struct event *event = record->event; event < record->event + record->count; event++)
         if (event->kind == EVENT_ERROR)
-            text_addf(&out, "%s\n", event->detail);
+            text_appendf(&out, "%s\n", event->detail);
     return bytes;
 }
 
@@ -163,25 +163,25 @@ static struct process_pool *run_twice(const char *node) {
 }
 
 TEST(a_process_is_reused_but_not_within_its_run) {
-    assert_int_equal(pool_blocker(run_twice(plain)), BLOCKER_NONE);
+    assert_int_equal(pool_reuse_blocker(run_twice(plain)), BLOCKER_NONE);
     assert_true(count(&first, EVENT_START) > NODES);
     assert_int_equal(launcher.dir_count, count(&first, EVENT_START));
 }
 
 TEST(a_probe_excludes_a_process_that_retains_state) {
     struct process_pool *pool = run_twice(NODE("n=$((n + 1)) seed=$n"));
-    assert_int_equal(pool_blocker(pool), BLOCKER_LEAKED_STATE);
+    assert_int_equal(pool_reuse_blocker(pool), BLOCKER_LEAKED_STATE);
     assert_false(pool_is_tainted(pool));
 }
 
 TEST(a_process_may_exit_at_a_second_init) {
     static const char node[] = NODE("has '\"init\"' && [ $((n += 1)) = 2 ] && exit 1");
-    assert_int_equal(pool_blocker(run_twice(node)), BLOCKER_LEAKED_STATE);
+    assert_int_equal(pool_reuse_blocker(run_twice(node)), BLOCKER_LEAKED_STATE);
 }
 
 TEST(a_process_may_hang_at_a_second_init) {
     static const char node[] = NODE("has '\"init\"' && [ $((n += 1)) = 2 ] && sleep 600");
-    assert_int_equal(pool_blocker(run_twice(node)), BLOCKER_LEAKED_STATE);
+    assert_int_equal(pool_reuse_blocker(run_twice(node)), BLOCKER_LEAKED_STATE);
 }
 
 TEST(a_process_that_leaks_memory_is_replaced) {
@@ -197,7 +197,7 @@ TEST(a_process_that_leaks_memory_is_replaced) {
 TEST(files_stay_with_their_node_and_end_all_reuse) {
     static const char node[] =
         NODE("has '\"life\":1' && : > $NODE_DIR/file; [ -e $NODE_DIR/file ] || exit 1");
-    assert_int_equal(pool_blocker(run_twice(node)), BLOCKER_FILES);
+    assert_int_equal(pool_reuse_blocker(run_twice(node)), BLOCKER_FILES);
 }
 
 TEST(an_audit_sees_a_variable_that_only_an_earlier_incarnation_has_set) {
@@ -256,7 +256,7 @@ TEST(a_kill_mid_answer_comes_after_any_line_but_the_last) {
             if (event->kind == EVENT_ALARM)
                 last = text_init(last.data, last.capacity);
             else if (event->node == A && event->kind != EVENT_DROP)
-                text_addf(&last, "%s%s", last.length > 0 ? " " : "", event_name(event));
+                text_appendf(&last, "%s%s", last.length > 0 ? " " : "", event_name(event));
         }
         unsigned which = 0;
         while (which < 2 && !text_equal(last.data, responses[which]))
@@ -309,7 +309,7 @@ static struct cache *explore(uint8_t nodes, bool symmetry, const char *response)
         .config = { .elect = { .nodes = nodes },
                     .bound = { 1 },
                     .highest_term = 2,
-                    .channel = 2,
+                    .queue_capacity = 2,
                     .properties = UINT32_MAX,
                     .uses_symmetry = symmetry },
     };
@@ -328,7 +328,7 @@ static void look_up(const char *line, struct text *out) {
         *at = '"';
     struct cache *cache = &check.explorer->cache;
     const uint16_t index = cache_intern_value(cache, json, renamed ? rotation : NULL);
-    text_add(out, cache->value[index]);
+    text_append(out, cache->value[index]);
     for (char *at = out->data; (at = strchr(at, '"')) != NULL;)
         *at = '\'';
 }
@@ -348,14 +348,14 @@ TEST(memories_are_equal_whatever_the_order_of_their_keys_and_only_names_are_rena
 TEST(a_node_can_crash_between_any_two_things_that_it_does) {
     static const char *const done[] = { "to-B ", "store ", "to-B ", "to-C " };
     struct cache *cache = explore(3, false, "send B one; " STORE "; send B two; send C three");
-    const struct step *step = &cache->step[cache_first_step(cache, A)];
+    const struct cached_step *step = &cache->step[cache_first_step(cache, A)];
     struct text out = text_local(300);
     for (uint32_t i = 0; i < step->outcome_count; i++) {
-        const struct local *after = &cache->local[step->outcome[i].local];
+        const struct local_state *after = &cache->local[step->outcome[i].local];
         for (int k = 0; k < 4; k++)
-            text_add(&out, step->outcome[i].done_mask >> k & 1 ? done[k] : "");
-        text_addf(&out, "%s%s\n", after->is_alive ? "lives" : "dies",
-                  after->stored ? ", stored" : "");
+            text_append(&out, step->outcome[i].done_mask >> k & 1 ? done[k] : "");
+        text_appendf(&out, "%s%s\n", after->is_alive ? "lives" : "dies",
+                     after->stored ? ", stored" : "");
     }
     EXPECT_TEXT(out.data, "to-B store to-B to-C lives, stored\n"
                           "to-B dies\n"

@@ -13,7 +13,7 @@
 
 enum { TIMEOUT_MS = 30000 };
 
-static struct process process = { .in = -1, .out = -1 };
+static struct process process = { .stdin_fd = -1, .stdout_fd = -1 };
 
 AFTER_EACH_TEST {
     process_close(&process);
@@ -34,13 +34,13 @@ static void interact(const char *step, struct text *out) {
     for (int ms = 0; ms < TIMEOUT_MS; ms++) {
         got = process_read_line(&process, &line, &length);
         if (got == PROCESS_LINE_TOO_LONG && out->length == 0)
-            text_add(out, "too long, then ");
+            text_append(out, "too long, then ");
         if (got == PROCESS_LINE || got == PROCESS_EXITED)
             break;
-        (void)sys_poll(&(struct pollfd){ .fd = process.out, .events = POLLIN }, 1, NS_PER_MS);
+        (void)sys_poll(&(struct pollfd){ .fd = process.stdout_fd, .events = POLLIN }, 1, NS_PER_MS);
     }
     if (got == PROCESS_LINE)
-        text_addf(out, "`%.*s`", (int)length, line);
+        text_appendf(out, "`%.*s`", (int)length, line);
     if (got == PROCESS_EXITED)
         process_describe_exit(&process, out);
 }
@@ -130,7 +130,7 @@ TEST(nothing_outlives_a_launcher_that_closes) {
 }
 
 TEST(closing_a_launcher_times_out_if_the_cleanup_hangs) {
-    const pid_t guard = the_launcher()->guard;
+    const pid_t guard = the_launcher()->guard_pid;
     assert_int_equal(kill(guard, SIGSTOP), 0);
     assert_false(launcher_close(&launcher));
 

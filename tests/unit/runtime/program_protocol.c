@@ -21,39 +21,39 @@ static void swap_quotes(char *at) {
         *at = *at == '"' ? '\'' : '"';
 }
 
-static void add_json(struct text *out, const char *name, const char *value) {
-    text_add(out, name);
+static void append_json(struct text *out, const char *name, const char *value) {
+    text_append(out, name);
     json_copy_raw(value, out);
 }
 
-static void add_state(struct text *out) {
+static void append_state(struct text *out) {
     const unsigned has = parsed.fields;
-    text_add(out, "state");
+    text_append(out, "state");
     if (has & STATE_HAS_ROLE)
-        text_addf(out, " role=%s", parsed.role);
+        text_appendf(out, " role=%s", parsed.role);
     if (has & STATE_HAS_TERM)
-        text_addf(out, " term=%u", parsed.term);
+        text_appendf(out, " term=%u", parsed.term);
     if (has & STATE_HAS_LEADER)
-        text_addf(out, " leader=%s", node_name(parsed.leader));
+        text_appendf(out, " leader=%s", node_name(parsed.leader));
     if (has & STATE_HAS_WAKE)
-        text_addf(out, " wake=%s", short_time(parsed.wake_us).data);
+        text_appendf(out, " wake=%s", short_time(parsed.wake_us).data);
     if (has & STATE_HAS_LEASE)
-        text_addf(out, " lease=%s", short_time(parsed.lease_us).data);
+        text_appendf(out, " lease=%s", short_time(parsed.lease_us).data);
     if (has & STATE_HAS_REASON)
-        add_json(out, " why=", parsed.reason);
+        append_json(out, " why=", parsed.reason);
     if (has & STATE_HAS_MEMORY)
-        add_json(out, " memory=", parsed.memory);
+        append_json(out, " memory=", parsed.memory);
     if (has & STATE_HAS_VOTERS)
-        text_addf(out, " voters=%s/%s", short_letters(parsed.view.voters).data,
-                  short_letters(parsed.view.next).data);
+        text_appendf(out, " voters=%s/%s", short_letters(parsed.view.voters).data,
+                     short_letters(parsed.view.next).data);
 }
 
-static void add_survives(struct text *out) {
+static void append_survives(struct text *out) {
     for (int i = 0; i < SURVIVES_COUNT; i++) {
-        if (parsed.survives.claimed >> i & 1)
-            text_addf(out, " +%s", survivable_info[i].name);
-        if (parsed.survives.waived >> i & 1)
-            text_addf(out, " -%s", survivable_info[i].name);
+        if (parsed.fault_tolerance.claimed >> i & 1)
+            text_appendf(out, " +%s", survivable_info[i].name);
+        if (parsed.fault_tolerance.waived >> i & 1)
+            text_appendf(out, " -%s", survivable_info[i].name);
     }
 }
 
@@ -63,37 +63,37 @@ static void line(const char *written, struct text *out) {
     struct text wrong = text_local(EVENT_TEXT_BYTES);
     text_copy(json, sizeof json, written);
     swap_quotes(json);
-    const bool good = program_parse(&header, json, strlen(json), &parsed, &wrong);
-    assert_int_equal(good, wrong.length == 0 || parsed.kind == PARSED_UNKNOWN);
+    const bool good = program_parse_line(&header, json, strlen(json), &parsed, &wrong);
+    assert_int_equal(good, wrong.length == 0 || parsed.kind == PARSED_UNKNOWN_DEST);
 
     switch (parsed.kind) {
     case PARSED_MESSAGE:
-        text_addf(out, "%s to %s", parsed.type, node_name(parsed.to));
+        text_appendf(out, "%s to %s", parsed.type, node_name(parsed.to));
         if (parsed.term != TERM_NONE)
-            text_addf(out, " term=%u", parsed.term);
+            text_appendf(out, " term=%u", parsed.term);
         if (parsed.msg_id != -1)
-            text_addf(out, " id=%d", (int)parsed.msg_id);
+            text_appendf(out, " id=%d", (int)parsed.msg_id);
         break;
-    case PARSED_UNKNOWN:
-        text_addf(out, "id=%d", (int)parsed.msg_id);
+    case PARSED_UNKNOWN_DEST:
+        text_appendf(out, "id=%d", (int)parsed.msg_id);
         break;
-    case PARSED_READY:
-        text_add(out, "ready");
+    case PARSED_INIT_OK:
+        text_append(out, "ready");
         if (good)
-            add_survives(out);
+            append_survives(out);
         break;
     case PARSED_STATE:
-        add_state(out);
+        append_state(out);
         break;
     case PARSED_STORE:
-        add_json(out, "store ", parsed.stored_value);
+        append_json(out, "store ", parsed.stored_value);
         break;
     case PARSED_IGNORED:
-        text_add(out, parsed.body != NULL ? "ignored" : "no message");
+        text_append(out, parsed.body != NULL ? "ignored" : "no message");
         break;
     }
     if (wrong.length > 0)
-        text_addf(out, " ! %s", wrong.data);
+        text_appendf(out, " ! %s", wrong.data);
     swap_quotes(out->data);
 }
 
@@ -242,18 +242,18 @@ static struct reported_state node;
 
 static void report(const char *fields, struct text *out) {
     if (consume(&fields, "start")) {
-        node = reported_none();
+        node = reported_initial();
         reported_restart(&node);
         return;
     }
     struct text ignored = text_local(200);
     state_with(fields, &ignored);
     const unsigned changes = reported_update(&node, 0, &parsed);
-    text_add(out, changes & CHANGED_ROLE ? "role" : changes ? "same role" : "nothing new");
+    text_append(out, changes & CHANGED_ROLE ? "role" : changes ? "same role" : "nothing new");
     if (changes & CHANGED_LEADERSHIP)
-        text_add(out, ", leads");
+        text_append(out, ", leads");
     if (changes & CHANGED_LEADER)
-        text_addf(out, ", follows %s", node_name(node.leader));
+        text_appendf(out, ", follows %s", node_name(node.leader));
 }
 
 TEST(a_field_that_is_left_out_keeps_its_value_but_is_not_claimed_in_a_new_term) {

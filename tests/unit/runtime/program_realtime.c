@@ -122,7 +122,7 @@ TEST(a_killed_node_returns_with_what_it_has_stored) {
 TEST(an_exit_is_reported_with_its_last_line_even_if_children_hold_its_stdout) {
     start_a("ready; send B hello; sleep 1000 & setsid sleep 1000 & echo 'no luck' >&2; exit 3");
     a_fails_with("A ended by itself with status 3; its last output: no luck");
-    assert_true(event.has_exited);
+    assert_true(event.has_ended);
     wait_for("A stop");
     struct text last = text_local(100), path = text_local(300);
     cluster->network->kind->last_stderr(cluster->network, A, &last, &path);

@@ -10,7 +10,7 @@ static void replace_all(char *text, char old, char new) {
 }
 
 static struct response response_with(const char *line) {
-    struct response response = { .count = 0 };
+    struct response response = { .line_count = 0 };
     char json[300];
     text_copy(json, sizeof json, line);
     replace_all(json, '\'', '"');

@@ -19,7 +19,8 @@
 #define SPIN "while :; do :; done"
 #define READY "send ringleader state; "
 
-static struct process program = { .in = -1, .out = -1 }, competitor = { .in = -1, .out = -1 };
+static struct process program = { .stdin_fd = -1, .stdout_fd = -1 },
+                      competitor = { .stdin_fd = -1, .stdout_fd = -1 };
 static struct response response;
 static int errors;
 
@@ -32,8 +33,8 @@ AFTER_EACH_TEST {
 
 /* Limits the wait for one response to `ms`, without assuming an idle machine. */
 static void wait_at_most(int64_t ms) {
-    the_launcher()->assumes_idle_machine = false;
-    the_launcher()->wait_max_ns = ms * NS_PER_MS;
+    the_launcher()->assumes_quiet_machine = false;
+    the_launcher()->response_wait_max_ns = ms * NS_PER_MS;
 }
 
 /* Starts a command, and waits for its first response. */
@@ -105,7 +106,7 @@ TEST(a_run_that_cannot_schedule_a_program_does_not_blame_it) {
     assert_int_equal(errors, 0);
     assert_int_equal(err_exit_code(ERR_BUSY), EXIT_INCONCLUSIVE);
 
-    the_launcher()->assumes_idle_machine = true;
+    the_launcher()->assumes_quiet_machine = true;
     assert_int_equal(start_run(), ERR_START_FAILED);
 }
 

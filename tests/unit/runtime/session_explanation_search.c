@@ -51,8 +51,8 @@ static void run(uint64_t seed, enum quorum_policy policy, struct rule_set broken
                                           .broken = broken,
                                           .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
     clean_up();
-    plan_draw(&plan, &options, seed);
-    header = plan_header(&plan, "test");
+    plan_generate(&plan, &options, seed);
+    header = plan_trace_header(&plan, "test");
     assert_true(history_open(&history, &header) && history_open(&no_reasons, &header));
     trial_execute(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
     assert_true(history.count > 40);
@@ -130,7 +130,7 @@ static void explain_all(void) {
         history_get(&history, i, &event);
         explanation_from_history(&history, &cursor, i, &explanation);
         if (!has(EXPLANATION_SUMMARY) || !has(EXPLANATION_RULE) || !has(EXPLANATION_WHAT_IF) ||
-            !has(EXPLANATION_SOURCE)) {
+            !has(EXPLANATION_REFERENCE)) {
             fail_about(&event, "something is missing");
         }
         if (!has(EXPLANATION_HELD) && !has(EXPLANATION_FAILED) && !has(EXPLANATION_EFFECT)) {
@@ -155,7 +155,7 @@ TEST(no_explanation_contradicts_the_state) {
 TEST(no_explanation_contradicts_the_state_when_a_rule_is_broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         for (int seed = 1; seed <= case_count(1, 4); seed++) {
-            run((uint64_t)seed, QUORUM_MAJORITY, rule_break((struct rule_set){ 0 }, rule));
+            run((uint64_t)seed, QUORUM_MAJORITY, rule_set_with((struct rule_set){ 0 }, rule));
             explain_all();
         }
     }

@@ -65,14 +65,14 @@ static bool set_up(const char *text) {
     settings_init(&none);
     parse(&opened, text);
     diagnostics = (struct diagnostics){ 0 };
-    return setup_header(&none, &opened, "t.ring", &header, &diagnostics);
+    return setup_build_header(&none, &opened, "t.ring", &header, &diagnostics);
 }
 
 TEST(a_warning_is_not_the_reason_for_a_rejection) {
     assert_false(set_up("nodes 3\nlease 1ms\n0s drift A 50000\n"));
     EXPECT_TEXT(diagnostics.lines, "t.ring:3:4: warning: [...]");
-    EXPECT_TEXT(diagnostics.first.text, "t.ring:2:1: the lease must outlast[...]");
-    assert_int_equal(diagnostics.exit, EXIT_USAGE);
+    EXPECT_TEXT(diagnostics.first_error.text, "t.ring:2:1: the lease must outlast[...]");
+    assert_int_equal(diagnostics.exit_code, EXIT_USAGE);
 }
 
 /* ---- the engine ---- */
@@ -207,14 +207,14 @@ static void without_a_leader(const char *line, struct text *out) {
     monitor->header.engine = consume(&line, "threads") ? ENGINE_THREADS : ENGINE_SIM;
     monitor->strict_liveness = consume(&line, "required");
     for (uint8_t node = 0; node < 2; node++)
-        monitor_event(monitor, &(struct event){ .kind = EVENT_START, .node = node });
+        monitor_handle_event(monitor, &(struct event){ .kind = EVENT_START, .node = node });
     monitor_check_deadlines(monitor, 60 * US_PER_S);
     assert_true(monitor->state.violation_counts[PROPERTY_RECOVERY] +
                     monitor->state.violation_counts[PROPERTY_FIRST_ELECTION] >
                 0);
     session_close(&session);
-    text_addf(out, "exit %d%s", monitor->verdict.exit,
-              monitor->verdict.violations ? ", counted" : "");
+    text_appendf(out, "exit %d%s", monitor->verdict.exit,
+                 monitor->verdict.violations ? ", counted" : "");
 }
 
 TEST(on_threads_liveness_is_reported_but_does_not_fail_the_run) {
@@ -339,8 +339,8 @@ static void interact(const char *line, struct text *out) {
     int64_t us;
     if (!consume_duration(&line, &us)) {
         assert_true(statement_parse(line, strlen(line), 3, &statement, &error));
-        if (!session_expect(&session, &statement, &error_info))
-            text_add(out, error_info.text);
+        if (!session_start_expectation(&session, &statement, &error_info))
+            text_append(out, error_info.text);
         return;
     }
     for (; us > 0; us -= 10 * US_PER_MS) {
@@ -348,9 +348,9 @@ static void interact(const char *line, struct text *out) {
         while (session_next(&session, ENGINE_POLL, &event) == ENGINE_EVENT) {
             if (event.kind != EVENT_COMMAND && event.kind != EVENT_EXPECT)
                 continue;
-            text_add(out, out->length > 0 ? "; " : "");
+            text_append(out, out->length > 0 ? "; " : "");
             if (event.kind == EVENT_COMMAND)
-                text_addf(out, "%s ", short_duration(event.t_us).data);
+                text_appendf(out, "%s ", short_duration(event.t_us).data);
             event_describe(&event, &(struct elect_config){ 0 }, out);
         }
     }
@@ -410,7 +410,7 @@ TEST(expectations_from_the_prompt_are_checked_while_the_scenario_continues) {
 TEST(time_passes_in_a_lesson_even_if_all_nodes_are_down) {
     open_interactive(THREE "0s kill all\nsay All are dead.\n+1s revive all\n");
     SCRIPT(interact, "10s => 0s kill A B C");
-    assert_true(runner_on_key(&session.runner, "Enter"));
+    assert_true(runner_handle_key(&session.runner, "Enter"));
     SCRIPT(interact, "980ms\n"
                      "40ms => [...] revive A B C\n");
 }
@@ -443,7 +443,7 @@ static void follow_with(const char *settings, struct text *out) {
         if (second->caught_up)
             t_us += 60 * US_PER_MS;
     }
-    text_add(out, follows ? "follows" : error_info.text);
+    text_append(out, follows ? "follows" : error_info.text);
 }
 
 TEST(a_comparison_cluster_with_the_same_settings_has_the_same_events_and_memory_limit) {
@@ -476,7 +476,7 @@ TEST(a_comparison_cluster_derives_its_own_timers_and_rejects_invalid_settings) {
 TEST(a_comparison_cluster_cannot_follow_a_run_whose_beginning_is_forgotten) {
     record_first(FIVE FAULTS);
     first.bytes_max = 1;
-    while (first.first == 0)
+    while (first.first_retained == 0)
         history_add(&first, &event);
     SCRIPT(follow_with,
            "quorum none => the start of the run is no longer in memory (--set memory)");

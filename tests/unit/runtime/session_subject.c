@@ -49,13 +49,13 @@ static const struct setting_info toy_rows[] = {
       SETTING_PRIVATE_MEMBER(struct toy_setup, nap_us) },
     { .name = NULL },
 };
-static const struct subject_settings toy_settings = { .rows = toy_rows };
+static const struct subject_settings toy_settings = { .entries = toy_rows };
 
 /* The nodes that never finish their last command. */
 static struct node_set stuck;
 
 static void find_unfinished(const struct state *state, struct pending_work *out) {
-    out->busy = stuck;
+    out->busy_nodes = stuck;
     out->busy_description = "the end of the nap";
 }
 
@@ -100,7 +100,7 @@ static bool set_up(const char *options, const char *lines) {
 
     struct scenario *scenario = setup_load_inline(lines, &diagnostics);
     assert_non_null(scenario);
-    const bool is_good = setup_header(&over, scenario, NULL, &header, &diagnostics);
+    const bool is_good = setup_build_header(&over, scenario, NULL, &header, &diagnostics);
     free(scenario);
     return is_good;
 }
@@ -128,7 +128,7 @@ static void run_to_end(const char *lines, struct text *out) {
     static struct session session;
     struct event event;
     if (!set_up("engine=sim,nodes=2,program=toy", lines))
-        fail_msg("%s", diagnostics.first.text);
+        fail_msg("%s", diagnostics.first_error.text);
     struct scenario *scenario = setup_load_inline(lines, &diagnostics);
     const struct session_options options = { .header = &header, .scenario = scenario };
 
@@ -137,7 +137,7 @@ static void run_to_end(const char *lines, struct text *out) {
         assert_true(session.now_us < 3600 * US_PER_S);
 
     const struct verdict verdict = verdict_of(&session.monitor, session.now_us, 0);
-    text_addf(out, "%d (%s)", verdict.exit, verdict_reason(&verdict, "").data);
+    text_appendf(out, "%d (%s)", verdict.exit, verdict_reason(&verdict, "").data);
     assert_int_equal(session_close(&session), ERR_NONE);
     free(scenario);
 }
@@ -158,7 +158,7 @@ TEST(a_subject_setting_is_rejected_as_an_option_of_others_and_ignored_in_their_f
     assert_true(set_up("program=/bin/sh", "nap 2s"));
     assert_int_equal(toy_setup(&header)->nap_us, 0);
     assert_false(set_up("nap=2s", "end"));
-    EXPECT_TEXT(diagnostics.first.text, "--set nap is only for toy");
+    EXPECT_TEXT(diagnostics.first_error.text, "--set nap is only for toy");
 }
 
 TEST(another_run_inherits_only_the_settings_that_its_subject_accepts) {
@@ -184,7 +184,7 @@ static const struct subject *read_back(const char *more) {
     struct text text = text_local(TRACE_LINE_BYTES);
     jsonl_write_header(&header, &text);
     text.length--;
-    text_addf(&text, "%s}", more);
+    text_appendf(&text, "%s}", more);
 
     struct trace_line line;
     struct err_info info;

@@ -43,18 +43,19 @@ static void read_path(const char *path, struct text *out) {
         while ((status = trace_source_next(&trace_source, &event, &err, &info)) == ENGINE_EVENT)
             count++;
         assert_int_equal(status, err == ERR_TRACE ? ENGINE_FAILED : ENGINE_END);
-        text_addf(out, "%d read, ", count);
+        text_appendf(out, "%d read, ", count);
         if (err == ERR_NONE) {
             assert_int_equal(trace_source.lines.consumed_bytes, trace_source.lines.file_bytes);
-            text_addf(out, "%d nodes, %s, %d elections", trace_source.header.elect.nodes,
-                      short_duration(trace_source.t_us).data, (int)trace_source.verdict.elections);
+            text_appendf(out, "%d nodes, %s, %d elections", trace_source.header.elect.nodes,
+                         short_duration(trace_source.last_t_us).data,
+                         (int)trace_source.verdict.elections);
         }
         trace_source_close(&trace_source);
     }
     if (err == ERR_NONE)
         return;
-    text_add(out, err == ERR_TRUNCATED ? "cut short" : err_text(err));
-    text_add(out, info.text + (text_starts_with(info.text, path) ? strlen(path) : 0));
+    text_append(out, err == ERR_TRUNCATED ? "cut short" : err_text(err));
+    text_append(out, info.text + (text_starts_with(info.text, path) ? strlen(path) : 0));
 }
 
 /* ' is a double quote, ; a newline, and * a million letters. */
@@ -197,10 +198,10 @@ TEST(seeking_to_any_time_restores_its_state_and_folds_less_than_a_block) {
         state_init(&cluster_state, &header);
         view_init(&expected, &header, &cluster_state);
         for (size_t i = 0; i < number; i++) {
-            view_on_event(&expected, nth(i));
+            view_handle_event(&expected, nth(i));
             state_apply_event(&cluster_state, nth(i));
         }
-        assert_true(view->state->events == number && view->log_total == expected.log_total);
+        assert_true(view->state->event_count == number && view->log_total == expected.log_total);
         assert_memory_equal(view->state->node, cluster_state.node, sizeof cluster_state.node);
     }
 }
@@ -226,7 +227,7 @@ TEST(at_the_limit_the_oldest_events_are_discarded_and_the_rest_is_unchanged) {
     fill(HISTORY_BYTES_MAX);
     const size_t limit = history.bytes / 3;
     fill(limit);
-    const size_t oldest = history.first;
+    const size_t oldest = history.first_retained;
     assert_uint_in_range(history.bytes, 1, limit);
     assert_true(oldest >= MANY / 2 && oldest < MANY && !history_has(&history, oldest - 1));
     assert_memory_equal(history_get(&history, oldest, &event), nth(oldest), sizeof event);
@@ -234,5 +235,5 @@ TEST(at_the_limit_the_oldest_events_are_discarded_and_the_rest_is_unchanged) {
     assert_int_equal(history_count_until(&history, 0), oldest);
     const struct state *then = history_view(&history, &cursor, oldest)->state;
     /* Although its start event was discarded. */
-    assert_true(then->events == oldest && then->node[0].live);
+    assert_true(then->event_count == oldest && then->node[0].live);
 }

@@ -16,7 +16,7 @@ static struct cpu_meter meter;
 
 /* Takes a reading, and returns the size of its list of threads. */
 static size_t listed_bytes(void) {
-    (void)cpu_meter_read(&meter);
+    (void)cpu_meter_read_contention_ns(&meter);
     return buffer_bytes(&meter.threads);
 }
 
@@ -54,7 +54,7 @@ TEST(the_meter_follows_threads_and_processes_and_leaks_no_descriptor) {
     pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
     pthread_t thread;
     pthread_mutex_lock(&lock);
-    assert_true(sys_thread(&thread, wait_for_lock, &lock));
+    assert_true(sys_start_thread(&thread, wait_for_lock, &lock));
     assert_int_equal(listed_bytes(), alone + 3 * each);
 
     end_child(first);

@@ -10,7 +10,7 @@
 #include "core/election/timers.h"
 #include "core/trace/event.h"
 #include "runtime/threads/cluster.h"
-#include "runtime/threads/pacer.h"
+#include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
 #include "unit/threads_fixture.h"
@@ -18,7 +18,7 @@
 #define HOUR_NS (3600 * NS_PER_S)
 #define ORIGIN_NS NS_PER_S
 
-static struct pacer pacer;
+static struct cluster_clock pacer;
 
 /* Takes a real time and an action.  Prints the cluster time, or the real time to wait. */
 static void pace(const char *line, struct text *out) {
@@ -26,26 +26,27 @@ static void pace(const char *line, struct text *out) {
     assert_true(consume_duration(&line, &real_us));
     const int64_t real_ns = ORIGIN_NS + real_us * 1000;
     if (consume(&line, "wait for") && consume_duration(&line, &us)) {
-        const int64_t wait_ns = pacer_wait_ns(&pacer, us, real_ns);
-        text_add(out, wait_ns == -1 ? "for ever" : short_duration(wait_ns / 1000).data);
+        const int64_t wait_ns = cluster_clock_wait_ns(&pacer, us, real_ns);
+        text_append(out, wait_ns == -1 ? "for ever" : short_duration(wait_ns / 1000).data);
         return;
     }
     if (consume(&line, "init"))
-        pacer_init(&pacer, real_ns);
+        cluster_clock_init(&pacer, real_ns);
     if (consume(&line, "pause"))
-        pacer_pause(&pacer, true, real_ns);
+        cluster_clock_pause(&pacer, true, real_ns);
     if (consume(&line, "run"))
-        pacer_pause(&pacer, false, real_ns);
+        cluster_clock_pause(&pacer, false, real_ns);
     if (consume(&line, "step") && consume_duration(&line, &us))
-        pacer_run_for(&pacer, us, real_ns);
+        cluster_clock_run_for(&pacer, us, real_ns);
     if (consume(&line, "permille")) {
         const uint32_t speed = (uint32_t)consume_number(&line);
         const bool changes = consume(&line, "from") && consume_duration(&line, &us);
-        pacer_set_speed(&pacer, speed, us, changes ? (uint32_t)consume_number(&line) : 0, real_ns);
+        cluster_clock_set_speed(&pacer, speed, us, changes ? (uint32_t)consume_number(&line) : 0,
+                                real_ns);
     }
-    text_add(out, short_duration(pacer_read(&pacer, real_ns)).data);
+    text_append(out, short_duration(cluster_clock_read(&pacer, real_ns)).data);
     if (pacer.skipped_ns > 0)
-        text_addf(out, ", %s left out", short_duration(pacer.skipped_ns / 1000).data);
+        text_appendf(out, ", %s left out", short_duration(pacer.skipped_ns / 1000).data);
 }
 
 TEST(the_clock_starts_paused_and_paused_time_does_not_count) {
@@ -106,31 +107,33 @@ TEST(a_wait_is_never_too_short_and_no_longer_than_needed) {
     SCRIPT(pace, "0 init run => 0s");
     int64_t real_ns = ORIGIN_NS, last_us = 0;
     for (int round = 0; round < 20000; round++, real_ns += rng_below(&rng, 20000000)) {
-        const int64_t now_us = pacer_read(&pacer, real_ns);
+        const int64_t now_us = cluster_clock_read(&pacer, real_ns);
         assert_true(now_us >= last_us);
         last_us = now_us;
         if (round % 10 == 0) {
-            pacer_set_speed(&pacer, 30 + rng_below(&rng, 9971), now_us + rng_below(&rng, 100000),
-                            30 + rng_below(&rng, 9971), real_ns);
+            cluster_clock_set_speed(&pacer, 30 + rng_below(&rng, 9971),
+                                    now_us + rng_below(&rng, 100000), 30 + rng_below(&rng, 9971),
+                                    real_ns);
         }
         const int64_t expected_us = now_us + rng_below(&rng, 5000);
-        const int64_t wait_ns = pacer_wait_ns(&pacer, expected_us, real_ns);
-        struct pacer early = pacer, on_time = pacer;
-        assert_true(wait_ns >= 0 && pacer_read(&on_time, real_ns + wait_ns) >= expected_us);
-        assert_true(wait_ns <= 1 || pacer_read(&early, real_ns + wait_ns - 1) < expected_us);
+        const int64_t wait_ns = cluster_clock_wait_ns(&pacer, expected_us, real_ns);
+        struct cluster_clock early = pacer, on_time = pacer;
+        assert_true(wait_ns >= 0 && cluster_clock_read(&on_time, real_ns + wait_ns) >= expected_us);
+        assert_true(wait_ns <= 1 ||
+                    cluster_clock_read(&early, real_ns + wait_ns - 1) < expected_us);
     }
 }
 
 TEST(distant_times_and_long_runs_do_not_overflow) {
     SCRIPT(pace, "0 init run => 0s");
-    assert_int_equal(pacer_wait_ns(&pacer, TIME_NEVER, ORIGIN_NS), -1);
-    assert_int_equal(pacer_wait_ns(&pacer, TIME_PAST, ORIGIN_NS), 0);
-    assert_true(pacer_wait_ns(&pacer, TIME_NEVER - 1, ORIGIN_NS) >= HOUR_NS);
+    assert_int_equal(cluster_clock_wait_ns(&pacer, TIME_NEVER, ORIGIN_NS), -1);
+    assert_int_equal(cluster_clock_wait_ns(&pacer, TIME_DISTANT_PAST, ORIGIN_NS), 0);
+    assert_true(cluster_clock_wait_ns(&pacer, TIME_NEVER - 1, ORIGIN_NS) >= HOUR_NS);
     SCRIPT(pace, "0 permille 10000 => 0s");
     for (int i = 1; i < 100000; i++)
-        (void)pacer_read(&pacer, ORIGIN_NS + i * 200 * NS_PER_MS);
+        (void)cluster_clock_read(&pacer, ORIGIN_NS + i * 200 * NS_PER_MS);
     SCRIPT(pace, "20000s => 200000s");
-    assert_true(pacer_wait_ns(&pacer, TIME_NEVER - 1, pacer.read_ns) > 0);
+    assert_true(cluster_clock_wait_ns(&pacer, TIME_NEVER - 1, pacer.last_read_ns) > 0);
 }
 
 /* ---- on threads ---- */

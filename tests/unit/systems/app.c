@@ -50,7 +50,7 @@ static void put(enum event_kind kind, uint8_t node) {
         event.cpu_wait_us = event.t_us;
     if (kind == EVENT_COMMAND)
         event.command = (struct command){ .kind = COMMAND_KILL, .nodes = set_of(node) };
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void start_leader(uint8_t node) {
@@ -72,7 +72,7 @@ static void fail_over(void) {
 
 static struct event app_event(enum system_event_kind kind, uint8_t source) {
     struct event event;
-    system_event_make(&event, now_us, kind, NODE_NONE);
+    system_event_init(&event, now_us, kind, NODE_NONE);
     system_event(&event)->printed_us = now_us;
     system_event(&event)->app_source = source;
     system_event(&event)->app_count = 1;
@@ -81,7 +81,7 @@ static struct event app_event(enum system_event_kind kind, uint8_t source) {
 
 static void put_app(enum system_event_kind kind, uint8_t source) {
     const struct event event = app_event(kind, source);
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void put_job(enum work_kind kind, int job) {
@@ -89,7 +89,7 @@ static void put_job(enum work_kind kind, int job) {
     system_event(&event)->work_kind = (uint8_t)kind;
     text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", job);
     job_history_annotate_app(&history, &event);
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static int64_t draw_gap_us(struct load load) {
@@ -127,7 +127,7 @@ static void step(struct load load) {
     struct event event = app_event(SYSTEM_EVENT_APP_STATUS, NODE_NONE);
     text_copy(app_status(&event)->error, APP_LINE_BYTES, load.error != NULL ? load.error : "");
     text_copy(app_status(&event)->oldest_job, WORK_JOB_BYTES, job_history_oldest_open(&history));
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void run_for(struct load load, int ms) {
@@ -152,7 +152,7 @@ static void start(struct load load) {
     put(EVENT_START, C);
     start_leader(A);
 
-    while (!app_baseline_is_complete(&app()->baseline) && now_us < APP_LIMIT_US)
+    while (!app_baseline_is_complete(&app()->baseline) && now_us < APP_DEFAULT_LIMIT_US)
         step(load);
     put(EVENT_READY, NODE_NONE);
 }
@@ -470,7 +470,7 @@ TEST(a_job_that_ends_twice_fails_unless_that_is_allowed) {
 
 TEST(an_open_job_is_remembered_however_many_others_end) {
     begin_jobs(0, 0);
-    for (int job = 3; job < JOBS_REMEMBERED + 10; job++) {
+    for (int job = 3; job < JOB_HISTORY_MAX + 10; job++) {
         struct event event = app_event(SYSTEM_EVENT_APP_JOB, 0);
         text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", job);
         job_history_annotate_app(&history, &event);
@@ -489,12 +489,12 @@ TEST(a_new_error_that_keeps_occurring_is_reported) {
     repeats_clear(&repeats, true);
 
     for (int i = 1; i <= 3; i++) {
-        assert_string_equal(repeats_find(&repeats, MS(i)), "");
+        assert_string_equal(repeats_find_recurring(&repeats, MS(i)), "");
         repeats_add(&repeats, text_temp("order %d: READONLY", i), MS(i));
         repeats_add(&repeats, "    at save (orders.js:7)", MS(i));
         repeats_add(&repeats, text_temp("tick %d", i), MS(i));
     }
 
-    assert_string_equal(repeats_find(&repeats, MS(4)), "order 3: READONLY");
-    assert_string_equal(repeats_find(&repeats, MS(60000)), "");
+    assert_string_equal(repeats_find_recurring(&repeats, MS(4)), "order 3: READONLY");
+    assert_string_equal(repeats_find_recurring(&repeats, MS(60000)), "");
 }

@@ -98,7 +98,7 @@ static void begin(bool has_proxy) {
     app_flows_init(&flows, PORT, header.programs.kinds.declared[KIND_PROXY], PROXY_PORT);
     history = (struct app_connection_history){ 0 };
     seen = (struct app_connections){ 0 };
-    cluster = (struct app_cluster_view){ set_of(A), .serves = true };
+    cluster = (struct app_cluster_view){ set_of(A), .is_available = true };
     now_us = MS(1000);
     usual_gap_us = 0;
 }
@@ -106,7 +106,7 @@ static void begin(bool has_proxy) {
 static void snapshot(void) {
     now_us += MS(STEP_MS);
     app_flows_summarize(&flows, now_us, usual_gap_us, &seen);
-    app_connections_add(&history, &seen, cluster, now_us);
+    app_connections_add_snapshot(&history, &seen, cluster, now_us);
 }
 
 #define DURING_OUTAGE for (int t_ms = 0; t_ms < 10000; t_ms += STEP_MS, snapshot())
@@ -114,9 +114,9 @@ static void snapshot(void) {
 static const char *report(int64_t resumed_us) {
     static char buffer[400];
     struct text text = text_init(buffer, sizeof buffer);
-    app_advice_add_observation(&history, &header, resumed_us, &text);
-    app_advice_add(&history, &header, &text);
-    assert_int_equal(text.length > 0, app_connections_are_notable(&history));
+    app_advice_append_observation(&history, &header, resumed_us, &text);
+    app_advice_append(&history, &header, &text);
+    assert_int_equal(text.length > 0, app_connections_have_symptom(&history));
     return buffer;
 }
 
@@ -134,14 +134,14 @@ TEST(an_idle_connection_is_named_and_so_is_its_end) {
     }
 
     struct text brief = text_local(40);
-    app_connections_add_brief(&history, &brief);
+    app_connections_append_brief(&history, &brief);
     EXPECT_TEXT(brief.data, "is idle on A");
     EXPECT_TEXT(report(TIME_NEVER), "It keeps an idle connection to A, the old primary.");
     EXPECT_TEXT(report(now_us), "It kept an idle connection to A, the old primary.");
 
     pass(subscriber, true, FLAG_RST, 0);
     snapshot();
-    assert_int_equal(history.current, 0);
+    assert_int_equal(history.current_symptoms, 0);
     EXPECT_TEXT(report(now_us), "It kept an idle connection to A, the old primary, and was served "
                                 "again when that was closed.");
     EXPECT_TEXT(report(now_us + MS(5000)), "It kept an idle connection to A, the old primary.");
@@ -251,7 +251,7 @@ TEST(an_old_primary_that_is_first_silent_and_then_read_only_is_one_reason) {
 
 TEST(nothing_counts_while_the_cluster_is_down) {
     begin(false);
-    cluster.serves = false;
+    cluster.is_available = false;
     DURING_OUTAGE request_once(APP, A);
     EXPECT_TEXT(report(now_us), "");
 }
@@ -288,7 +288,7 @@ TEST(shutdown_sessions_is_advised_only_if_the_proxy_keeps_the_application_on_the
         EXPECT_TEXT(report(now_us),
                     is_saved ? "The proxy kept it connected to A, the old primary. SESSIONS." : "");
 
-        app_flows_forget(&flows, D);
+        app_flows_handle_node_down(&flows, D);
         snapshot();
         assert_true(set_is_empty(seen.kept_by_proxy));
     }
@@ -303,5 +303,5 @@ TEST(a_full_table_keeps_the_connections_that_are_in_use) {
             open_link(APP, B, PORT);
     }
     assert_int_equal(flows.count, APP_FLOWS_MAX);
-    assert_int_equal(app_connections_symptom(&history), CONNECTION_IN_USE);
+    assert_int_equal(app_connections_main_symptom(&history), CONNECTION_IN_USE);
 }

@@ -21,8 +21,8 @@ static int events;
 static uint8_t leader;
 
 static void put(struct event_sink *sink, const struct event *event) {
-    writes_event(&writes, event);
-    stale_event(&stale, event);
+    writes_handle_event(&writes, event);
+    stale_handle_event(&stale, event);
     events++;
 }
 
@@ -33,7 +33,8 @@ static void start(uint8_t first_leader) {
     clients = (struct clients){ .sink = &sink };
     leader = first_leader;
     memset(stored, 0, sizeof stored);
-    writes = (struct writes){ .checked_us = TIME_PAST, .read_requested_us = TIME_NEVER };
+    writes =
+        (struct writes){ .read_back_until_us = TIME_DISTANT_PAST, .read_requested_us = TIME_NEVER };
     put(&sink, &(struct event){ .kind = EVENT_READY });
 }
 
@@ -42,15 +43,15 @@ static void start(uint8_t first_leader) {
 enum write_handling { KEEPS, LOSES, REFUSES };
 
 static void write_for(int ms, enum write_handling a, enum write_handling b) {
-    for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
-        clients.now_us += WRITE_EVERY_US;
+    for (; ms > 0; ms -= WRITE_INTERVAL_US / US_PER_MS) {
+        clients.now_us += WRITE_INTERVAL_US;
         for (uint8_t node = A; node <= B; node++) {
             const enum write_handling write_handling = node == A ? a : b;
             stored[clients_next_write(&clients, node)] = write_handling == KEEPS;
             clients_complete_write(&clients, node, write_handling != REFUSES, node);
         }
         events = 0;
-        clients_report(&clients);
+        clients_emit_events(&clients);
         assert_uint_in_range(events, 0, CLIENTS_EVENTS_MAX);
     }
 }
@@ -107,7 +108,7 @@ TEST(an_old_master_loses_the_writes_that_it_acknowledges_while_isolated) {
 
 TEST(writes_missing_on_a_primary_that_lags_behind_another_are_not_lost) {
     start(A);
-    clients.has_many_leaders = true;
+    clients.is_multi_primary = true;
     write_for(5000, KEEPS, KEEPS);
     clients_request_read(&clients);
     write_for(2000, KEEPS, KEEPS);
@@ -121,10 +122,10 @@ TEST(writes_missing_on_a_primary_that_lags_behind_another_are_not_lost) {
     clients_complete_read(&clients, B, true);
 
     write_for(1000, KEEPS, KEEPS);
-    assert_int_equal(writes.checked_us, TIME_PAST);
+    assert_int_equal(writes.read_back_until_us, TIME_DISTANT_PAST);
     read_back(NUMBERS, true);
     write_for(100, KEEPS, KEEPS);
-    assert_int_equal(writes.checked_us, 6 * US_PER_S);
+    assert_int_equal(writes.read_back_until_us, 6 * US_PER_S);
     assert_int_equal(writes.lost, 0);
 }
 
@@ -134,9 +135,9 @@ TEST(writes_missing_on_a_lagging_replica_are_not_lost) {
     request_read();
     read_back(10, true);
     write_for(1000, REFUSES, KEEPS);
-    assert_int_equal(writes.checked_us, TIME_PAST);
+    assert_int_equal(writes.read_back_until_us, TIME_DISTANT_PAST);
     write_for(15000, REFUSES, KEEPS);
-    assert_int_equal(writes.checked_us, 6 * US_PER_S);
+    assert_int_equal(writes.read_back_until_us, 6 * US_PER_S);
     assert_int_equal(writes.lost, 0);
 }
 
@@ -198,10 +199,10 @@ TEST(a_pause_is_shown_while_it_lasts) {
     start(A);
     for (int i = 0; i < 50; i++) {
         write_for(100, i % 4 == 0 ? KEEPS : REFUSES, REFUSES);
-        assert_int_equal(writes_stopped_us(&writes, clients.now_us), 0);
+        assert_int_equal(writes_current_outage_us(&writes, clients.now_us), 0);
     }
     write_for(2900, REFUSES, REFUSES);
-    assert_int_equal(writes_stopped_us(&writes, clients.now_us), 3 * US_PER_S);
+    assert_int_equal(writes_current_outage_us(&writes, clients.now_us), 3 * US_PER_S);
     EXPECT_TEXT(cost_since(0), "longest pause 3.0 s, [...]");
 }
 
@@ -215,7 +216,7 @@ static void write_once(uint8_t client, enum write_handling write_handling, uint8
 
 static void write_with_external(int ms, enum write_handling a, enum write_handling b,
                                 enum write_handling external) {
-    for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
+    for (; ms > 0; ms -= WRITE_INTERVAL_US / US_PER_MS) {
         write_for(100, a, b);
         write_once(CLIENT_EXTERNAL, external, NODE_NONE);
     }
@@ -227,7 +228,7 @@ static const char *downtimes(void) {
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         const int64_t us = writes_metrics_of_client(&writes, client, 0, clients.now_us).downtime_us;
         if (client <= B || client == CLIENT_EXTERNAL)
-            text_addf(&out, "%s; ", short_seconds(us).data);
+            text_appendf(&out, "%s; ", short_seconds(us).data);
     }
 
     return bytes;
@@ -281,7 +282,7 @@ enum read_view { SEES_DURABLE, SEES_OWN, FAILS };
 
 /* For `ms`, both clients write and read, each on its own node.  B keeps and sees all writes. */
 static void look_up_for(int ms, enum write_handling a_writes, enum read_view a_sees) {
-    for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
+    for (; ms > 0; ms -= WRITE_INTERVAL_US / US_PER_MS) {
         write_for(100, a_writes, KEEPS);
         for (uint8_t node = A; node <= B; node++) {
             const size_t number = clients_next_lookup(&clients, node);

@@ -21,7 +21,7 @@ static void record(struct event_sink *sink, const struct event *event) {
 }
 
 static void begin_write(void) {
-    clients.now_us += WRITE_EVERY_US;
+    clients.now_us += WRITE_INTERVAL_US;
     assert_true(clients_next_write(&clients, A) > 0);
 }
 
@@ -147,7 +147,7 @@ TEST(a_read_from_before_the_request_does_not_count) {
 TEST(a_change_of_role_withdraws_a_match) {
     begin(set_of(A));
     reply_all("13", "13", "13");
-    comparison_on_role_change(&comparison, B);
+    comparison_handle_role_change(&comparison, B);
     assert_string_equal(result[B], "B has to be compared with the leader again");
     assert_true(set_equal(step(3000), set_all(2)));
 }

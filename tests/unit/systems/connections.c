@@ -18,7 +18,7 @@ static struct text injected_text;
 static void on_frame(struct connections *self, uint8_t to, const uint8_t *frame, size_t length) {
     assert_int_equal(length, FRAME_BYTES);
     assert_int_equal(frame[TCP + 13], RST | ACK);
-    text_addf(&injected_text, "%s:%d at %d; ", node_name(to), frame[TCP + 3], frame[TCP + 7]);
+    text_appendf(&injected_text, "%s:%d at %d; ", node_name(to), frame[TCP + 3], frame[TCP + 7]);
 }
 
 static void begin(void) {
@@ -53,7 +53,7 @@ static void connect_from(uint8_t port) {
 static void a_reset_gives(const char *expected) {
     struct text text = text_local(200);
     connections_reset(&connections, CLIENT, SERVER);
-    const struct command note = connections_report_resets(&connections);
+    const struct command note = connections_consume_reset_note(&connections);
     command_describe(&note, &text);
     EXPECT_TEXT(text.data, expected);
 }
@@ -93,11 +93,11 @@ TEST(a_connection_that_has_ended_does_not_count) {
 TEST(a_connection_outlasts_the_death_of_one_node_but_not_of_both) {
     begin();
     connect_from(1);
-    connections_forget(&connections, SERVER);
+    connections_handle_node_down(&connections, SERVER);
     a_reset_gives("note TCP connections reset: 1 on A-C");
 
     connect_from(2);
-    connections_forget(&connections, SERVER);
-    connections_forget(&connections, CLIENT);
+    connections_handle_node_down(&connections, SERVER);
+    connections_handle_node_down(&connections, CLIENT);
     a_reset_gives("warning: `reset` found no open TCP connection on A-C");
 }

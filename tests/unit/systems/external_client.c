@@ -29,7 +29,7 @@ static const char *after(const char *line, uint8_t leader) {
     static char bytes[100];
     struct short_text to, from;
     struct command command;
-    assert_true(command_parse(line, cuts.nodes, &command) && cuts_apply(&cuts, &command));
+    assert_true(command_parse(line, cuts.node_count, &command) && cuts_apply(&cuts, &command));
     external_client_update(&client, &cuts, &command, leader);
 
     if (set_equal(client.reach.to, client.reach.from))

@@ -23,7 +23,7 @@ static struct firewall firewall;
 static enum rules_change submit(const char *line) {
     struct command command;
     assert_true(command_parse(line, 3, &command));
-    return packet_rules_command(&firewall.rules, &command);
+    return packet_rules_apply_command(&firewall.rules, &command);
 }
 
 static void put(uint8_t *at, uint16_t value) {
@@ -45,7 +45,7 @@ static enum firewall_verdict verdict_for(uint8_t from, uint8_t to, struct packet
 }
 
 static bool drops(uint8_t from, uint8_t to, struct packet packet) {
-    return verdict_for(from, to, packet) == FIREWALL_DROPS;
+    return verdict_for(from, to, packet) == FIREWALL_DROP;
 }
 
 TEST(a_rule_with_a_direction_allows_connections_in_the_other_direction) {
@@ -56,10 +56,10 @@ TEST(a_rule_with_a_direction_allows_connections_in_the_other_direction) {
     assert_true(drops(B, A, request) && !drops(A, B, request) && !drops(B, A, reply));
 
     submit("block B port 8008 outbound reject");
-    assert_int_equal(verdict_for(B, A, request), FIREWALL_REJECTS);
-    assert_int_equal(verdict_for(B, C, request), FIREWALL_REJECTS);
-    assert_int_equal(verdict_for(B, C, reply), FIREWALL_PASSES);
-    assert_int_equal(verdict_for(C, B, request), FIREWALL_PASSES);
+    assert_int_equal(verdict_for(B, A, request), FIREWALL_REJECT);
+    assert_int_equal(verdict_for(B, C, request), FIREWALL_REJECT);
+    assert_int_equal(verdict_for(B, C, reply), FIREWALL_ACCEPT);
+    assert_int_equal(verdict_for(C, B, request), FIREWALL_ACCEPT);
 }
 
 TEST(a_rule_covers_one_port_of_one_node_in_both_directions_until_all_is_healed) {

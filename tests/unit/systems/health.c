@@ -24,7 +24,7 @@ static void put(enum event_kind kind, uint8_t node) {
         event.lease_until_us = TIME_NEVER;
     if (kind == EVENT_BUSY)
         event.cpu_wait_us = now_us;
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void report_role(uint8_t node, const char *role) {
@@ -33,7 +33,7 @@ static void report_role(uint8_t node, const char *role) {
     event.role = role_by_name(role);
     event.reports_no_leader = true;
     text_copy(event.role_name, sizeof event.role_name, role);
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void submit(const char *text) {
@@ -42,16 +42,16 @@ static void submit(const char *text) {
     struct event event;
     assert_true(statement_parse(text, strlen(text), 3, &statement, &error));
     make_event_command(&event, ++now_us, &statement.command);
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void compare(uint8_t node, uint32_t missing) {
     struct event event;
-    system_event_make(&event, now_us, SYSTEM_EVENT_COMPARED, node);
+    system_event_init(&event, now_us, SYSTEM_EVENT_COMPARED, node);
     system_event(&event)->comparison_result = missing > 0 ? COMPARISON_DIFFERENT : COMPARISON_EQUAL;
     system_event(&event)->write_count = 100;
     system_event(&event)->missing_count = missing;
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 /* Serves A's client for length_ms. */
@@ -61,11 +61,11 @@ static void serve(int length_ms) {
     now_us += MS(length_ms);
     for (int i = 0; i < 2; i++) {
         struct event event;
-        system_event_make(&event, now_us, kinds[i], A);
+        system_event_init(&event, now_us, kinds[i], A);
         system_event(&event)->write_count = 1;
         event.span_from_us = now_us - MS(length_ms);
         event.span_until_us = now_us;
-        monitor_event(&monitor, &event);
+        monitor_handle_event(&monitor, &event);
     }
 }
 
@@ -145,7 +145,7 @@ TEST(missing_a_guessed_deadline_is_inconclusive_but_missing_a_specified_one_fail
 TEST(only_a_visible_backoff_extends_the_deadline_and_only_once) {
     for (int backs_off = 0; backs_off <= 1; backs_off++) {
         begin();
-        system_setup(&monitor.header)->retry_us = MS(20000);
+        system_setup(&monitor.header)->failover_backoff_us = MS(20000);
         report_role(C, backs_off ? "backoff" : "syncing");
         check_all_but_c();
         serve(30000);

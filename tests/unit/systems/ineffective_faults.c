@@ -14,7 +14,7 @@ static struct state cluster;
 static struct ineffective_faults faults;
 
 static void fold(const struct event *event) {
-    ineffective_faults_event(&faults, &cluster, event);
+    ineffective_faults_handle_event(&faults, &cluster, event);
     state_apply_event(&cluster, event);
 }
 
@@ -23,7 +23,7 @@ static void step(const char *line, struct text *out) {
     line = consume_time(line);
     if (text_equal(line, "idle")) {
         ineffective_faults_describe(&faults, trace.now_us, out);
-        text_add(out, out->length == 0 ? "none" : "");
+        text_append(out, out->length == 0 ? "none" : "");
     } else if (text_starts_with(line, "impact ")) {
         struct event event =
             blank_system_event(SYSTEM_EVENT_IMPACT, (uint8_t)(line[strlen("impact ")] - 'A'));

@@ -31,7 +31,7 @@ static void put_event(int64_t t_us, enum event_kind kind, uint8_t node) {
     make_event(&event, t_us, kind, node);
     if (kind == EVENT_ROLE)
         text_copy(event.role_name, sizeof event.role_name, "store");
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 /* A service is ready only once one of its instances leads. */
@@ -39,11 +39,11 @@ static void lead_from_start(uint8_t node) {
     struct event event;
     make_event(&event, 0, EVENT_ROLE, node);
     event.role = ROLE_LEADER;
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 
     make_event(&event, 0, EVENT_LEASE, node);
     event.lease_until_us = TIME_NEVER;
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 enum { BEGINS = 1, PLAIN_ENDS = 2, NO_EVERY = 4, NO_GROUP = 8, NOT_READY = 16 };
@@ -54,11 +54,11 @@ static void begin_service(unsigned options) {
     header.elect.nodes = 4;
     header.elect.policy = QUORUM_NONE;
     header.elect.timers.vote_timeout_us = MS(12000);
-    header.programs.overlap_us = OVERLAP_ANY_US;
+    header.programs.overlap_us = OVERLAP_FORBIDDEN_US;
 
     struct system_setup *setup = system_setup(&header);
     *(options & BEGINS ? setup->begins : setup->works) = 'x';
-    setup->store_nodes = 1;
+    setup->store_node_count = 1;
     setup->groups.has_job = !(options & NO_GROUP);
     setup->groups.ends_have_job = !(options & PLAIN_ENDS);
     setup->every_us = options & NO_EVERY ? 0 : MS(1000);
@@ -76,7 +76,7 @@ static void begin_service(unsigned options) {
 static struct event line_of(int64_t t_us, uint8_t node, enum work_kind kind, const char *job,
                             const char *lock) {
     struct event event;
-    system_event_make(&event, t_us, SYSTEM_EVENT_WORK, node);
+    system_event_init(&event, t_us, SYSTEM_EVENT_WORK, node);
     system_event(&event)->printed_us = t_us;
     system_event(&event)->work_kind = (uint8_t)kind;
     text_copy(work_line(&event)->job, WORK_JOB_BYTES, text_equal(job, "-") ? "" : job);
@@ -88,7 +88,7 @@ static struct event line_of(int64_t t_us, uint8_t node, enum work_kind kind, con
 static void print(int64_t t_us, uint8_t node, enum work_kind kind, const char *job,
                   const char *lock) {
     const struct event event = line_of(t_us, node, kind, job, lock);
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
 }
 
 static void run_jobs(int64_t t_us, uint8_t node, long first, long count) {
@@ -119,7 +119,7 @@ static void inject(int64_t t_us, uint8_t node, const char *verb) {
     struct event event;
     make_event(&event, t_us, EVENT_COMMAND, NODE_NONE);
     event.command = (struct command){ .kind = faults[row].command, .nodes = set_of(node) };
-    monitor_event(&monitor, &event);
+    monitor_handle_event(&monitor, &event);
     if (faults[row].effect != EVENT_COMMAND)
         put_event(t_us, faults[row].effect, node);
 }
@@ -130,17 +130,17 @@ static void query(int64_t t_us, const char *query_name, struct text *out) {
     const struct work_metrics cost = work_metrics(&SYSTEM_STATE->work, t_us);
 
     if (text_equal(query_name, "count")) {
-        text_add(out, verdict_label(verdict.exit));
+        text_append(out, verdict_label(verdict.exit));
         summary_describe_jobs(&verdict.summary, ", ", out);
     } else if (text_equal(query_name, "reason")) {
-        text_add(out, verdict_reason(&verdict, NULL).data);
+        text_append(out, verdict_reason(&verdict, NULL).data);
     } else if (text_equal(query_name, "cost")) {
-        text_addf(out, "down %s, split %s", ms_of(cost.downtime_us).data,
-                  ms_of(cost.split_us).data);
+        text_appendf(out, "down %s, split %s", ms_of(cost.downtime_us).data,
+                     ms_of(cost.split_brain_us).data);
     } else if (text_equal(query_name, "leader")) {
-        text_add(out, letters(work_leaders(&SYSTEM_STATE->work, t_us)).data);
+        text_append(out, letters(work_leaders(&SYSTEM_STATE->work, t_us)).data);
     } else {
-        text_add(out, monitor_pending_until_us(&monitor, t_us) > t_us ? "yes" : "no");
+        text_append(out, monitor_pending_until_us(&monitor, t_us) > t_us ? "yes" : "no");
     }
 }
 
@@ -225,7 +225,7 @@ TEST(ends_without_the_group_finish_the_oldest_job_of_their_instance) {
 
 TEST(a_job_is_remembered_for_the_documented_time) {
     begin_service(0);
-    for (int i = 0; i <= JOBS_REMEMBERED; i++)
+    for (int i = 0; i <= JOB_HISTORY_MAX; i++)
         (void)line_of(0, A, WORK_PIECE, short_format("%d", i).data, "");
     SCRIPT(service, "1000 B works 1\n"
                     "1000 B works 0\n"

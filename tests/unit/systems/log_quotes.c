@@ -56,7 +56,7 @@ static void check(bool is_met) {
 /* The first word of the text is the name of its problem. */
 static struct event line_of(uint8_t node, enum match_class class, const char *text) {
     struct event event;
-    system_event_make(&event, 0, SYSTEM_EVENT_LOG, node);
+    system_event_init(&event, 0, SYSTEM_EVENT_LOG, node);
     system_event(&event)->match_class = (uint8_t) class;
     system_event(&event)->line_count = 1;
     system_event(&event)->line_key = (uint32_t)hash_string(text);
@@ -79,7 +79,7 @@ static void misses(uint8_t node, uint8_t peer) {
 
 static void exits(uint8_t node, const char *error) {
     struct event event;
-    system_event_make(&event, 0, SYSTEM_EVENT_SERVER_EXIT, node);
+    system_event_init(&event, 0, SYSTEM_EVENT_SERVER_EXIT, node);
     system_event(&event)->exit_status = 2;
     text_copy(event.custom_text, sizeof event.custom_text, error);
     fold(&event);

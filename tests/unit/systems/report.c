@@ -27,14 +27,14 @@ static int drawn_writes(bool has_external_client) {
     assert_non_null(record);
 
     struct event event;
-    system_event_make(&event, US_PER_S, SYSTEM_EVENT_ACKNOWLEDGED, 0);
+    system_event_init(&event, US_PER_S, SYSTEM_EVENT_ACKNOWLEDGED, 0);
     event.span_from_us = 50 * US_PER_MS;
     event.span_until_us = 950 * US_PER_MS;
     system_event(&event)->write_count = 50;
-    run_record_on_event(record, &event);
+    run_record_handle_event(record, &event);
 
     const struct plot plot = { .window = { &record->timeline, 0, US_PER_S } };
-    const int writes = (int)plot_rate(&plot, US_PER_S, 0).acknowledged;
+    const int writes = (int)plot_write_rate(&plot, US_PER_S, 0).acknowledged;
     run_record_free(record);
     return writes;
 }
@@ -47,10 +47,10 @@ TEST(a_bar_has_space_for_the_writes_of_the_external_client) {
 static void put_app(struct run_record *record, enum system_event_kind kind, int64_t t_us,
                     uint32_t count) {
     struct event event;
-    system_event_make(&event, t_us, kind, NODE_NONE);
+    system_event_init(&event, t_us, kind, NODE_NONE);
     system_event(&event)->printed_us = t_us;
     system_event(&event)->app_count = count;
-    run_record_on_event(record, &event);
+    run_record_handle_event(record, &event);
 }
 
 /* Records 20 s in which the application succeeds `count` times every gap_ms, and then 20 s in which
@@ -66,7 +66,7 @@ static struct run_record *record_app(int gap_ms, uint32_t count) {
         if (t_us == 20 * US_PER_S) {
             struct event ready;
             make_event(&ready, t_us, EVENT_READY, NODE_NONE);
-            run_record_on_event(record, &ready);
+            run_record_handle_event(record, &ready);
             put_app(record, SYSTEM_EVENT_APP_STATUS, t_us, 0);
         }
 
@@ -75,7 +75,7 @@ static struct run_record *record_app(int gap_ms, uint32_t count) {
             put_app(record, SYSTEM_EVENT_APP_ERROR, t_us + 1, 10 * count);
     }
 
-    run_record_end(record, 40 * US_PER_S);
+    run_record_finish(record, 40 * US_PER_S);
     return record;
 }
 
@@ -86,8 +86,8 @@ TEST(the_application_is_plotted_with_its_baseline_and_its_errors) {
     size_t bytes;
     FILE *out = open_memstream(&page, &bytes);
     assert_non_null(out);
-    plot_text_block(out, window);
-    plot_svg_figure(out, window);
+    plot_text_write_block(out, window);
+    plot_svg_write_figure(out, window);
     fclose(out);
 
     FOR_EACH (part, "app ok/s ████", "██▄▄▄▄", "-    errors/s      ",
@@ -109,14 +109,15 @@ TEST(no_bar_of_a_sparse_application_is_empty_by_chance) {
                          t_us < 20 * US_PER_S ? 2 : 1);
 
     /* A long run merges the bins. */
-    timeline_add_app(&record->timeline, SERIES_ERRORS, 1000000 * US_PER_S, 1);
+    timeline_add_app_count(&record->timeline, SERIES_ERRORS, 1000000 * US_PER_S, 1);
     assert_int_equal(record->timeline.bin[0].app[SERIES_SUCCESSES], 60);
     run_record_free(record);
 }
 
 TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
     struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
-    *system_setup(&header) = (struct system_setup){ .system = "Toy 1.0", .failover_us = US_PER_S };
+    *system_setup(&header) =
+        (struct system_setup){ .system_version = "Toy 1.0", .failover_us = US_PER_S };
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
 

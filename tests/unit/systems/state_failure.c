@@ -18,7 +18,7 @@ static struct state_failure after(int times, const char *how) {
 
 static bool is_crash(int times, const char *how) {
     const struct state_failure failure = after(times, how);
-    return state_failure_is_crash(&failure);
+    return state_failure_is_permanent(&failure);
 }
 
 TEST(only_a_persistent_error_that_is_not_about_the_server_is_a_crash) {

@@ -19,7 +19,7 @@ static uint32_t sequence[2];
 static void begin(const char *label) {
     struct text ports = text_local(40);
     if (label != NULL)
-        text_addf(&ports, "7000=%s", label);
+        text_appendf(&ports, "7000=%s", label);
     assert_true(traffic_init(&traffic, ports.data));
     now_us = 0;
     sequence[TO_SERVER] = sequence[TO_CLIENT] = UINT32_MAX - 5; /* it soon wraps around */

@@ -63,7 +63,7 @@ static void begin_service(bool is_belief, int64_t overlap_us) {
                                     .engine = ENGINE_THREADS,
                                     .elect = { .nodes = 4, .policy = QUORUM_NONE },
                                     .programs = { .overlap_us = overlap_us } };
-    system_setup(&header)->store_nodes = 1;
+    system_setup(&header)->store_node_count = 1;
     header.elect.timers.vote_timeout_us = MS(10000);
     text_copy(is_belief ? system_setup(&header)->begins : system_setup(&header)->works,
               PATTERN_BYTES, "x");
@@ -84,12 +84,13 @@ static void on_interval(struct summary_intervals *self, const struct summary_int
 
 static void on_event(struct event_sink *sink, const struct event *event) {
     (void)sink;
-    incident_on_event(&incident, &monitor.state, event);
+    incident_handle_event(&incident, &monitor.state, event);
     summary_intervals_advance(&intervals, &monitor.state, event->t_us);
     if (event->kind == EVENT_VIOLATION) {
         const size_t length = strlen(violations);
         snprintf(violations + length, sizeof violations - length, "%s%.0f %s",
-                 length > 0 ? "; " : "", (double)event_violated_us(event) / 1000, event->detail);
+                 length > 0 ? "; " : "", (double)event_violation_start_us(event) / 1000,
+                 event->detail);
     }
 }
 
@@ -102,9 +103,9 @@ static void replay_until(int64_t until_us) {
     monitor_init(&monitor, &header, &sink);
 
     for (int i = 0; i < count && events[i].t_us <= until_us; i++)
-        monitor_event(&monitor, &events[i]);
+        monitor_handle_event(&monitor, &events[i]);
     (void)monitor_check_deadlines(&monitor, until_us);
-    incident_on_time(&incident, &monitor.state, until_us);
+    incident_handle_time(&incident, &monitor.state, until_us);
     summary_intervals_end(&intervals, &monitor.state, until_us);
 }
 
@@ -113,18 +114,18 @@ static void query(const char *query_name, int64_t t_us, struct text *out) {
     replay_until(t_us);
 
     const struct summary summary = summary_of(&monitor.state, t_us);
-    const struct work_overlap worst = work_metrics(work, t_us).worst;
+    const struct work_overlap worst = work_metrics(work, t_us).longest_overlap;
     if (text_equal(query_name, "cost")) {
-        text_addf(out, "down %s%s, split %s%s", ms_of(summary.downtime_us).data,
-                  summary.is_ongoing[SUMMARY_DOWNTIME] ? "+" : "",
-                  ms_of(summary.split_brain_us).data,
-                  summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
+        text_appendf(out, "down %s%s, split %s%s", ms_of(summary.downtime_us).data,
+                     summary.is_ongoing[SUMMARY_DOWNTIME] ? "+" : "",
+                     ms_of(summary.split_brain_us).data,
+                     summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
     } else if (text_equal(query_name, "overlap") && worst.number > 0) {
         work_describe_overlap(work, &worst, out);
     } else if (text_equal(query_name, "workers")) {
-        text_add(out, letters(work_all_workers(work, t_us)).data);
+        text_append(out, letters(work_all_workers(work, t_us)).data);
     } else if (text_equal(query_name, "violations")) {
-        text_add(out, violations);
+        text_append(out, violations);
     } else if (text_equal(query_name, "late")) {
         tokens_describe_late(&system_state(&monitor.state)->tokens, work, out);
     } else if (text_equal(query_name, "measure")) {
@@ -132,7 +133,7 @@ static void query(const char *query_name, int64_t t_us, struct text *out) {
     }
 
     for (int i = 0; i < incident.count && text_equal(query_name, "story"); i++) {
-        text_addf(out, "%s%s ", i > 0 ? "; " : "", ms_of(incident.steps[i].t_us).data);
+        text_appendf(out, "%s%s ", i > 0 ? "; " : "", ms_of(incident.steps[i].t_us).data);
         incident_step_describe(&incident.steps[i], INCIDENT_FULL, out);
     }
 }
@@ -208,7 +209,7 @@ static void service(const char *text, struct text *out) {
             : add(incarnations[row].kind, node_of(first), t_us);
     event->revived = event->kind == EVENT_START;
     system_event(event)->exit_status = system_event_kind(event) == SYSTEM_EVENT_EXIT;
-    event->has_exited = text_equal(verb, "answered");
+    event->has_ended = text_equal(verb, "answered");
     if (text_equal(verb, "waits"))
         waits_us = event->t_us;
     if (system_event_kind(event) == SYSTEM_EVENT_STORE_WAIT)
@@ -236,7 +237,7 @@ TEST(a_holder_that_is_blocked_does_not_work_and_the_gap_is_downtime) {
 }
 
 TEST(a_handover_is_no_overlap_however_quick_it_is) {
-    begin_service(false, OVERLAP_ANY_US);
+    begin_service(false, OVERLAP_FORBIDDEN_US);
     SCRIPT(service, "A works 0..5000/100\n"
                     "B works 5001..9000/100\n"
                     "workers 5200 => AB\n"
@@ -258,7 +259,7 @@ TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the
            "A works 5900..6100/100\n"
            "violations 9000 => 6050 single leader: A and B work at once for more than 1.00 s\n");
 
-    begin_service(false, OVERLAP_ANY_US);
+    begin_service(false, OVERLAP_FORBIDDEN_US);
     SCRIPT(service, lines);
     SCRIPT(service, "violations 9000 => 5050 single leader: A and B work at once\n");
 }
@@ -273,7 +274,7 @@ TEST(a_batch_delayed_by_a_pause_is_reported_as_such) {
         "cost 25000 => down 5000, split 0\n"
         "story 25000 => [...]20000 A resumes; 20050 A finished the batch that "
         "was under way when it was paused, after B had begun to work\n";
-    begin_service(false, OVERLAP_ANY_US);
+    begin_service(false, OVERLAP_FORBIDDEN_US);
     SCRIPT(service, lines);
     SCRIPT(service, "violations 25000 => 20050 single leader: A and B work at once\n");
 
@@ -374,7 +375,7 @@ TEST(the_idle_time_follows_the_work_rate_before_the_run_is_ready) {
            "s apart (--set idle).\n"
            "cost 13000    => down 2500, split 0\n");
 
-    system_setup(&header)->idle_us = MS(1500);
+    system_setup(&header)->idle_timeout_us = MS(1500);
     SCRIPT(service, "cost 13000 => down 4800, split 0\n");
 }
 
@@ -446,7 +447,7 @@ TEST(a_paused_believer_does_not_work_until_it_resumes) {
 }
 
 TEST(instances_that_take_turns_have_neither_downtime_nor_an_incident) {
-    begin_service(true, OVERLAP_ANY_US);
+    begin_service(true, OVERLAP_FORBIDDEN_US);
     SCRIPT(service, "A begins 0..20000/2000\nA ends 200..20200/2000\n"
                     "B begins 1000..19000/2000\nB ends 1200..19200/2000\n"
                     "cost 20500 => down 0, split 0\n"
@@ -612,7 +613,7 @@ TEST(instances_that_take_turns_need_a_new_token_for_each) {
 static bool needs_fencing(void) {
     const struct work *work = &system_state(&monitor.state)->work;
     replay_until(MS(30000));
-    return work_needs_fencing(work, &work->worst);
+    return work_needs_fencing(work, &work->longest_overlap);
 }
 
 TEST(fencing_is_not_advised_if_there_is_a_token_or_different_jobs_may_have_met) {
@@ -678,7 +679,7 @@ TEST(the_metrics_match_the_true_work_intervals) {
 static void begin_election(bool is_belief, const char *fault) {
     begin_service(is_belief, MS(1000));
     header.subject = &subject_system;
-    system_setup(&header)->store_nodes = 0;
+    system_setup(&header)->store_node_count = 0;
     system_setup(&header)->has_roles_by_work = true;
     text_copy(add(EVENT_ROLE, D, 0)->role_name, EVENT_WORD_BYTES, "follower");
     if (fault != NULL)

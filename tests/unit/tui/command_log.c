@@ -33,7 +33,8 @@ static const char *written(void) {
     size_t length = 0;
     free(text);
     FILE *out = open_memstream(&text, &length);
-    command_log_write(d.command_log, dashboard_present(&d)->state, &session.header, "mine", out);
+    command_log_write_scenario(d.command_log, dashboard_present(&d)->state, &session.header, "mine",
+                               out);
     fclose(out);
     return text;
 }
@@ -58,7 +59,7 @@ static void act(const char *line, struct text *out) {
     const char *text = written(), *end = strrchr(text, '\n'), *last = end;
     while (last[-1] != '\n')
         last--;
-    text_add_n(out, last, (size_t)(end - last));
+    text_append_n(out, last, (size_t)(end - last));
 }
 
 /* ---- the scenario ---- */
@@ -118,8 +119,8 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     struct trace_header header;
     settings_init(&over);
     over.quorum = policy;
-    over.specified = SETTING_BIT(QUORUM);
-    assert_true(setup_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    over.specified_mask = SETTING_BIT(QUORUM);
+    assert_true(setup_build_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
     while (session_next(&again, ENGINE_BLOCK, &event) == ENGINE_EVENT)
@@ -173,12 +174,12 @@ static void decide(const char *line, struct text *out) {
                            .met = consume(&line, "met:") };
     text_copy(event.statement, sizeof event.statement, line);
     open_ring("nodes 3");
-    command_log_event(d.command_log, &event, dashboard_present(&d));
+    command_log_handle_event(d.command_log, &event, dashboard_present(&d));
     (void)parsed();
     const char *at = strstr(written(), "3s expect");
     while (at[-1] != '\n')
         at--;
-    text_add_n(out, at, strcspn(at, "\n"));
+    text_append_n(out, at, strcspn(at, "\n"));
 }
 
 /* `stable` refers to the following period, which later commands may have changed. */
@@ -193,7 +194,7 @@ TEST(a_full_log_notes_that_commands_are_missing) {
     const struct event event = { .kind = EVENT_COMMAND,
                                  .command = command_for(COMMAND_HEAL, SET_EMPTY) };
     for (int i = 0; i < COMMAND_LOG_ROWS_MAX + 1; i++)
-        command_log_event(d.command_log, &event, dashboard_present(&d));
+        command_log_handle_event(d.command_log, &event, dashboard_present(&d));
     EXPECT_TEXT(written(), "[...]\n# more was done[...]");
     assert_int_equal(parsed()->count, COMMAND_LOG_ROWS_MAX + 1);
 }
@@ -208,7 +209,7 @@ static void undo_all(const char *keys, struct text *out) {
     for (press('z'); text_starts_with(d.status_message, "undone: ") && out->length < 200;
          press('z')) {
         const char *fault = d.status_message + strlen("undone: ");
-        text_addf(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(fault, ";"), fault);
+        text_appendf(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(fault, ";"), fault);
     }
     EXPECT_TEXT(d.status_message, "nothing to undo[...]");
     const struct state *ring = dashboard_present(&d)->state;
@@ -258,10 +259,10 @@ static void all_stop_together(const char *settings, const char *keys, const char
 
     for (int i = 0; i < 6000 && !d.is_paused; i++)
         advance(0);
-    const int64_t true_us = d.breakpoint.true_us;
+    const int64_t true_us = d.breakpoint.hit_us;
     type(" ");
     advance(5 * US_PER_S);
-    assert_true(!d.breakpoint.is_armed && session.runner.index == 1);
+    assert_true(!d.breakpoint.is_armed && session.runner.line_index == 1);
     assert_int_equal(session.runner.done_us, true_us);
     if (can_be_expected)
         assert_expectation_met_at(true_us);

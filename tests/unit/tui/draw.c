@@ -27,7 +27,7 @@ static void clear(void) {
 }
 
 static int put(int row, int col, const char *text) {
-    return cells_text(&cells, whole, row, col, STYLE_PLAIN, text);
+    return cells_put_text(&cells, whole, row, col, STYLE_PLAIN, text);
 }
 
 /* Returns the rows, each ending in a newline, without trailing empty rows. */
@@ -37,8 +37,8 @@ static const char *screen(void) {
     for (int row = 0; row < cells.rows; row++) {
         char line[CELLS_ROW_BYTES];
         (void)cells_row_text(&cells, row, line, sizeof line);
-        text_add(&out, line);
-        text_add(&out, "\n");
+        text_append(&out, line);
+        text_append(&out, "\n");
     }
     while (out.length > 0 && bytes[out.length - 1] == '\n')
         bytes[--out.length] = '\0';
@@ -56,9 +56,9 @@ TEST(a_grid_is_never_empty_and_never_too_large) {
 TEST(text_is_clipped_on_every_side) {
     const struct rect clip = { 1, 5, 2, 4 };
     clear();
-    assert_int_equal(cells_text(&cells, clip, 0, -2, STYLE_LEADER, "ab★é✂fgh"), 8);
-    (void)cells_text(&cells, clip, 2, 0, STYLE_PLAIN, "below");
-    (void)cells_text(&cells, clip, -1, 0, STYLE_PLAIN, "above");
+    assert_int_equal(cells_put_text(&cells, clip, 0, -2, STYLE_LEADER, "ab★é✂fgh"), 8);
+    (void)cells_put_text(&cells, clip, 2, 0, STYLE_PLAIN, "below");
+    (void)cells_put_text(&cells, clip, -1, 0, STYLE_PLAIN, "above");
     EXPECT_TEXT(screen(), "\n     ★é✂f");
     assert_int_equal(cells.cell[1][5].style, STYLE_LEADER);
 }
@@ -67,18 +67,18 @@ TEST(a_clip_that_reaches_beyond_the_grid_is_cut_to_it) {
     const struct rect outside = { -3, 2, 20, 20 };
     cells_clear(&cells, 2, 4);
     for (int row = 0; row < 20; row++) {
-        (void)cells_text(&cells, outside, row, 0, STYLE_PLAIN, "xyz");
+        (void)cells_put_text(&cells, outside, row, 0, STYLE_PLAIN, "xyz");
         cells_set_reverse(&cells, outside, row, 0, 9, true);
     }
     EXPECT_TEXT(screen(), "  xy\n  xy");
-    assert_int_equal(cells_at(&cells, outside, 3, 2), 0);
+    assert_int_equal(cells_get_rune(&cells, outside, 3, 2), 0);
 }
 
 static void in_six_columns(const char *text, struct text *out) {
     clear();
-    cells_text(&cells, (struct rect){ 0, 0, 1, 6 }, 0, 0, STYLE_PLAIN, text);
+    cells_put_text(&cells, (struct rect){ 0, 0, 1, 6 }, 0, 0, STYLE_PLAIN, text);
     put(0, 6, "|");
-    text_add(out, screen());
+    text_append(out, screen());
 }
 
 TEST(characters_take_the_columns_that_a_terminal_gives_them_and_hidden_ones_are_shown) {
@@ -105,7 +105,7 @@ TEST(overwriting_half_of_a_wide_character_erases_the_other_half) {
 
 TEST(wide_text_is_wrapped_and_cut_by_columns) {
     clear();
-    draw_lines(&cells, (struct rect){ 0, 0, 2, 9 }, 0, STYLE_PLAIN, "一二三四五六七八");
+    draw_wrapped_text(&cells, (struct rect){ 0, 0, 2, 9 }, 0, STYLE_PLAIN, "一二三四五六七八");
     EXPECT_TEXT(screen(), " 一二三\n 四五六…");
 }
 
@@ -124,11 +124,11 @@ TEST(a_click_hits_what_was_drawn_there_last) {
     put(1, 2, "abc");
     cells_end_clickable(&cells);
     put(1, 4, "over it");
-    assert_true(cells_click(&cells, 1, 3).target == CLICK_NODE &&
-                cells_click(&cells, 1, 3).number == 3);
-    assert_int_equal(cells_click(&cells, 1, 4).target, CLICK_NOTHING);
-    assert_int_equal(cells_click(&cells, 1, whole.cols).target, CLICK_NOTHING);
-    assert_int_equal(cells_click(&cells, -1, 3).target, CLICK_NOTHING);
+    assert_true(cells_get_click(&cells, 1, 3).target == CLICK_NODE &&
+                cells_get_click(&cells, 1, 3).number == 3);
+    assert_int_equal(cells_get_click(&cells, 1, 4).target, CLICK_NOTHING);
+    assert_int_equal(cells_get_click(&cells, 1, whole.cols).target, CLICK_NOTHING);
+    assert_int_equal(cells_get_click(&cells, -1, 3).target, CLICK_NOTHING);
 }
 
 TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
@@ -145,8 +145,8 @@ TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
 /* ---- numbers, bars and strips ---- */
 
 static void duration(const char *line, struct text *out) {
-    text_add(out,
-             compact_duration(consume(&line, "never") ? TIME_NEVER : consume_number(&line)).data);
+    text_append(
+        out, compact_duration(consume(&line, "never") ? TIME_NEVER : consume_number(&line)).data);
 }
 
 TEST(durations_clocks_and_terms_are_rounded_down_and_stay_short) {
@@ -175,7 +175,7 @@ static void bar(const char *line, struct text *out) {
     assert_true(consume(&line, "of"));
     clear();
     draw_bar(&cells, whole, 0, 0, 4, STYLE_BAR, part, consume_number(&line));
-    text_add(out, screen());
+    text_append(out, screen());
 }
 
 TEST(a_bar_shows_half_cells_and_is_empty_only_for_nothing) {
@@ -194,7 +194,7 @@ static void cut_to(const char *line, struct text *out) {
     const int cols = (int)consume_number(&line);
     clear();
     draw_text_truncated(&cells, whole, 0, 0, cols, STYLE_PLAIN, line);
-    text_add(out, screen());
+    text_append(out, screen());
 }
 
 TEST(a_text_that_is_too_long_is_cut_after_a_word) {
@@ -214,7 +214,7 @@ static void strip_in(const char *cols, struct text *out) {
     strip_add(&strip, 7, STYLE_PLAIN, "end");
     clear();
     strip_draw(&strip, &cells, (struct rect){ 0, 0, 1, (int)consume_number(&cols) });
-    text_add(out, screen());
+    text_append(out, screen());
 }
 
 TEST(a_narrow_strip_drops_its_least_important_items_whole) {
@@ -235,7 +235,7 @@ static const char *next_frame(void) {
     memset(bytes, 0, sizeof bytes);
 
     cast.file = fmemopen(bytes, sizeof bytes, "w");
-    ansi_cast_frame(&cast, &cells, THEME_MONO, 0);
+    ansi_record_frame(&cast, &cells, THEME_MONO, 0);
     assert_int_equal(fclose(cast.file), 0);
     return bytes;
 }
@@ -245,7 +245,7 @@ static const char *next_frame(void) {
 
 TEST(a_recording_gets_only_the_changes) {
     clear();
-    cells_text(&cells, whole, 0, 0, STYLE_TITLE, "A");
+    cells_put_text(&cells, whole, 0, 0, STYLE_TITLE, "A");
     put(1, 0, "term 1 for 1.0 s");
     EXPECT_TEXT(next_frame(), "[...]" CSI "2;1Hterm 1 for 1.0 s" CSI "0;1m" CSI "1;1HA\"]\n");
     EXPECT_TEXT(next_frame(), "");
@@ -441,7 +441,7 @@ TEST(roles_are_readable_in_every_theme_that_knows_its_background) {
 TEST(every_style_uses_only_colours_that_the_terminal_has) {
     static const int most[] = { [DEPTH_MONO] = THEME_DEFAULT, [DEPTH_8] = 7, [DEPTH_256] = 255 };
     for (enum theme theme = 0; theme < THEME_COUNT; theme++) {
-        for (enum depth depth = 0; depth < DEPTH_COUNT; depth++) {
+        for (enum colour_depth depth = 0; depth < DEPTH_COUNT; depth++) {
             const int highest = theme == THEME_MONO ? THEME_DEFAULT : most[depth];
             for (enum style style = 0; style < STYLE_COUNT; style++) {
                 const struct theme_attrs look = theme_attrs(theme, depth, style);

@@ -29,8 +29,8 @@ static struct elect_config dashboard_config(uint8_t nodes, enum quorum_policy po
     settings_init(&options.settings);
     options.settings.nodes = nodes;
     options.settings.quorum = policy;
-    options.settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(QUORUM);
-    assert_int_equal(next_run_first(&run, &options), 0);
+    options.settings.specified_mask |= SETTING_BIT(NODES) | SETTING_BIT(QUORUM);
+    assert_int_equal(next_run_prepare_first(&run, &options), 0);
     return run.header.elect;
 }
 

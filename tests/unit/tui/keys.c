@@ -46,16 +46,16 @@ enum { PAGE_SETUPS = COUNT_OF(page_setups) };
 
 /* Collects the keys of a page, except those that quit or write a file. */
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
-    const struct key *keys[KEYS_MAX];
+    const struct key_binding *keys[KEYS_MAX];
     int count = 0;
-    for (int i = keymap_of_page(&dashboard_pages, page, keys); i-- > 0;) {
+    for (int i = keymap_list_keys(&dashboard_pages, page, keys); i-- > 0;) {
         key_handler *function = keys[i]->press;
         if (function == key_quit || (keys[i]->flags & KEY_WRITES_FILE))
             continue;
         if (page == &main_page && text_equal(keys[i]->label, "q"))
             continue;
         if (keys[i]->label[0] != '^')
-            count += key_codes(keys[i], out + count);
+            count += key_get_codes(keys[i], out + count);
     }
     return count;
 }
@@ -85,7 +85,7 @@ TEST(arrows_select_by_position_and_stay_in_the_present) {
     open_with_leader("");
     for (size_t i = 0; i < COUNT_OF(steps); i++) {
         press(steps[i].code);
-        assert_int_equal(d.selected, steps[i].selected);
+        assert_int_equal(d.selected_node, steps[i].selected);
         assert_false(d.playhead->is_past);
     }
 }
@@ -94,12 +94,12 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
     for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
-        if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0)
+        if ((*page)->key.help == NULL || key_get_codes(&(*page)->key, codes) == 0)
             continue;
-        const struct key *key = keymap_find(&d, codes[0]);
+        const struct key_binding *key = keymap_find(&d, codes[0]);
         const bool has_conflicting_help =
-            key->help != NULL && key->available == (*page)->key.available;
-        if (key != &(*page)->key && (key->press != key_page || has_conflicting_help))
+            key->help != NULL && key->availability == (*page)->key.availability;
+        if (key != &(*page)->key && (key->press != key_toggle_page || has_conflicting_help))
             fail_msg("%s: %s is taken", (*page)->title, key->label);
     }
 }
@@ -107,14 +107,14 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
 /* A misspelt name would be a key that does nothing. */
 TEST(every_name_in_a_table_is_a_key) {
     for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
-        const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(&dashboard_pages, *page, keys); i-- > 0;) {
+        const struct key_binding *keys[KEYS_MAX];
+        for (int i = keymap_list_keys(&dashboard_pages, *page, keys); i-- > 0;) {
             char names[200];
             int codes[KEY_CODES_MAX];
             snprintf(names, sizeof names, "%s %s", keys[i]->label,
                      keys[i]->aliases ? keys[i]->aliases : "");
             for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " ")) {
-                if (key_codes(&(struct key){ .label = name }, codes) == 0 &&
+                if (key_get_codes(&(struct key_binding){ .label = name }, codes) == 0 &&
                     !text_equal(name, "arrows"))
                     fail_msg("%s: %s is not a key", (*page)->title, name);
             }
@@ -166,7 +166,8 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
             press(codes[i]);
             draw_at(rows, 100);
             if (!d.should_exit && memcmp(&before.cell, &d.cells->cell, sizeof before.cell) == 0)
-                fail_msg("%s: %s does nothing", page_setup->page->title, code_name(codes[i]).data);
+                fail_msg("%s: %s does nothing", page_setup->page->title,
+                         key_code_name(codes[i]).data);
         }
     }
 }
@@ -183,8 +184,8 @@ TEST(the_help_of_every_page_fits_80x24) {
         assert_ptr_equal(page_on_top(&d), &help_page);
         assert_int_equal(page_sheet_state(&d, &help_page)->top_max, 0);
 
-        const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(d.page_set, page_setup->page, keys); i-- > 0;) {
+        const struct key_binding *keys[KEYS_MAX];
+        for (int i = keymap_list_keys(d.page_set, page_setup->page, keys); i-- > 0;) {
             if (keymap_is_in_help(&d, page_setup->page, keys[i]) && !shows(keys[i]->help))
                 fail_msg("%s: the help of %s is not whole", page_setup->page->title,
                          keys[i]->label);
@@ -204,10 +205,10 @@ TEST(the_glossary_finds_every_command_and_statement) {
     struct prompt_command word;
     for (int i = 0; prompt_command_at(&d, i, &word) && word.help != NULL; i++)
         is_in_glossary(word.help);
-    for (int i = 0; subjects_command(i) != NULL; i++)
-        is_in_glossary(subjects_command(i)->syntax);
-    for (int i = 0; subjects_condition(i) != NULL; i++)
-        is_in_glossary(subjects_condition(i)->syntax);
+    for (int i = 0; subjects_command_at(i) != NULL; i++)
+        is_in_glossary(subjects_command_at(i)->syntax);
+    for (int i = 0; subjects_condition_at(i) != NULL; i++)
+        is_in_glossary(subjects_condition_at(i)->syntax);
 }
 
 TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {
@@ -224,7 +225,7 @@ static void check_script(const char *line, struct text *out) {
         *end = '\n';
     const uint32_t number = script_parse(text, strlen(text), false, &error);
     if (number > 0)
-        text_addf(out, "%u:%u: %s", number, error.column, error.message);
+        text_appendf(out, "%u:%u: %s", number, error.column, error.message);
 }
 
 TEST(an_error_in_a_script_is_reported_with_its_location) {

@@ -80,7 +80,7 @@ static void panels_on(const char *line, struct text *out) {
         const struct short_text size =
             short_format("%dx%d+%d", top.cols, top.rows, below - top.row - top.rows);
         if (!text_equal(size.data, last.data))
-            text_addf(out, "%s%d: %s", nodes > NODES_MIN ? ", " : "", nodes, size.data);
+            text_appendf(out, "%s%d: %s", nodes > NODES_MIN ? ", " : "", nodes, size.data);
         last = size;
     }
 }
@@ -129,15 +129,15 @@ static void assert_nothing_overlaps(int cols, int rows) {
 
 static void assert_links_are_free(int cols, int rows) {
     for (int place = 0; place < ring_layout.nodes; place++) {
-        assert_uint_in_range(ring_layout.cut[place], ring_layout.first[place],
-                             ring_layout.first[place + 1] - 1);
-        for (int i = ring_layout.first[place]; i < ring_layout.first[place + 1]; i++) {
+        assert_uint_in_range(ring_layout.cut_index[place], ring_layout.link_start[place],
+                             ring_layout.link_start[place + 1] - 1);
+        for (int i = ring_layout.link_start[place]; i < ring_layout.link_start[place + 1]; i++) {
             const struct ring_layout_cell at = ring_layout.path[i], next = ring_layout.path[i + 1];
             assert_true(at.row >= 0 && at.col >= 0 && at.row < rows && at.col < cols);
-            assert_false(ring_layout_is_panel(&ring_layout, at.row, at.col));
+            assert_false(ring_layout_is_in_panel(&ring_layout, at.row, at.col));
             assert_false(has(ring_layout.headline, at) || has(ring_layout.incident, at) ||
                          has(ring_layout.events, at));
-            if (i + 1 < ring_layout.first[place + 1])
+            if (i + 1 < ring_layout.link_start[place + 1])
                 assert_int_equal(abs(at.row - next.row) + abs(at.col - next.col), 1);
         }
     }
@@ -163,12 +163,12 @@ static void assert_chords_are_free(int cols, int rows) {
         for (int to = from + 2; to < ring_layout.nodes - (from == 0); to++) {
             ring_layout_route_direct(&ring_layout, from, to, &chord);
             ring_layout_route_direct(&ring_layout, to, from, &back);
-            assert_int_equal(chord.count, back.count);
-            for (int i = 0; i < chord.count; i++) {
+            assert_int_equal(chord.cell_count, back.cell_count);
+            for (int i = 0; i < chord.cell_count; i++) {
                 const struct ring_layout_cell at = chord.cell[i],
-                                              same = back.cell[chord.count - 1 - i];
+                                              same = back.cell[chord.cell_count - 1 - i];
                 assert_true(at.row >= 0 && at.col >= 0 && at.row < rows && at.col < cols);
-                assert_false(ring_layout_is_panel(&ring_layout, at.row, at.col));
+                assert_false(ring_layout_is_in_panel(&ring_layout, at.row, at.col));
                 assert_true(abs(at.row - same.row) <= 1 && abs(at.col - same.col) <= 1);
             }
         }

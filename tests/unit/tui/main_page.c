@@ -63,7 +63,7 @@ TEST(the_timeline_shows_a_split_brain_also_in_ascii) {
     type("pp");
     advance(5 * US_PER_S);
     assert_int_equal(style_of("███"), STYLE_ERROR);
-    d.ascii = true;
+    d.is_ascii = true;
     EXPECT_ON_SCREEN("!!!");
 }
 

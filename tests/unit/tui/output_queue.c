@@ -21,7 +21,7 @@ TEST(a_frame_of_any_size_arrives_whole_and_in_order) {
     assert_int_equal(output_queue_open(&info), ERR_NONE);
 
     for (int round = 0; round < 2; round++) { /* the second round reuses the drained queue */
-        output_queue_add(frame);
+        output_queue_append(frame);
         for (size_t length = 0; length < sizeof frame - 1;) {
             output_queue_send(terminal[1]);
             output_queue_send(terminal[1]); /* the pipe is full by now */
@@ -30,7 +30,7 @@ TEST(a_frame_of_any_size_arrives_whole_and_in_order) {
             assert_true(count > 0);
             length += (size_t)count;
         }
-        assert_false(output_queue_is_waiting());
+        assert_false(output_queue_has_pending());
         assert_memory_equal(arrived, frame, sizeof frame);
     }
 

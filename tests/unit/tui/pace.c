@@ -45,7 +45,7 @@ static void start(uint8_t nodes, enum quorum_policy policy) {
     struct timers expected = { .hop_us = (nodes <= 5 ? 40 : 20) * US_PER_MS,
                                .drift_ppm = DRIFT_PPM_DEFAULT };
     elect_set_ring(&config, order, nodes);
-    expected.heartbeat_us = timers_derive(nodes, policy, &expected).ring_us;
+    expected.heartbeat_us = timers_derive(nodes, policy, &expected).round_us;
     config.timers = timers_derive(nodes, policy, &expected);
     count = 0;
     sim_init(&sim, &config, 42);
@@ -70,7 +70,7 @@ static uint32_t slow(void) {
 }
 
 static struct pace pace_at(int64_t now_us) {
-    return pace_of(&cluster_state, now_us, true, PACE_HOP_US);
+    return pace_compute(&cluster_state, now_us, true, PACE_HOP_US);
 }
 
 /* ---- whole runs ---- */
@@ -79,7 +79,8 @@ static struct pace pace_at(int64_t now_us) {
 static bool is_election(int at) {
     for (uint8_t node = 0; node < cluster_state.elect.nodes; node++) {
         const struct state_node *n = &cluster_state.node[node];
-        if (n->role == ROLE_LEADER || (n->role == ROLE_FOLLOWER && n->pre_vote_us == TIME_PAST))
+        if (n->role == ROLE_LEADER ||
+            (n->role == ROLE_FOLLOWER && n->pre_vote_us == TIME_DISTANT_PAST))
             continue;
         for (int i = at + 1; i < count; i++) {
             const struct event *event = &events[i];
@@ -124,14 +125,16 @@ static void check_pace(const char *commands, int64_t rest_us) {
 
         const char *wrong = NULL;
         const bool elects = is_election(i);
-        if (elects && campaigns && !disturbed && now_us < pace.change_us && pace.permille != slow())
+        if (elects && campaigns && !disturbed && now_us < pace.change_us &&
+            pace.speed_permille != slow())
             wrong = "the election was not foreseen";
         pace = pace_at(now_us);
-        if (elects && (pace.permille != slow() || pace_at(next_us - 1).permille != slow()))
+        if (elects &&
+            (pace.speed_permille != slow() || pace_at(next_us - 1).speed_permille != slow()))
             wrong = "an election is too fast";
-        if (more_votes_come(now_us) && pace.permille != slow())
+        if (more_votes_come(now_us) && pace.speed_permille != slow())
             wrong = "the last votes are too fast";
-        if (now_us >= rest_us && (pace.permille < 1000 || pace.change_us < next_us))
+        if (now_us >= rest_us && (pace.speed_permille < 1000 || pace.change_us < next_us))
             wrong = "slow at rest";
         if (wrong != NULL) {
             fail_msg("%s: %d nodes, %s, at %s: %s", commands, cluster_state.elect.nodes,
@@ -202,10 +205,10 @@ static void at(const char *line, struct text *out) {
     run_to(now_us);
     if (*line != '\0')
         submit(line);
-    while (cluster_state.events < (uint64_t)count)
-        state_apply_event(&cluster_state, &events[cluster_state.events]);
-    text_addf(out, "%s, B is %s", pace_at(now_us).permille == slow() ? "slow" : "fast",
-              status_short_name(state_status(&cluster_state, 1, now_us)));
+    while (cluster_state.event_count < (uint64_t)count)
+        state_apply_event(&cluster_state, &events[cluster_state.event_count]);
+    text_appendf(out, "%s, B is %s", pace_at(now_us).speed_permille == slow() ? "slow" : "fast",
+                 status_short_name(state_status(&cluster_state, 1, now_us)));
 }
 
 TEST(a_campaign_is_followed_to_the_end_of_its_hop_even_if_all_nodes_die) {
@@ -224,7 +227,7 @@ TEST(votes_that_are_lost_are_not_waited_for) {
     SCRIPT(at, text_temp("%dms partition A B | C D E => slow, B is candidate", ms += 2 * 40));
     SCRIPT(at, text_temp("%dms => slow, B is candidate", ms += 40));
     SCRIPT(at, text_temp("%dms => fast, B is candidate",
-                         ms + (int)cluster_state.elect.timers.ring_us / 1000));
+                         ms + (int)cluster_state.elect.timers.round_us / 1000));
 }
 
 TEST(nodes_that_resume_late_start_an_election_immediately) {
@@ -253,17 +256,17 @@ TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_forever) {
                    .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
     for (uint8_t node = 0; node < 3; node++)
         put_event(0, node, EVENT_START, ROLE_FOLLOWER);
-    assert_int_equal(pace_at(0).permille, 8 * slow());
+    assert_int_equal(pace_at(0).speed_permille, 8 * slow());
     put_event(200, 0, EVENT_ROLE, ROLE_CANDIDATE);
     put_event(200, 0, EVENT_SEND, ROLE_FOLLOWER);
-    assert_int_equal(pace_at(201000).permille, slow());
+    assert_int_equal(pace_at(201000).speed_permille, slow());
     put_event(205, 2, EVENT_DELIVER, ROLE_FOLLOWER);
     put_event(205, 0, EVENT_ROLE, ROLE_LEADER);
     put_event(205, 0, EVENT_LEASE, ROLE_LEADER);
-    assert_int_equal(pace_at(206000).permille, 1000);
+    assert_int_equal(pace_at(206000).speed_permille, 1000);
     put_event(7000, 0, EVENT_STOP, ROLE_FOLLOWER); /* without a command */
-    assert_int_equal(pace_at(7 * US_PER_S).permille, 8 * slow());
-    assert_int_equal(pace_at(17 * US_PER_S).permille, 1000);
+    assert_int_equal(pace_at(7 * US_PER_S).speed_permille, 8 * slow());
+    assert_int_equal(pace_at(17 * US_PER_S).speed_permille, 1000);
 }
 
 TEST(a_late_frame_finds_the_election_at_its_beginning) {
@@ -275,8 +278,8 @@ TEST(a_late_frame_finds_the_election_at_its_beginning) {
     const int64_t change_us = d.pace.change_us;
     assert_true(d.present_us < change_us);
     clock_advance(240000);
-    d.real_us = clock_now_us();
+    d.real_now_us = clock_now_us();
     ingest_events(&d);
     assert_uint_in_range(d.present_us, change_us, change_us + 240 * 160);
-    assert_int_equal(speed_now(&d), 160);
+    assert_int_equal(speed_current_permille(&d), 160);
 }

@@ -38,7 +38,7 @@ AFTER_EACH_TEST {
 static void add(struct event next) {
     next.seq = history->count + 1;
     added[history->count] = next;
-    playhead_add(&playhead, &next);
+    playhead_add_event(&playhead, &next);
 }
 
 /* Adds an event such as "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A"
@@ -101,11 +101,11 @@ static void record(const char *events) {
     }
 }
 
-static void add_event(size_t number, struct text *out) {
+static void append_event(size_t number, struct text *out) {
     history_get(history, number, &event);
-    text_addf(out, "%s %s", node_name(event.node), event_name(&event));
+    text_appendf(out, "%s %s", node_name(event.node), event_name(&event));
     if (event.id != 0)
-        text_addf(out, " %d", (int)event.id);
+        text_appendf(out, " %d", (int)event.id);
 }
 
 /* ---- the playhead ---- */
@@ -117,14 +117,15 @@ static void assert_view_is_correct(void) {
     state_init(&ring, &header);
     view_init(&fresh, &header, &ring);
     for (size_t i = 0; i < playhead.event_count; i++) {
-        view_on_event(&fresh, &added[i]);
+        view_handle_event(&fresh, &added[i]);
         state_apply_event(&ring, &added[i]);
     }
     const struct view *seen = playhead_view(&playhead);
-    assert_true(seen->state->events == ring.events && seen->state->now_us == ring.now_us);
+    assert_true(seen->state->event_count == ring.event_count && seen->state->now_us == ring.now_us);
     assert_int_equal(seen->state->elections, ring.elections);
     assert_memory_equal(seen->state->node, ring.node, sizeof ring.node);
-    assert_true(seen->violations == fresh.violations && seen->log_total == fresh.log_total);
+    assert_true(seen->unexpected_violations == fresh.unexpected_violations &&
+                seen->log_total == fresh.log_total);
     assert_int_equal(view_log_count(seen), view_log_count(&fresh));
     for (int i = 0; i < view_log_count(&fresh); i++) {
         assert_int_equal(view_log_at(seen, i)->event.seq, view_log_at(&fresh, i)->event.seq);
@@ -136,7 +137,7 @@ static void assert_view_is_correct(void) {
 static void move(const char *line, struct text *out) {
     int64_t from_us, to_us;
     if (consume(&line, "before the violation"))
-        assert_true(playhead_before_violation(&playhead));
+        assert_true(playhead_seek_before_violation(&playhead));
     if (consume(&line, "next event"))
         assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0));
     if (consume(&line, "next mark"))
@@ -145,8 +146,8 @@ static void move(const char *line, struct text *out) {
         consume_duration(&line, &to_us))
         playhead_seek_mark(&playhead, from_us, to_us);
     assert_view_is_correct();
-    text_addf(out, "%s after ", short_duration(playhead.t_us).data);
-    add_event(playhead.event_count - 1, out);
+    text_appendf(out, "%s after ", short_duration(playhead.t_us).data);
+    append_event(playhead.event_count - 1, out);
 }
 
 TEST(a_long_history_looks_the_same_from_both_directions) {
@@ -164,7 +165,7 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
                 assert_view_is_correct();
         }
     }
-    assert_false(playhead_before_violation(&playhead));
+    assert_false(playhead_seek_before_violation(&playhead));
 }
 
 #define FAILOVER "10ms A leads, 20ms kill A, 20ms A stop, 30ms B leads, "
@@ -212,13 +213,13 @@ TEST(a_click_on_a_cell_of_the_timeline_goes_to_the_mark_that_it_shows) {
 
 static struct diagram diagram;
 
-static void add_arrow(const struct arrow *arrow, struct text *out) {
+static void append_arrow(const struct arrow *arrow, struct text *out) {
     static const char *const outcomes[] = { "due", "arrives", "lost", "ignored" };
-    text_addf(out, "%s%s %s %s", out->length > 0 ? "; " : "",
-              short_duration(arrow->sent.sent_us).data, outcomes[arrow->outcome],
-              short_duration(arrow->end_us).data);
+    text_appendf(out, "%s%s %s %s", out->length > 0 ? "; " : "",
+                 short_duration(arrow->sent.sent_us).data, outcomes[arrow->outcome],
+                 short_duration(arrow->end_us).data);
     if (arrow->outcome >= ARROW_LOST)
-        text_addf(out, " %s", drop_table[arrow->reason].name);
+        text_appendf(out, " %s", drop_table[arrow->reason].name);
 }
 
 /* Parses "FROM TO at NOW" into a window with one row per millisecond. */
@@ -236,14 +237,14 @@ static void set_window(const char **line) {
 static void arrows(const char *line, struct text *out) {
     if (consume(&line, "pick")) {
         history_get(history, (size_t)consume_number(&line), &event);
-        const struct arrow *picked = diagram_arrow(&diagram, &event);
+        const struct arrow *picked = diagram_find_arrow(&diagram, &event);
         if (picked != NULL)
-            add_arrow(picked, out);
+            append_arrow(picked, out);
         return;
     }
     set_window(&line);
     for (int i = 0; i < diagram.arrow_count; i++)
-        add_arrow(&diagram.arrow[i], out);
+        append_arrow(&diagram.arrows[i], out);
 }
 
 TEST(a_message_is_shown_whole_if_any_part_of_it_is_in_the_window) {
@@ -283,10 +284,10 @@ static void lanes(const char *line, struct text *out) {
                                                 [STATUS_DOWN] = 'x' };
     set_window(&line);
     for (uint8_t node = 0; node < 3; node++) {
-        text_addf(out, "%s%s ", node > 0 ? ", " : "", node_name(node));
+        text_appendf(out, "%s%s ", node > 0 ? ", " : "", node_name(node));
         for (int row = 0; row < diagram.rows; row++) {
             const struct lane_cell cell = diagram.cell[node][row];
-            text_add_char(out, cell.has_active_vote ? 'p' : letters[cell.status]);
+            text_append_char(out, cell.has_active_vote ? 'p' : letters[cell.status]);
         }
     }
 }
@@ -310,10 +311,10 @@ static void pick_on_lane_b(const char *line, struct text *out) {
     if (consume(&line, "from the end"))
         number = history->count;
     if (consume(&line, "from the start"))
-        number = history->first;
+        number = history->first_retained;
     const bool forward = consume(&line, "down"), acks = consume(&line, "with acks");
-    if (diagram_step(history, history->count, 1, acks, forward, &number))
-        add_event(number, out);
+    if (diagram_find_adjacent_event(history, history->count, 1, acks, forward, &number))
+        append_event(number, out);
 }
 
 TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {

@@ -41,11 +41,11 @@ static int below(int bound) {
 
 /* Returns a random key of the top page, except those that quit or write a file. */
 static int any_code(void) {
-    const struct key *keys[KEYS_MAX];
+    const struct key_binding *keys[KEYS_MAX];
     int codes[KEY_CODES_MAX];
-    const int at = below(keymap_of_page(d.page_set, page_on_top(&d), keys));
-    const struct key *key = keys[at];
-    const int count = key_codes(key, codes);
+    const int at = below(keymap_list_keys(d.page_set, page_on_top(&d), keys));
+    const struct key_binding *key = keys[at];
+    const int count = key_get_codes(key, codes);
     const bool quits_or_writes = key->press == key_quit || (key->flags & KEY_WRITES_FILE);
     return quits_or_writes || count == 0 ? 'x' : codes[below(count)];
 }
@@ -55,7 +55,7 @@ static void assert_drawable(void) {
     for (int row = 0; row < d.cells->rows; row++) {
         for (int col = 0; col < d.cells->cols; col++) {
             const struct cell *cell = &d.cells->cell[row][col];
-            if (cell->rune >= ' ' && cell->rune <= (d.ascii ? '~' : 0xffff) &&
+            if (cell->rune >= ' ' && cell->rune <= (d.is_ascii ? '~' : 0xffff) &&
                 cell->style < STYLE_COUNT) {
                 continue;
             }
@@ -88,7 +88,7 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
         open_ring(ring);
         for (int i = 0; i < 3000; i++) {
             const bool huge = below(50) == 0;
-            d.ascii = below(2) == 0;
+            d.is_ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
             assert_drawable();
             for (int p = 0; dashboard_pages.pages[p] != NULL; p++)
@@ -114,9 +114,9 @@ static struct ring_layout *ring_layout_now(void) {
     static struct ring_layout stage;
     static struct scene scene;
     struct layout layout;
-    screen_layout(&d, &layout);
-    scene_compute(&scene, &d, COMPARISON_FIRST, draw_narrowed(layout.body, layout.body.cols - 2),
-                  d.cells);
+    screen_compute_layout(&d, &layout);
+    scene_compute(&scene, &d, COMPARISON_FIRST,
+                  draw_centred_rect(layout.body, layout.body.cols - 2), d.cells);
     stage = scene.layout;
     for (int i = 0; i < stage.nodes; i++) {
         stage.panel[i].row += layout.body.row;
@@ -135,7 +135,7 @@ TEST(a_click_on_a_panel_selects_its_node) {
                 const struct rect panel = stage->panel[node];
                 assert_int_equal(d.cells->cell[panel.row][panel.col + 4].rune, 'A' + node);
                 click(panel.row + panel.rows - 1, panel.col + panel.cols - 1);
-                assert_int_equal(d.selected, node);
+                assert_int_equal(d.selected_node, node);
             }
         }
     }
@@ -302,9 +302,9 @@ static const char *text_of(struct rect panel) {
         for (int col = panel.col; col < panel.col + panel.cols; col++) {
             const uint32_t rune = d.cells->cell[row][col].rune;
             if (rune == U'♥')
-                text_add(&out, "heartbeat");
+                text_append(&out, "heartbeat");
             else
-                text_add_char(&out, rune < 0x80 ? (char)rune : ' ');
+                text_append_char(&out, rune < 0x80 ? (char)rune : ' ');
         }
     }
     return bytes;
@@ -354,13 +354,13 @@ static const char *logged(void) {
     for (int back = view_log_count(view); back-- > 0;) {
         const struct view_line *line = view_log_at(view, back);
         const bool is_command = line->event.kind == EVENT_COMMAND;
-        text_add(&out, " ");
+        text_append(&out, " ");
         if (is_command)
             command_print(&line->event.command, &out);
         else
-            text_add(&out, event_name(&line->event));
+            text_append(&out, event_name(&line->event));
         if (line->repeat_count > 5 && line->last_us > line->event.t_us + US_PER_S)
-            text_add(&out, "*");
+            text_append(&out, "*");
     }
     return bytes;
 }
@@ -369,9 +369,9 @@ TEST(heartbeats_add_no_lines_and_a_vote_is_not_repeated_as_following) {
     open_with_leader("");
     advance(100 * US_PER_MS);
     const char *before_heartbeats = text_temp("%s", logged());
-    const uint64_t events = dashboard_present(&d)->state->events;
+    const uint64_t events = dashboard_present(&d)->state->event_count;
     advance(10 * US_PER_S);
-    assert_true(dashboard_present(&d)->state->events > events + 100);
+    assert_true(dashboard_present(&d)->state->event_count > events + 100);
     EXPECT_TEXT(logged(), before_heartbeats);
     assert_null(strstr(logged(), "follow"));
 }
@@ -411,9 +411,10 @@ TEST(the_first_violation_is_retained_and_expected_ones_do_not_count) {
     open_ring("");
     const struct view *view = dashboard_present(&d);
     violate(1, PROPERTY_SINGLE_LEADER, true);
-    assert_int_equal(view->violations, 0);
+    assert_int_equal(view->unexpected_violations, 0);
     violate(2, PROPERTY_SINGLE_LEADER, false);
-    assert_true(view->violations == 1 && view->property[PROPERTY_SINGLE_LEADER].unexpected == 1);
+    assert_true(view->unexpected_violations == 1 &&
+                view->property[PROPERTY_SINGLE_LEADER].unexpected == 1);
     assert_int_equal(view->property[PROPERTY_SINGLE_LEADER].first_us, US_PER_MS);
     EXPECT_TEXT(view->property[PROPERTY_SINGLE_LEADER].detail, "so it is");
 }
@@ -438,7 +439,7 @@ TEST(after_a_day_the_times_in_the_log_are_not_cut) {
 
 /* Returns the comparison cluster's view, updated as before each frame. */
 static const struct view *second(void) {
-    while (!ingest_comparison(&d))
+    while (!ingest_comparison_events(&d))
         continue;
     assert_non_null(d.comparison);
     if (!d.playhead->is_past)
@@ -448,7 +449,7 @@ static const struct view *second(void) {
 
 static void assert_same(void) {
     const struct state *here = d.view->state, *there = second()->state;
-    assert_int_equal(here->events, there->events);
+    assert_int_equal(here->event_count, there->event_count);
     assert_int_equal(here->in_flight_count, there->in_flight_count);
     for (uint8_t i = 0; i < here->elect.nodes; i++) {
         const struct state_node *one = &here->node[i], *other = &there->node[i];
@@ -509,7 +510,7 @@ TEST(only_the_incident_of_the_first_cluster_is_clickable) {
     draw_at(40, 120);
     for (int row = 0; row < 40; row++) {
         for (int col = 0; col < 120; col++) {
-            steps[col / 60] += cells_click(d.cells, row, col).target == CLICK_STEP;
+            steps[col / 60] += cells_get_click(d.cells, row, col).target == CLICK_STEP;
         }
     }
     assert_true(steps[0] > 0);

@@ -22,11 +22,11 @@ static void open_toy(const struct subject_tui *tui) {
 }
 
 static void add_greeting(struct panel *panel) {
-    panel_add(panel, STYLE_PLAIN, text_temp("hello from %s", node_name(panel->node)));
+    panel_add_line(panel, STYLE_PLAIN, text_temp("hello from %s", node_name(panel->node)));
 }
 
 static void offer_crash(const struct fault_menu *menu) {
-    fault_menu_offer(menu, "crash {target}", "the toy breaks");
+    fault_menu_add_statement(menu, "crash {target}", "the toy breaks");
 }
 
 TEST(a_subject_line_is_in_the_panels_at_any_size) {

@@ -14,11 +14,12 @@
 #include "systems/subject/trace/app.h"
 
 /* Implements `check` of struct property_info. */
-void app_checker_event(struct monitor *monitor, const struct event *event, enum property property);
+void app_checker_handle_event(struct monitor *monitor, const struct event *event,
+                              enum property property);
 /* Returns the interval in which machine load could explain the application's failure. */
 struct timed_failure app_checker_timed_failure(const struct monitor *monitor);
 /* Returns the time until which a run scheduled to end at planned_end_us must wait for the
- * application, or TIME_PAST. */
+ * application, or TIME_DISTANT_PAST. */
 int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Returns why the application would be unchecked if the run ended now (static storage), or NULL. */
 const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct app *app,

@@ -8,9 +8,9 @@
 
 /* The subjects to which a fault applies. */
 enum survey_scope {
-    FOR_SYSTEM,
-    FOR_SERVICE,
-    FOR_REPLICAS, /* a service whose store has several nodes */
+    SCOPE_SYSTEM,
+    SCOPE_SERVICE,
+    SCOPE_REPLICATED_STORE, /* a service whose store has several nodes */
 };
 
 /* The order of a row's steps; see harness/survey/survey_row.c. */
@@ -39,14 +39,14 @@ struct fault_survey {
     enum survey_scope scope;
     enum survey_sequence sequence;
     enum survey_priority priority;
-    const char *target;   /* NULL: the leader */
-    const char *step;     /* size of a clock jump */
-    bool is_total_outage; /* no system can stay available, so the row has no failover phase */
-    bool moves_leader;    /* the leader must change */
+    const char *target;     /* NULL: the leader */
+    const char *clock_jump; /* size of a clock jump */
+    bool is_total_outage;   /* no system can stay available, so the row has no failover phase */
+    bool moves_leader;      /* the leader must change */
 };
 
 /* Returns true if the row needs the action `upgrade`. */
-static inline bool survey_upgrades(const struct fault_survey *self) {
+static inline bool survey_needs_upgrade(const struct fault_survey *self) {
     return self->sequence == SEQUENCE_UPGRADE || self->sequence == SEQUENCE_MIXED_VERSIONS;
 }
 

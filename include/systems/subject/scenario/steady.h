@@ -28,22 +28,22 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
 #define STEADY_POLL_US (100 * US_PER_MS)
 /* Returns true if the streak has lasted until until_us.  This requires a success, not just the
  * absence of errors. */
-bool streak_reaches(const struct streak *self, const struct state *state, int64_t until_us,
-                    int64_t now_us);
+bool streak_has_lasted_until(const struct streak *self, const struct state *state, int64_t until_us,
+                             int64_t now_us);
 
 /* Returns how long a streak must last to show steady state: a few seconds, and long enough for a
  * second leader to exceed overlap_us. */
 int64_t steady_window_us(const struct state *state, int64_t overlap_us);
 /* Rounds a duration up to whole periods of --every, if that is set. */
-int64_t steady_whole_periods_us(const struct state *state, int64_t us);
+int64_t steady_round_to_periods_us(const struct state *state, int64_t us);
 
 /* Returns the running nodes on the side with the most voters or, for a service, the most store
  * nodes. */
-struct node_set steady_reachable(const struct state *state);
+struct node_set steady_reachable_nodes(const struct state *state);
 
 /* Returns the nodes that prevent steady state.  Does not compare data (see health.h), and ignores
  * service exits before from_us. */
-struct node_set steady_unhealthy(const struct state *state, int64_t from_us, int64_t now_us);
+struct node_set steady_unhealthy_nodes(const struct state *state, int64_t from_us, int64_t now_us);
 /* Appends what is wrong with each of these nodes, separated by semicolons. */
 void steady_describe_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
                                struct text *out);

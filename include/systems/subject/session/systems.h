@@ -21,11 +21,12 @@
 
 /* Returns true if the commands denote a real system or a service, rather than a program that uses
  * the node protocol. */
-bool systems_match(const struct programs *programs);
+bool systems_match(const struct program_config *programs);
 /* Runs the adapter of the system or store to fill in the nodes, timers, version and clients.
  * Returns ERR_USAGE if the system is not installed or does not support the settings, and may then
  * set *culprit to the offending setting. */
-enum err systems_complete(struct settings *settings, enum setting *culprit, struct err_info *info);
+enum err systems_apply_defaults(struct settings *settings, enum setting *bad_setting,
+                                struct err_info *info);
 
 /* Has the adapter validate each node's options without starting a cluster.  Sets *are_checked to
  * false if the adapter has no such verb or this machine cannot run it.  Returns ERR_USAGE for
@@ -44,4 +45,5 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
 void systems_describe(const char *name, struct text *version, struct text *install);
 
 /* Sets *out (never freed) to the source of a template subclass of a built-in system or store. */
-enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info);
+enum err systems_generate_subclass(const struct builtin *system, const char **out,
+                                   struct err_info *info);

@@ -35,7 +35,7 @@ struct action_names {
 };
 
 /* Splits an action list, dropping whatever exceeds the limits. */
-struct action_names action_names(const char *list);
+struct action_names action_list_split(const char *list);
 bool action_is_listed(const char *list, const char *name);
 /* Returns the action for `fault` in a list such as "wipe=replace kill=rejoin", or "". */
 struct short_text action_for_fault(const char *list, const char *fault);
@@ -53,7 +53,7 @@ static inline bool action_has_ended(const struct event *event) {
 }
 
 /* Returns the component that an event is about, or COMPONENT_COUNT. */
-static inline enum component action_component(const struct event *event) {
+static inline enum component action_event_component(const struct event *event) {
     if (system_event_kind(event) == SYSTEM_EVENT_MANAGER)
         return COMPONENT_MANAGER;
     return system_event_kind(event) == SYSTEM_EVENT_SERVER ? COMPONENT_SERVER : COMPONENT_COUNT;
@@ -74,4 +74,4 @@ struct last_call {
 };
 
 /* Handles the next event, ignoring unrelated ones. */
-void last_call_event(struct last_call *self, const struct event *event);
+void last_call_handle_event(struct last_call *self, const struct event *event);

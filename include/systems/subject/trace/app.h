@@ -17,8 +17,9 @@
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/events.h"
 
-#define APP_NAME "app"                /* its $NODE, host name and log name */
-#define APP_LIMIT_US (120 * US_PER_S) /* default timeout for the baseline and for each recovery */
+#define APP_NAME "app" /* its $NODE, host name and log name */
+#define APP_DEFAULT_LIMIT_US                                                                       \
+    (120 * US_PER_S) /* default timeout for the baseline and for each recovery */
 enum { APP_SPANS_MAX = 32 };
 
 enum app_condition {
@@ -35,7 +36,7 @@ enum app_condition {
 struct app_evidence {
     struct app_connection_history connections; /* during the outage so far */
     char error[APP_LINE_BYTES];                /* a recurring error line, or ""; untrusted */
-    bool is_of_request;                        /* `error` comes from --request */
+    bool is_from_request;                      /* `error` comes from --request */
 };
 
 /* The time from a deviation from the baseline to the recovery.  All members are as of the last time
@@ -49,8 +50,8 @@ struct app_outage {
 
     enum app_symptom symptom;
     uint8_t silent_source;    /* for APP_SYMPTOM_SILENT */
-    uint32_t gaps;            /* number of excessive gaps */
-    int64_t gap_us;           /* longest gap after the first */
+    uint32_t gap_count;       /* number of excessive gaps */
+    int64_t longest_gap_us;   /* longest gap after the first */
     struct app_window totals; /* since the first gap ended, or the degradation began */
     struct app_evidence evidence;
 };
@@ -58,27 +59,27 @@ struct app_outage {
 /* Part of the state; all zero without an application. */
 struct app {
     bool is_present, has_jobs;
-    uint8_t processes;
-    int64_t limit_us;        /* maximum time to recover after the cluster does */
-    int64_t max_downtime_us; /* or 0 */
+    uint8_t process_count;
+    int64_t recovery_limit_us; /* maximum time to recover after the cluster does */
+    int64_t max_downtime_us;   /* or 0 */
     struct app_baseline baseline;
     enum app_condition condition;
 
-    int64_t served_us, cluster_served_us; /* time of the last success */
-    int64_t worked_us[APP_SOURCES];       /* last success of each source */
-    struct app_evidence evidence;         /* latest snapshot */
+    int64_t served_us, cluster_served_us;  /* time of the last success */
+    int64_t source_served_us[APP_SOURCES]; /* last success of each source */
+    struct app_evidence evidence;          /* latest snapshot */
     struct node_set past_leaders;
 
     /* Each change in the cluster restarts the observation. */
     struct node_set leaders, leaders_before_fault;
-    int64_t faulted_us; /* last fault or repair; 0: none */
+    int64_t last_fault_us; /* last fault or repair; 0: none */
 
     /* Observations since the last change or downtime. */
-    struct app_window window; /* from_us is 0 until a success opens it */
-    int64_t observed_us;      /* start of the observation */
-    int good_points;          /* score of the latest consecutive windows near the baseline */
-    int bad_count;            /* number of consecutive bad windows */
-    struct app_window bad;    /* bad windows not yet counted as downtime */
+    struct app_window window;      /* from_us is 0 until a success opens it */
+    int64_t observed_since_us;     /* start of the observation */
+    int good_points;               /* score of the latest consecutive windows near the baseline */
+    int bad_count;                 /* number of consecutive bad windows */
+    struct app_window bad_windows; /* bad windows not yet counted as downtime */
 
     bool has_outage; /* `last` is ongoing */
     int64_t lag_us;
@@ -89,19 +90,19 @@ struct app {
     uint64_t outage_count, span_count;
     struct app_span {
         int64_t from_us, until_us;
-    } recent[APP_SPANS_MAX]; /* latest downtime intervals; see app_last_span() */
+    } recent_downtime[APP_SPANS_MAX]; /* latest downtime intervals; see app_last_span() */
 
     struct app_jobs jobs;
 
-    uint64_t exits;
+    uint64_t exit_count;
     uint8_t exit_status, exit_source; /* these and exit_line describe the last exit */
     char exit_line[APP_LINE_BYTES];
 };
 
 /* Initializes the application's state, and raises the run's wait timeout to the recovery limit. */
-void app_begin(struct state *state, const struct trace_header *header);
-/* Applies an event to the application's state.  Call after writes_event(). */
-void app_fold(struct state *state, const struct event *event);
+void app_init(struct state *state, const struct trace_header *header);
+/* Applies an event to the application's state.  Call after writes_handle_event(). */
+void app_handle_event(struct state *state, const struct event *event);
 /* Implements measure_app() of struct subject_trace. */
 struct app_summary app_measure(const struct state *state);
 
@@ -117,12 +118,12 @@ bool app_outage_fails(const struct app *self, const struct app_outage *outage);
 /* Returns true if the application is down although the cluster has recovered, and some outage has
  * failed the run. */
 bool app_has_failed(const struct app *self);
-/* Returns the deadline of a wait for recovery that began at from_us, or TIME_PAST if the
+/* Returns the deadline of a wait for recovery that began at from_us, or TIME_DISTANT_PAST if the
  * application has recovered, has failed or cannot be checked. */
 int64_t app_deadline_us(const struct app *self, int64_t from_us);
 /* Returns true if the cluster has recently served the built-in clients or, without clients, had a
  * leader. */
-bool app_cluster_serves(const struct app *self, int64_t now_us);
+bool app_cluster_is_available(const struct app *self, int64_t now_us);
 /* Returns true if app_deadline_us() has passed or the cluster has stopped serving. */
 bool app_has_settled(const struct app *self, int64_t from_us, int64_t now_us);
 
@@ -133,6 +134,6 @@ bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us);
 
 /* Returns "your application" if there is only one process, else a name such as "the second --app"
  * or "--request". */
-struct short_text app_source_name(uint8_t processes, uint8_t source);
+struct short_text app_source_name(uint8_t process_count, uint8_t source);
 /* Describes one of the events SYSTEM_EVENT_APP_*. */
 void app_describe_event(const struct event *event, struct text *out);

@@ -33,9 +33,9 @@ struct app_window {
     uint64_t requests, failed_requests;
 };
 
-/* Zero-initialize, except for idle_us. */
+/* Zero-initialize, except for idle_timeout_us. */
 struct app_baseline {
-    int64_t idle_us;                        /* --set idle, or 0 */
+    int64_t idle_timeout_us;                /* --set idle, or 0 */
     struct app_samples all;                 /* since the last source became active */
     struct app_samples source[APP_SOURCES]; /* for a process, --begins lines count too */
     struct app_window current;
@@ -51,20 +51,20 @@ enum app_comparison {
 };
 
 /* Counts a SYSTEM_EVENT_APP_SERVED or SYSTEM_EVENT_APP_ERROR, and ignores other events. */
-void app_window_count(struct app_window *self, const struct event *event);
+void app_window_count_event(struct app_window *self, const struct event *event);
 /* Merges a later window into *self, which may be empty. */
-void app_window_join(struct app_window *self, const struct app_window *later);
+void app_window_merge(struct app_window *self, const struct app_window *later);
 /* Returns the successes per second, or 0 for an empty window. */
 double app_window_throughput(const struct app_window *self);
 /* Returns the share of requests that have failed, from 0 to 1. */
 double app_window_error_rate(const struct app_window *self);
 
 /* Handles an event from before the cluster is ready. */
-void app_baseline_event(struct app_baseline *self, const struct event *event);
+void app_baseline_handle_event(struct app_baseline *self, const struct event *event);
 /* Returns true if there are enough samples and the load is steady. */
 bool app_baseline_is_complete(const struct app_baseline *self);
 /* Returns a source with too few samples for a baseline, or APP_SOURCES. */
-uint8_t app_baseline_sparse_source(const struct app_baseline *self);
+uint8_t app_baseline_find_sparse_source(const struct app_baseline *self);
 /* Returns the baseline's windows merged into one. */
 struct app_window app_baseline_total(const struct app_baseline *self);
 

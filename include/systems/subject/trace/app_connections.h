@@ -46,11 +46,11 @@ struct app_finding {
 /* The symptoms seen during one outage.  Zero-initialize before use. */
 struct app_connection_history {
     int64_t first_us, last_us; /* times of the first and last snapshot */
-    int64_t served_us;         /* time in that interval in which the cluster served */
-    int64_t wrong_node_us;     /* part of served_us with IN_USE, RETRIES or ALSO_RETRIES */
+    int64_t available_us;      /* time in that interval in which the cluster served */
+    int64_t wrong_node_us;     /* part of available_us with IN_USE, RETRIES or ALSO_RETRIES */
     struct app_finding finding[CONNECTION_NONE];
-    uint8_t current;        /* a bit for each symptom of the last snapshot */
-    int64_t idle_closed_us; /* when the idle connection was first seen to be gone, or 0 */
+    uint8_t current_symptoms; /* a bit for each symptom of the last snapshot */
+    int64_t idle_closed_us;   /* when the idle connection was first seen to be gone, or 0 */
     bool has_one_address;
     char intermediary[APP_PROCESS_NAME_BYTES]; /* name of a pooler process, or ""; untrusted */
 };
@@ -58,13 +58,13 @@ struct app_connection_history {
 /* The cluster at the time of a snapshot. */
 struct app_cluster_view {
     struct node_set old_primaries; /* former leaders that have been replaced */
-    bool serves;                   /* if false, only a blocked connection is a symptom */
+    bool is_available;             /* if false, only a blocked connection is a symptom */
 };
 
 /* Adds the snapshot taken at now_us, which must not decrease.  The caller sets `intermediary`. */
-void app_connections_add(struct app_connection_history *self,
-                         const struct app_connections *snapshot, struct app_cluster_view cluster,
-                         int64_t now_us);
+void app_connections_add_snapshot(struct app_connection_history *self,
+                                  const struct app_connections *snapshot,
+                                  struct app_cluster_view cluster, int64_t now_us);
 
 /* Records whether the idle connection has been closed.  Use for snapshots after the outage. */
 void app_connections_note_close(struct app_connection_history *self,
@@ -73,12 +73,12 @@ void app_connections_note_close(struct app_connection_history *self,
 /* Returns true if the symptom lasted for at least half of the outage, which justifies advice.
  * IN_USE and RETRIES are added up, because an old primary is first silent and then returns as a
  * replica. */
-bool app_connections_dominates(const struct app_connection_history *self,
-                               enum connection_symptom symptom);
+bool app_connections_symptom_dominates(const struct app_connection_history *self,
+                                       enum connection_symptom symptom);
 /* Returns the most specific symptom that dominates, or else the one that lasted longest. */
-enum connection_symptom app_connections_symptom(const struct app_connection_history *self);
-bool app_connections_are_notable(const struct app_connection_history *self);
+enum connection_symptom app_connections_main_symptom(const struct app_connection_history *self);
+bool app_connections_have_symptom(const struct app_connection_history *self);
 
 /* Appends the symptom of the last snapshot, such as "waits on A" or "is idle on A", if there is
  * one. */
-void app_connections_add_brief(const struct app_connection_history *self, struct text *out);
+void app_connections_append_brief(const struct app_connection_history *self, struct text *out);

@@ -15,8 +15,8 @@
 #define JOB_TIMEOUT_US (60 * US_PER_S) /* the default of --set job-timeout */
 
 enum app_jobs_stage {
-    APP_JOBS_DUE,     /* the application has not recovered yet */
-    APP_JOBS_AWAITED, /* until deadline_us */
+    APP_JOBS_NEED_RECOVERY, /* the application has not recovered yet */
+    APP_JOBS_AWAITED,       /* until deadline_us */
     APP_JOBS_CHECKED,
     APP_JOBS_STUCK, /* the deadline has passed, but no later job has ended either */
 };
@@ -28,16 +28,16 @@ struct app_jobs {
     uint32_t begun; /* distinct jobs, numbered from 1 */
     int64_t open;   /* excludes lost jobs */
 
-    uint32_t last_awaited; /* highest number of an awaited job */
+    uint32_t last_awaited_number; /* highest number of an awaited job */
     int64_t awaited;
     int64_t deadline_us; /* extended whenever an awaited job ends */
-    bool has_later_ended;
+    bool has_later_job_ended;
 
     int64_t lost;
-    int64_t late;                    /* lost jobs that ended after the deadline */
-    uint32_t last_lost;              /* jobs up to this number have ended, or are lost */
-    char first_lost[WORK_JOB_BYTES]; /* name of one lost job */
+    int64_t late;                         /* lost jobs that ended after the deadline */
+    uint32_t last_lost_number;            /* jobs up to this number have ended, or are lost */
+    char first_lost_name[WORK_JOB_BYTES]; /* name of one lost job */
 };
 
 /* Handles the next event.  is_recovered is true if the application is back at its baseline. */
-void app_jobs_event(struct app_jobs *self, const struct event *event, bool is_recovered);
+void app_jobs_handle_event(struct app_jobs *self, const struct event *event, bool is_recovered);

@@ -16,7 +16,7 @@
 struct client_summary {
     bool has_external_client;                /* if true, the summary's downtime is that client's */
     int64_t client_downtime_us[CLIENTS_MAX]; /* indexed by node or CLIENT_EXTERNAL */
-    uint64_t restarts, slow_writes;          /* as in struct writes */
+    uint64_t client_restarts, slow_writes;   /* as in struct writes */
     int64_t stale_reads;
     struct stale_interval longest_stale; /* only if stale_reads > 0 */
 };
@@ -41,4 +41,4 @@ void summary_describe_stale(const struct summary *self, struct text *out);
 
 /* Writes "lacks":{"A":{"count":…,"from_us":…,"until_us":…},…} for the leaders that were read back
  * separately, if any. */
-void writer_missing_writes(struct writer *self, const struct writes *writes);
+void client_summary_write_missing_writes(struct writer *self, const struct writes *writes);

@@ -33,8 +33,8 @@ enum { ACTION_NAME_BYTES = 24 };
 
 /* Which lines of the logs `search-log` reads. */
 enum search_span {
-    SEARCH_ONWARD,        /* from the last command on, until the text is found */
-    SEARCH_SO_FAR,        /* from the start until now */
+    SEARCH_UNTIL_FOUND,   /* from the last command on, until the text is found */
+    SEARCH_SINCE_START,   /* from the start until now */
     SEARCH_SINCE_COMMAND, /* from the last command until now */
 };
 
@@ -81,7 +81,7 @@ static inline enum component command_component(const struct command *command) {
 }
 /* Returns true if the command adds or removes a firewall rule.  See
  * systems/subject/trace/packet_rules.h. */
-static inline bool command_changes_rules(const struct command *command) {
+static inline bool command_changes_firewall(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_BLOCK || kind == SYSTEM_COMMAND_UNBLOCK;
 }
@@ -92,4 +92,4 @@ static inline bool command_compares_members(const struct command *command) {
 }
 
 /* Parses an action name: a lowercase letter, followed by lowercase letters, digits, `-` and `_`. */
-bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]);
+bool command_read_action_name(struct reader *in, char out[ACTION_NAME_BYTES]);

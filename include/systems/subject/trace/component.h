@@ -8,7 +8,7 @@
 enum component { COMPONENT_MANAGER, COMPONENT_SERVER, COMPONENT_COUNT };
 
 /* The status of a component on a running node. */
-enum component_status { COMPONENT_RUNS, COMPONENT_IS_DOWN, COMPONENT_IS_PAUSED };
+enum component_status { COMPONENT_IS_RUNNING, COMPONENT_IS_DOWN, COMPONENT_IS_PAUSED };
 
 /* The change reported by a SYSTEM_EVENT_MANAGER or SYSTEM_EVENT_SERVER. */
 enum component_change {
@@ -35,6 +35,6 @@ static inline enum component_status component_status_after(enum component_status
     if (change == COMPONENT_KILLED || change == COMPONENT_EXITED || change == COMPONENT_STOPPED)
         return COMPONENT_IS_DOWN;
     if (change == COMPONENT_STARTED || change == COMPONENT_RESUMED)
-        return COMPONENT_RUNS;
+        return COMPONENT_IS_RUNNING;
     return change == COMPONENT_PAUSED ? COMPONENT_IS_PAUSED : before;
 }

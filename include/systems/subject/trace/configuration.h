@@ -33,24 +33,24 @@ struct node_set config_parse_scope(const char **argument);
 struct config_assignment {
     char files[PROGRAM_BYTES + 512]; /* node lines: file names */
     char same_identity[256];         /* node lines: settings that should be unique but are equal */
-    char listed[128];                /* node lines: node kinds from the member list, if any */
-    uint8_t nodes;                   /* number of nodes that the files describe; 0: unspecified */
+    char listed_kinds[128];          /* node lines: node kinds from the member list, if any */
+    uint8_t node_count;              /* number of nodes that the files describe; 0: unspecified */
 
     /* From the user's haproxy.cfg. */
-    uint16_t proxy_port;   /* port for writes; 0: no such file */
-    uint8_t proxy_servers; /* number of members listed; 0: unspecified */
-    bool is_only_proxy;    /* no file configures the system's servers */
+    uint16_t proxy_port;        /* port for writes; 0: no such file */
+    uint8_t proxy_server_count; /* number of members listed; 0: unspecified */
+    bool is_only_proxy;         /* no file configures the system's servers */
 };
 
 /* ---- changes, known before the run ---- */
 
-enum change_kind { CHANGE_REPLACED, CHANGE_LEFT_OUT, CHANGE_KINDS };
+enum change_kind { CHANGE_REPLACED, CHANGE_LEFT_OUT, CHANGE_KIND_COUNT };
 enum { CHANGES_BYTES = 2560, CHANGE_FIELD_BYTES = 256 };
 
 struct config_changes {
     /* One line per reason and file: "REASON\tFILE\tNAME\tNAME...". */
-    char lines[CHANGE_KINDS][CHANGES_BYTES];
-    uint32_t unlisted; /* number of changes that did not fit */
+    char lines[CHANGE_KIND_COUNT][CHANGES_BYTES];
+    uint32_t omitted_count; /* number of changes that did not fit */
 };
 
 /* A parsed line of struct config_changes. */
@@ -73,15 +73,15 @@ enum setting_source {
     SOURCE_CONFIGURED, /* passed at startup, but not reported by the server */
     SOURCE_OVERRIDDEN, /* passed at startup, but the server reports another value */
     SOURCE_DERIVED,    /* computed from the others; only SETTING_FAILOVER_NAME */
-    SETTING_SOURCES
+    SETTING_SOURCE_COUNT
 };
-extern const char *const setting_source_names[SETTING_SOURCES];
+extern const char *const setting_source_names[SETTING_SOURCE_COUNT];
 #define SETTING_FAILOVER_NAME "failover"
 
 /* Zero-initialize before use. */
 struct server_settings {
     char lines[SOURCE_DERIVED][1536]; /* node lines NAME=VALUE, as of cluster startup */
-    uint32_t unlisted;                /* settings that did not fit */
+    uint32_t omitted_count;           /* settings that did not fit */
     int64_t failover_us;              /* longest failover time derived by any node, or 0 */
 
     char first_version[NODES_MAX][NAME_BYTES], version[NODES_MAX][NAME_BYTES]; /* "": unknown */
@@ -94,7 +94,7 @@ struct server_setting {
 };
 
 /* Handles the next event, ignoring unrelated ones. */
-void server_settings_event(struct server_settings *self, const struct event *event);
+void server_settings_handle_event(struct server_settings *self, const struct event *event);
 /* Describes a SYSTEM_EVENT_SETTING or a SYSTEM_EVENT_VERSION. */
 void server_settings_describe_event(const struct event *event, struct text *out);
 /* Parses the line at *at, and advances *at.  Returns false at the end. */

@@ -105,14 +105,14 @@ struct system_event {
         };
     };
     union {
-        uint32_t write_count;   /* ACKNOWLEDGED LOST MISSING_WRITES SERVED REPEATED */
-        uint32_t read_count;    /* STALE: stale reads.  READ: completed lookups so far */
-        uint32_t merged_lines;  /* WORK: preceding lines merged into this event */
-        uint32_t process_count; /* MANAGER SERVER: processes killed or paused */
-        uint32_t app_count;     /* APP_SERVED APP_ERROR: successes or errors up to printed_us */
-        uint32_t job_number;    /* APP_JOB: in order of start, from 1; 0 if never begun */
-        uint32_t line_count;    /* LOG: similar lines, of which this is the first */
-        uint32_t impact_count;  /* IMPACT: since the node's last such event */
+        uint32_t write_count;       /* ACKNOWLEDGED LOST MISSING_WRITES SERVED REPEATED */
+        uint32_t read_count;        /* STALE: stale reads.  READ: completed lookups so far */
+        uint32_t merged_line_count; /* WORK: preceding lines merged into this event */
+        uint32_t process_count;     /* MANAGER SERVER: processes killed or paused */
+        uint32_t app_count;         /* APP_SERVED APP_ERROR: successes or errors up to printed_us */
+        uint32_t job_number;        /* APP_JOB: in order of start, from 1; 0 if never begun */
+        uint32_t line_count;        /* LOG: similar lines, of which this is the first */
+        uint32_t impact_count;      /* IMPACT: since the node's last such event */
     };
     union {
         struct node_set readers;     /* READ: nodes that read; empty if nothing is stored */
@@ -124,7 +124,7 @@ struct system_event {
     };
     union {
         bool is_lost;              /* SERVED: these previously reported writes are lost */
-        bool is_of_request;        /* APP_STATUS: the error comes from --request */
+        bool is_from_request;      /* APP_STATUS: the error comes from --request */
         uint8_t work_kind;         /* WORK APP_JOB: enum work_kind */
         uint8_t impact;            /* IMPACT: enum impact */
         uint8_t exit_status;       /* EXIT and *_EXIT: shell exit status */
@@ -188,4 +188,4 @@ static inline enum system_event_kind system_event_kind(const struct event *event
 }
 
 /* Initializes *out as an event of this kind, with all other members zero. */
-void system_event_make(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node);
+void system_event_init(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node);

@@ -48,26 +48,26 @@ struct member_health {
     enum comparison_result result;
     enum health_method method;
     int64_t requested_us;
-    uint32_t compared;       /* number of writes on the leader */
-    uint32_t missing, extra; /* a duplicated write counts as extra */
+    uint32_t leader_writes;                /* number of writes on the leader */
+    uint32_t missing_writes, extra_writes; /* a duplicated write counts as extra */
 
-    uint32_t failures; /* consecutive comparisons that showed no progress */
+    uint32_t failure_count; /* consecutive comparisons that showed no progress */
     int64_t failing_since_us;
 
-    uint32_t exits; /* server exits since the last reported role */
+    uint32_t exit_count; /* server exits since the last reported role */
     uint8_t exit_status;
     char reason[HEALTH_REASON_BYTES]; /* of the last exit or failed comparison; untrusted */
 };
 
 struct health {
-    bool compares_data;   /* otherwise all members are checked by role only */
-    int64_t requested_us; /* time of the latest comparison; 0: none */
-    int64_t backoff_us;   /* the last time at which a node had the role `backoff`, or 0 */
+    bool compares_data;      /* otherwise all members are checked by role only */
+    int64_t requested_us;    /* time of the latest comparison; 0: none */
+    int64_t last_backoff_us; /* the last time at which a node had the role `backoff`, or 0 */
     struct member_health member[NODES_MAX];
 };
 
 /* Applies an event.  Call after the common state has applied it. */
-void health_fold(struct state *state, const struct event *event);
+void health_handle_event(struct state *state, const struct event *event);
 
 /* Returns the command that starts comparing all members with the leader.  Members that differ, are
  * down or change roles are retried until they match, so submit it only once; a second command
@@ -79,18 +79,19 @@ bool health_role_holds_data(const char *role);
 
 /* Returns the subset of `nodes` whose role is not ready, or whose server or manager does not
  * run. */
-struct node_set health_unready(const struct state *state, struct node_set nodes, int64_t now_us);
+struct node_set health_unready_nodes(const struct state *state, struct node_set nodes,
+                                     int64_t now_us);
 /* Returns the unhealthy subset of `nodes`.  Only comparisons requested at or after since_us
  * count. */
-struct node_set health_unhealthy(const struct state *state, struct node_set nodes, int64_t since_us,
-                                 int64_t now_us);
+struct node_set health_unhealthy_nodes(const struct state *state, struct node_set nodes,
+                                       int64_t since_us, int64_t now_us);
 
 const struct member_health *health_of(const struct state *state, uint8_t node);
 /* Returns the nodes whose server has exited and is still down, or keeps exiting. */
-struct node_set health_exited(const struct state *state);
-/* Returns the unhealthy nodes that machine load cannot explain: those of health_exited(), and those
- * whose comparisons keep failing without progress while clients are served. */
-struct node_set health_broken(const struct state *state, int64_t now_us);
+struct node_set health_exited_nodes(const struct state *state);
+/* Returns the unhealthy nodes that machine load cannot explain: those of health_exited_nodes(), and
+ * those whose comparisons keep failing without progress while clients are served. */
+struct node_set health_broken_nodes(const struct state *state, int64_t now_us);
 /* Returns true if `client` went unserved for HEALTH_PERSISTENT_US while a client on the majority
  * side was served without a gap. */
 bool health_client_is_starved(const struct state *state, uint8_t client);

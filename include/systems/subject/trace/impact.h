@@ -21,12 +21,12 @@ struct event;
     X(FENCINGS, "fencings", "fencing", "done")                                                     \
     X(PROCESSES_KILLED, "processes-killed", "process", "killed")                                   \
     X(PROCESSES_PAUSED, "processes-paused", "process", "paused")                                   \
-    X(ACTIONS_DONE, "actions-done", "action", "done")                                              \
-    X(CLOCKS_MOVED, "clocks-moved", "process clock", "moved")                                      \
+    X(ADAPTER_ACTIONS_RUN, "actions-done", "action", "done")                                       \
+    X(CLOCKS_STEPPED, "clocks-moved", "process clock", "moved")                                    \
     X(CARRIERS_LOST, "carriers-lost", "carrier", "lost")                                           \
     X(CONNECTIONS_RESET, "connections-reset", "connection", "reset")                               \
-    X(CALLS_HELD, "calls-held", "disk call", "held")                                               \
-    X(CALLS_FAILED, "calls-failed", "disk call", "failed")                                         \
+    X(DISK_OPS_DELAYED, "calls-held", "disk call", "held")                                         \
+    X(DISK_OPS_FAILED, "calls-failed", "disk call", "failed")                                      \
     X(PACKETS_DROPPED, "packets-dropped", "packet", "dropped")
 
 enum impact {
@@ -48,8 +48,9 @@ enum impact impact_by_name(const char *name);
 /* Appends a text such as "1,204 packets dropped". */
 void impact_describe(enum impact impact, uint64_t count, struct text *out);
 
-/* Adds the impact of an event.  began_empty is true if the node's latest start was with a wiped
- * disk. */
-void impacts_event(struct impacts *self, const struct event *event, bool began_empty);
+/* Adds the impact of an event.  started_with_wiped_disk is true if the node's latest start was with
+ * a wiped disk. */
+void impacts_count_event(struct impacts *self, const struct event *event,
+                         bool started_with_wiped_disk);
 /* Appends the nonzero totals: "1 carrier lost, 1,204 packets dropped". */
 void impacts_describe(const struct impacts *self, struct text *out);

@@ -11,7 +11,7 @@ void job_repeat_describe(const struct job_repeat *self, struct text *out);
  * there is one. */
 void job_skip_describe(const struct job_skip *self, struct text *out);
 /* Returns the first job of a skip.  Its name is "" if unknown. */
-struct job_id job_skip_first(const struct job_skip *self);
+struct job_id job_skip_first_job(const struct job_skip *self);
 /* Appends a line for each of the first few repeated and skipped jobs. */
 void jobs_describe(const struct jobs *self, struct text *out);
 /* Appends full sentences on how many jobs were checked. */

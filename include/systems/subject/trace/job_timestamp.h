@@ -12,4 +12,4 @@ struct job_timestamp {
 
 /* Parses a time of day in `name`, as in "2027-01-02T03:40:00Z", or a trailing Unix time in periods,
  * seconds or milliseconds.  Other numbers are ignored, because gaps in them may be meaningless. */
-struct job_timestamp job_timestamp_of(const char *name, int64_t every_us);
+struct job_timestamp job_timestamp_parse(const char *name, int64_t every_us);

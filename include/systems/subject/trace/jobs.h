@@ -20,7 +20,7 @@
 #include "systems/subject/trace/work.h"
 
 enum {
-    JOBS_REMEMBERED = 100000, /* repeats further apart than this are not detected */
+    JOB_HISTORY_MAX = 100000, /* repeats further apart than this are not detected */
     JOB_REPEATS_MAX = 5,
     JOB_SKIPS_MAX = 24,
 };
@@ -39,10 +39,11 @@ struct job_repeat {
 struct job_skip {
     struct job_id job; /* the last job before these periods, or the unfinished job */
     uint8_t node;      /* the instance that ran `job` */
-    uint8_t lock;
-    uint8_t exemption; /* enum exemption_kind */
-    bool is_ongoing;   /* no job has begun since these periods */
-    bool may_run; /* the unfinished job may still be running: a later job merely finished first */
+    uint8_t lock_index;
+    uint8_t exemption;       /* enum exemption_kind */
+    bool is_ongoing;         /* no job has begun since these periods */
+    bool may_be_running;     /* the unfinished job may still be running: a later job merely finished
+                                first */
     uint32_t failure_number; /* from 1 among the skips that failed the run; otherwise 0 */
     int64_t periods;         /* 0 for an unfinished job */
     int64_t count;           /* jobs not yet caught up */
@@ -68,8 +69,8 @@ struct jobs {
     int64_t skipped;                           /* failed or exempt */
     struct job_repeat repeat[JOB_REPEATS_MAX]; /* the first ones */
     struct job_skip first_failure;             /* its count is 0 if there is none */
-    uint32_t failures;
-    int64_t unlisted; /* missed periods evicted from `skip`; counted with the next failure */
+    uint32_t failure_count;
+    int64_t evicted_periods; /* missed periods evicted from `skip`; counted with the next failure */
     int skip_count;
     struct job_skip skip[JOB_SKIPS_MAX]; /* the latest, oldest first */
     uint32_t last_suspect_number;        /* the last one processed; see struct open_jobs */
@@ -78,8 +79,8 @@ struct jobs {
 };
 
 void jobs_init(struct jobs *self, const struct trace_header *header);
-/* Handles the next event.  Call right after work_event(). */
-void jobs_event(struct jobs *self, const struct state *state, const struct event *event);
+/* Handles the next event.  Call right after work_handle_event(). */
+void jobs_handle_event(struct jobs *self, const struct state *state, const struct event *event);
 /* Updates the exemptions for an event that may have changed a node or link.  Call after the whole
  * state has applied the event. */
 void jobs_update_faults(struct jobs *self, const struct state *state, const struct event *event);
@@ -89,13 +90,13 @@ struct jobs jobs_at(const struct jobs *self, int64_t now_us);
 /* Returns the next time at which the jobs can change without an event, or TIME_NEVER. */
 int64_t jobs_next_change_us(const struct jobs *self);
 /* Returns the time until which a run must continue to decide the jobs due by planned_end_us, or
- * TIME_PAST.  The result can change with each event. */
+ * TIME_DISTANT_PAST.  The result can change with each event. */
 int64_t jobs_pending_until_us(const struct jobs *self, int64_t planned_end_us);
 
 /* Returns true, and sets *out, if the event finishes a job for the second time. */
-bool job_is_repeated(const struct event *event, struct job_repeat *out);
+bool job_detect_repeat(const struct event *event, struct job_repeat *out);
 
 /* Returns true if the skip has failed or is exempt.  Otherwise it may still be caught up. */
-static inline bool job_skip_counts(const struct job_skip *self) {
+static inline bool job_skip_is_decided(const struct job_skip *self) {
     return self->failure_number > 0 || self->exemption != EXEMPTION_NONE;
 }

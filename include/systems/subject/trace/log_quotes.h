@@ -30,7 +30,7 @@ struct log_quote {
     uint8_t node;            /* first node that logged the line */
     struct node_set others;  /* other nodes that logged it */
     enum match_class class;
-    bool was_in_start_up; /* also logged during startup, so possibly harmless */
+    bool was_in_startup; /* also logged during startup, so possibly harmless */
     char rules[EVENT_WORD_BYTES], problem[PROBLEM_NAME_BYTES], text[MATCHED_TEXT_BYTES];
 };
 
@@ -49,13 +49,14 @@ struct quote_keys {
 
 /* Part of the state.  Zero-initialize before use. */
 struct log_quotes {
-    enum { QUOTES_START_UP, QUOTES_BASELINE, QUOTES_FAULTS } phase;
+    enum { QUOTES_STARTUP, QUOTES_BASELINE, QUOTES_FAULTS } phase;
     bool has_checked;           /* a check has run in this phase */
     bool has_failed;            /* some check failed or was undecided */
     bool was_store_unavailable; /* a service's store had no leader at such a check */
-    bool was_cut;               /* a link has had a fault */
-    struct node_set stopped; /* nodes or their components that were down or paused at some time */
-    struct quote_keys start_up, baseline;
+    bool had_link_fault;        /* a link has had a fault */
+    struct node_set
+        ever_stopped; /* nodes or their components that were down or paused at some time */
+    struct quote_keys startup_keys, baseline_keys;
 
     int count;
     struct log_quote quote[QUOTES_STORED_MAX];
@@ -63,10 +64,10 @@ struct log_quotes {
 };
 
 /* Applies an event.  Call before the other parts of struct system_state are updated. */
-void log_quotes_fold(struct state *state, const struct event *event);
+void log_quotes_handle_event(struct state *state, const struct event *event);
 
 /* Marks the current phase as failed, so that its lines are kept. */
-void log_quotes_fail(struct log_quotes *self);
+void log_quotes_mark_failed(struct log_quotes *self);
 
 /* Stores the `limit` most relevant lines in `out`, in time order and with distinct problems, and
  * returns their number.  The pointers refer into *self.  Requires limit <= QUOTES_SHOWN_MAX. */

@@ -16,7 +16,7 @@
 enum search_result {
     SEARCH_PENDING,    /* no result yet; never in an event */
     SEARCH_FOUND,      /* the event has the node and the line */
-    SEARCH_ABSENT,     /* no line has the text; never with SEARCH_ONWARD */
+    SEARCH_ABSENT,     /* no line has the text; never with SEARCH_UNTIL_FOUND */
     SEARCH_INCOMPLETE, /* not found, but part of that node's log was unreadable */
     SEARCH_RESULT_COUNT
 };

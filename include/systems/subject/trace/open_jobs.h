@@ -13,13 +13,13 @@ enum { OPEN_JOBS_MAX = 32 };
 
 struct open_job {
     char name[WORK_JOB_BYTES];
-    int64_t aborted_us; /* TIME_NEVER while the job runs */
-    bool is_overtaken;  /* its instance finished a later job, and may have abandoned this one */
-    bool is_done;       /* another execution of this job has finished */
+    int64_t aborted_us;     /* TIME_NEVER while the job runs */
+    bool is_overtaken;      /* its instance finished a later job, and may have abandoned this one */
+    bool is_done_elsewhere; /* another execution of this job has finished */
     uint32_t
         /* From 1 among jobs that were aborted or outlasted a later job; otherwise 0. */
         suspect_number;
-    uint8_t lock, node;
+    uint8_t lock_index, node;
 };
 
 struct open_jobs {
@@ -28,15 +28,15 @@ struct open_jobs {
     struct open_job job[OPEN_JOBS_MAX]; /* oldest first; the oldest is evicted when full */
 };
 
-/* Records the job that `event` begins under `lock`. */
-void open_jobs_begin(struct open_jobs *self, uint8_t lock, const struct event *event);
+/* Records the job that `event` begins under `lock_index`. */
+void open_jobs_begin(struct open_jobs *self, uint8_t lock_index, const struct event *event);
 /* Records that `node` finished a job, which it need not have begun. */
-void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const char *name);
-/* Aborts all jobs that `node` runs under `lock`. */
-void open_jobs_abort(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us);
+void open_jobs_finish(struct open_jobs *self, uint8_t lock_index, uint8_t node, const char *name);
+/* Aborts all jobs that `node` runs under `lock_index`. */
+void open_jobs_abort(struct open_jobs *self, uint8_t lock_index, uint8_t node, int64_t t_us);
 
-/* Returns true if `node` runs a job under `lock` that has not been overtaken. */
-bool open_jobs_is_busy(const struct open_jobs *self, uint8_t lock, uint8_t node);
+/* Returns true if `node` runs a job under `lock_index` that has not been overtaken. */
+bool open_jobs_node_is_busy(const struct open_jobs *self, uint8_t lock_index, uint8_t node);
 /* Returns the subset of `instances` that run the same job as another of them. */
-struct node_set open_jobs_overlapping(const struct open_jobs *self, uint8_t lock,
-                                      struct node_set instances);
+struct node_set open_jobs_overlapping_nodes(const struct open_jobs *self, uint8_t lock_index,
+                                            struct node_set instances);

@@ -26,18 +26,18 @@ struct packet_filter {
     uint16_t port;      /* of MATCH_PORT, else 0 */
     uint8_t match;      /* enum packet_match */
     uint8_t direction;  /* enum block_direction */
-    bool rejects;       /* TCP packets are rejected with RST */
+    bool sends_reset;   /* TCP packets are rejected with RST */
     bool with_external; /* the peers include the external client */
 };
 
 struct command;
 struct reader;
 struct text;
-struct unresolved;
+struct unresolved_args;
 
 /* Parse and print the arguments after the nodes of `block` and `unblock`. */
-bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *unresolved);
-void packet_filter_print(const struct command *command, const struct unresolved *unresolved,
+bool packet_filter_read(struct reader *in, struct command *out, struct unresolved_args *unresolved);
+void packet_filter_print(const struct command *command, const struct unresolved_args *unresolved,
                          struct text *out);
 /* Appends the filter as a noun phrase: "port 2380", "inbound VRRP with B". */
 void packet_filter_describe(const struct command *command, struct text *out);

@@ -26,7 +26,8 @@ struct packet_rules {
 enum rules_change { RULES_UNCHANGED, RULES_CHANGED, RULES_FULL };
 
 /* Applies a `block` or `unblock`.  A `heal` without arguments removes all rules. */
-enum rules_change packet_rules_command(struct packet_rules *self, const struct command *command);
+enum rules_change packet_rules_apply_command(struct packet_rules *self,
+                                             const struct command *command);
 
 /* Returns true if `node` applies this rule to packets from or to `peer`.  Either may be
  * CLIENT_EXTERNAL. */

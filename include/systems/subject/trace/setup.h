@@ -15,7 +15,7 @@
 
 enum { PATTERN_BYTES = 200, ADAPTER_ADVICE_BYTES = 256, LOG_DIR_BYTES = 512 };
 enum { APP_PROCESSES_MAX = 8 }; /* maximum number of --app options */
-#define STALE_ANY_US LIMIT_ZERO_US
+#define STALE_FORBIDDEN_US LIMIT_ZERO_US
 
 /* The failures for which an adapter can supply advice. */
 enum advice_topic {
@@ -65,7 +65,7 @@ void resources_add(struct resources *self, struct resources each, int count);
 
 struct system_setup {
     /* "Redis 7.0.15", or several versions joined by " and "; "" for a custom system. */
-    char system[2 * NAME_BYTES];
+    char system_version[2 * NAME_BYTES];
     char upgrade_version[NAME_BYTES]; /* version of `upgrade-to`, or "" */
     char title[NAME_BYTES];           /* "Redis with Sentinel"; "" for a custom system */
     char config_paths[PROGRAM_BYTES]; /* the --config arguments, one per line */
@@ -77,7 +77,7 @@ struct system_setup {
     int64_t configured_wait_timeout_us; /* --set wait-timeout, or 0 */
     bool is_failover_assumed;     /* neither the user nor the adapter has set the failover time */
     int64_t declared_failover_us; /* part of the failover time declared by the adapter, or 0 */
-    int64_t retry_us;             /* the system's backoff after a failed failover, or 0 */
+    int64_t failover_backoff_us;  /* the system's backoff after a failed failover, or 0 */
 
     /* For a real system (assets/manual/systems.md), which may be the store of a service. */
     bool has_clients;         /* each member has a client that writes */
@@ -97,64 +97,64 @@ struct system_setup {
     char advice[ADVICE_TOPIC_COUNT][ADAPTER_ADVICE_BYTES]; /* "see `appendonly`", or "" */
     struct failure_detector detector;
 
-    /* For an application (assets/manual/applications.md), which also uses `works` and `idle_us`.
-     * Its shell commands are not in the trace. */
+    /* For an application (assets/manual/applications.md), which also uses `works` and
+     * `idle_timeout_us`. Its shell commands are not in the trace. */
     bool has_app;
     uint8_t app_count;                          /* number of processes, one per --app */
     char app[APP_PROCESSES_MAX][PROGRAM_BYTES]; /* their commands; "" after the last */
-    char request[PROGRAM_BYTES];
+    char request_command[PROGRAM_BYTES];
     int64_t max_lost_jobs, max_duplicate_jobs;
     int64_t job_timeout_us; /* 0: JOB_TIMEOUT_US */
 
     /* For nodes that print their work: a custom system or a service (assets/manual/locks.md).  For
-     * a service, `system` and `title` describe the store. */
+     * a service, `system_version` and `title` describe the store. */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
     struct pattern_groups groups;
-    int64_t every_us;    /* --every: the period of a scheduled job, or 0 */
-    int64_t idle_us;     /* --set idle; 0: learned from the service's output */
-    uint8_t store_nodes; /* number of store nodes, which follow the instances */
-    bool store_has_many_leaders;
+    int64_t every_us;         /* --every: the period of a scheduled job, or 0 */
+    int64_t idle_timeout_us;  /* --set idle; 0: learned from the service's output */
+    uint8_t store_node_count; /* number of store nodes, which follow the instances */
+    bool store_is_multi_primary;
     bool has_roles_by_work; /* custom system without --state: a node leads while it works */
 
     /* Not in the trace; "" and 0 select the system's default. */
     char store[PROGRAM_BYTES]; /* --store: an adapter name or file, with options */
-    char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* shell commands */
-    bool reports_settings;                            /* the adapter has the verb `settings` */
-    char external_client[4], lookup[4];               /* "yes" or "no" */
-    int64_t failover_us;                              /* expected failover time (P in scenarios) */
-    int64_t lease_us;                                 /* --lease of a service */
+    char state_command[PROGRAM_BYTES], client_command[PROGRAM_BYTES]; /* shell commands */
+    bool reports_settings;              /* the adapter has the verb `settings` */
+    char external_client[4], lookup[4]; /* "yes" or "no" */
+    int64_t failover_us;                /* expected failover time (P in scenarios) */
+    int64_t lease_us;                   /* --lease of a service */
     /* Trace the members so that `clock` works; implied by a scenario that uses it. */
     bool movable_clocks;
     /* The actions that accept a target, and those that require one. */
-    char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
+    char optional_target_actions[ACTION_LIST_BYTES], required_target_actions[ACTION_LIST_BYTES];
     /* Operator actions before and after a fault of `survey`; see action_for_fault(). */
-    char preparations[ACTION_LIST_BYTES], procedures[ACTION_LIST_BYTES];
-    bool moves_first_leader;     /* if the first member leads, do a switchover during startup */
+    char pre_fault_actions[ACTION_LIST_BYTES], post_fault_actions[ACTION_LIST_BYTES];
+    bool switches_over_first;    /* if the first member leads, do a switchover during startup */
     char log_dir[LOG_DIR_BYTES]; /* where the nodes' logs are saved; absolute or "" */
     enum system_quorum quorum;
-    struct resources node_cost; /* from `# cost:`; all zero without that line */
-    bool preempts;              /* a preferred node takes the leadership back when it returns */
+    struct resources node_resources; /* from `# cost:`; all zero without that line */
+    bool preempts; /* a preferred node takes the leadership back when it returns */
 };
-PRIVATE_DATA_FITS(struct system_setup, struct programs);
+PRIVATE_DATA_FITS(struct system_setup, struct program_config);
 
-/* Access the setup in a struct programs, or in a header or settings struct. */
+/* Access the setup in a struct program_config, or in a header or settings struct. */
 #define programs_setup(programs) PRIVATE_DATA(struct system_setup, programs)
 #define system_setup(holder) programs_setup(&(holder)->programs)
 
 #define STORE_HINT "\nIf it takes a lock in a store, name that with --store."
 
 /* Returns true for a service, whose instances take a lock in a store. */
-bool programs_are_service(const struct programs *programs);
+bool programs_are_service(const struct program_config *programs);
 /* Returns true if the nodes are checked by their output.  With --app, the patterns apply to the
  * application instead. */
-bool programs_print_work(const struct programs *programs);
+bool programs_print_work(const struct program_config *programs);
 /* Returns the number of --app commands.  It is 0 in a header that was read from a trace. */
 uint8_t setup_count_app_commands(const struct system_setup *setup);
 /* Returns true for a custom system: one that the user defines by commands, without an adapter. */
 bool header_is_custom_system(const struct trace_header *header);
 
 /* Returns the nodes of a service's store; empty for a real system. */
-struct node_set header_store(const struct trace_header *header);
+struct node_set header_store_nodes(const struct trace_header *header);
 
 /* Returns the nodes outside the store: the instances of a service. */
 struct node_set header_instances(const struct trace_header *header);
@@ -166,22 +166,22 @@ struct node_set header_system_nodes(const struct trace_header *header);
 struct node_set header_client_nodes(const struct trace_header *header);
 
 /* Returns the role name of the leader of the system nodes. */
-const char *header_leading_role(const struct trace_header *header);
+const char *header_leader_role_name(const struct trace_header *header);
 
 /* Returns true if the system or store is multi-primary. */
-bool header_has_many_primaries(const struct trace_header *header);
+bool header_is_multi_primary(const struct trace_header *header);
 
 /* Returns true if the program is known to work in discrete jobs. */
 bool header_is_scheduled(const struct trace_header *header);
 
 /* Derives the timers from the failover time. */
-void timers_of_system(int64_t failover_us, struct timers *out);
+void timers_from_failover(int64_t failover_us, struct timers *out);
 
 /* Returns the resource usage of the whole cluster.  The user's programs are assumed to be small. */
-struct resources header_cost(const struct trace_header *header);
+struct resources header_resource_usage(const struct trace_header *header);
 
 /* Returns true if lost writes can fail the run. */
-bool header_limits_losses(const struct trace_header *header);
+bool header_checks_lost_writes(const struct trace_header *header);
 /* Returns true if a --config file configures the system's servers, and not just its proxy. */
 bool setup_has_server_config(const struct system_setup *setup);
 /* Returns "short timeouts", "default timeouts", or a phrase that attributes them to --config. */

@@ -27,7 +27,7 @@ struct stale_reads {
 };
 
 /* Handles SYSTEM_EVENT_STALE and SYSTEM_EVENT_READ, and ignores other events. */
-void stale_event(struct stale_reads *self, const struct event *event);
+void stale_handle_event(struct stale_reads *self, const struct event *event);
 /* Returns the interval that a SYSTEM_EVENT_STALE begins or extends. */
 struct stale_interval stale_interval_of(const struct event *event);
 

@@ -36,8 +36,8 @@ struct system_node_state {
 struct system_state {
     /* From the header; see setup.h. */
     bool has_clients, has_store, has_work, has_roles_by_work;
-    struct node_set nodes, with_client;
-    char leading_role[EVENT_WORD_BYTES];
+    struct node_set system_nodes, client_nodes;
+    char leader_role_name[EVENT_WORD_BYTES];
     struct failure_detector detector;
     char downtime_advice[ADAPTER_ADVICE_BYTES];
     int64_t configured_wait_timeout_us, declared_failover_us;
@@ -45,7 +45,7 @@ struct system_state {
     struct availability store; /* leaders and failovers of the store, if there is one */
     struct system_node_state node[NODES_MAX];
     struct packet_rules packet_rules; /* added by `block`; state.obstructed has their nodes */
-    bool was_firewalled;              /* some node has had such a rule */
+    bool had_firewall_rule;           /* some node has had such a rule */
     struct writes writes;
     struct health health;
     struct stale_reads stale;
@@ -73,26 +73,27 @@ static inline int64_t state_failover_us(const struct state *state) {
 
 /* Returns how long a failover or recovery may take: --set wait-timeout, or else four failover times
  * plus 30 s. */
-int64_t state_deadline_us(const struct state *state);
+int64_t state_recovery_timeout_us(const struct state *state);
 
 /* Returns the nodes on which an action is running. */
 struct node_set state_nodes_with_action(const struct state *state);
 /* Returns true if a SYSTEM_EVENT_SERVER_EXIT was caused by a fault or an action. */
 bool state_exit_is_expected(const struct state *state, const struct event *event);
 /* Returns the longest time since from_us in which the clients could not write. */
-struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);
+struct outage state_longest_write_outage(const struct state *state, int64_t from_us,
+                                         int64_t now_us);
 
 /* Returns the leadership of the system nodes.  For a service, that is the store's leadership. */
-const struct availability *state_system_leaders(const struct state *state);
+const struct availability *state_system_availability(const struct state *state);
 
 /* Returns the nodes of a service's store. */
-static inline struct node_set state_store(const struct state *state) {
+static inline struct node_set state_store_nodes(const struct state *state) {
     return state->voters.by_status[VOTER_STATUS_STORE];
 }
 
 /* Returns the nodes outside the store: the instances of a service. */
 static inline struct node_set state_instances(const struct state *state) {
-    return set_minus(set_all(state->elect.nodes), state_store(state));
+    return set_minus(set_all(state->elect.nodes), state_store_nodes(state));
 }
 
 /* Returns true if there is a store, but it has no running leader that accepts the instances'

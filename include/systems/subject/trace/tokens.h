@@ -20,7 +20,7 @@
 /* Work done with a token that is not higher than an earlier one. */
 struct token_conflict {
     uint32_t number; /* from 1, counted separately for wrong and late tokens; 0: none */
-    uint8_t lock, node, earlier_node;
+    uint8_t lock_index, node, earlier_node;
     uint64_t token, earlier_token;
     int64_t t_us;
 };
@@ -28,9 +28,9 @@ struct token_conflict {
 struct token_instance {
     uint64_t token;       /* from the instance's last line */
     uint64_t lower_bound; /* highest token when its process started, or else the first token seen */
-    int64_t line_us;      /* time of the last line */
+    int64_t last_line_us; /* time of the last line */
     bool has_token;
-    bool has_returned;      /* it resumed work after a gap that no pause explains */
+    bool has_resumed_work;  /* it resumed work after a gap that no pause explains */
     bool is_late, is_wrong; /* already counted; cleared when it has the highest token again */
 };
 
@@ -50,8 +50,8 @@ struct tokens {
     struct token_lock lock[WORK_LOCKS_MAX];
 };
 
-/* Handles the next event.  Call after work_event(). */
-void tokens_event(struct tokens *self, const struct work *work, const struct event *event);
+/* Handles the next event.  Call after work_handle_event(). */
+void tokens_handle_event(struct tokens *self, const struct work *work, const struct event *event);
 
 /* Appends "token 1 after A had used token 7". */
 void token_conflict_describe(const struct token_conflict *self, struct text *out);

@@ -13,12 +13,12 @@
 
 struct interval_listener; /* see core/trace/summary_source.h */
 
-#define WRITE_EVERY_US (100 * US_PER_MS) /* minimum interval between a client's writes */
-#define WRITES_GAP_US (500 * US_PER_MS)  /* a longer time between two writes is a gap */
+#define WRITE_INTERVAL_US (100 * US_PER_MS) /* minimum interval between a client's writes */
+#define WRITES_GAP_US (500 * US_PER_MS)     /* a longer time between two writes is a gap */
 /* Maximum delay between an acknowledgement and its event. */
 #define WRITES_LAG_US (1500 * US_PER_MS)
-#define CLIENT_SILENT_US (15 * US_PER_S) /* a write without a reply for this long is reported */
-enum { WRITE_SPANS_MAX = 96 };           /* older spans are merged into the totals */
+#define SLOW_WRITE_US (15 * US_PER_S) /* a write without a reply for this long is reported */
+enum { WRITE_SPANS_MAX = 96 };        /* older spans are merged into the totals */
 enum { CLIENT_SPANS_MAX = 2 * WRITE_SPANS_MAX };
 
 /* A client has the number of its node.  The external client runs on no node. */
@@ -51,7 +51,8 @@ struct write_span {
 struct write_conflict {
     int64_t from_us, until_us; /* until_us is TIME_NEVER while ongoing */
     struct node_set nodes;
-    struct sides sides; /* multi-primary only: primaries on the same side do not conflict */
+    struct partition_sides
+        sides; /* multi-primary only: primaries on the same side do not conflict */
 };
 enum { WRITE_CONFLICTS_MAX = 16 };
 
@@ -59,7 +60,7 @@ struct write_metrics {
     int64_t longest_gap_us, longest_gap_from_us; /* longest time without a durable write */
     int64_t downtime_us;                         /* total of all gaps */
     int64_t split_brain_us;                      /* how long two leaders acknowledged writes */
-    struct node_set split_nodes;                 /* those leaders */
+    struct node_set split_brain_nodes;           /* those leaders */
     int64_t until_us;                            /* counted up to here */
     int64_t last_durable_us;                     /* last durable write before until_us */
 };
@@ -73,35 +74,36 @@ struct missing_writes {
 /* The progress of one client.  The times are 0 until its first acknowledged write. */
 struct client_writes {
     int64_t last_us,
-        last_requested_us;     /* acknowledgement and request time of the last acknowledged write */
-    int64_t reported_us;       /* first acknowledgement in the latest event */
-    int64_t streak_start_us;   /* first acknowledgement since the last gap */
-    int64_t exited_us;         /* last exit; 0: never */
-    struct write_metrics past; /* as in struct writes, and up to the same time */
+        last_requested_us;   /* acknowledgement and request time of the last acknowledged write */
+    int64_t batch_start_us;  /* first acknowledgement in the latest event */
+    int64_t streak_start_us; /* first acknowledgement since the last gap */
+    int64_t exited_us;       /* last exit; 0: never */
+    struct write_metrics evicted; /* as in struct writes, and up to the same time */
 };
 
 struct writes {
-    bool has_many_leaders;
-    bool stores_nothing;      /* writes are neither lost nor verified */
-    bool has_external_client; /* if true, gaps are measured for the external client */
-    int64_t ready_us;         /* start of measurement; TIME_NEVER during startup */
-    int64_t last_us;          /* the last acknowledgement */
-    int64_t checked_us;       /* writes acknowledged up to this time were read back, or TIME_PAST */
-    int64_t read_requested_us; /* the last `read` command, or TIME_NEVER */
-    int64_t faulted_us;        /* the last fault or repair */
-    int64_t separated_us;      /* see writes_measured_us(); 0: not separated */
+    bool is_multi_primary;
+    bool stores_nothing;        /* writes are neither lost nor verified */
+    bool has_external_client;   /* if true, gaps are measured for the external client */
+    int64_t ready_us;           /* start of measurement; TIME_NEVER during startup */
+    int64_t last_us;            /* the last acknowledgement */
+    int64_t read_back_until_us; /* writes acknowledged up to this time were read back, or
+                                   TIME_DISTANT_PAST */
+    int64_t read_requested_us;  /* the last `read` command, or TIME_NEVER */
+    int64_t last_fault_us;      /* the last fault or repair */
+    int64_t separated_us;       /* see writes_clamp_time_us(); 0: not separated */
     uint64_t acknowledged, lost;
     uint64_t repeated;                     /* writes that were applied more than once */
-    uint64_t client_restarts, slow_writes; /* slow: no reply for CLIENT_SILENT_US */
+    uint64_t client_restarts, slow_writes; /* slow: no reply for SLOW_WRITE_US */
     struct node_writes {
         uint64_t acknowledged, lost;
         struct write_span lost_span;   /* from its first lost write to its last */
         struct missing_writes missing; /* valid if the node is in read_separately */
     } node[CLIENTS_MAX];
     struct node_set read_separately; /* leaders that were read back separately */
-    struct write_metrics past;       /* totals of the evicted spans */
+    struct write_metrics evicted;    /* totals of the evicted spans */
     struct node_set claimants;       /* the nodes that claim to lead */
-    int64_t claimed_us;              /* when that set last changed */
+    int64_t claimants_changed_us;    /* when that set last changed */
     int conflict_count;
     struct write_conflict conflict[WRITE_CONFLICTS_MAX]; /* oldest first */
     int span_count;
@@ -113,24 +115,24 @@ struct writes {
     struct write_span client_span[CLIENT_SPANS_MAX]; /* `node` is the client */
 };
 
-static inline bool writes_ready(const struct writes *self) {
+static inline bool writes_are_ready(const struct writes *self) {
     return self->ready_us != TIME_NEVER;
 }
 /* Returns t_us, or the earlier time at which ringleader partitioned the leaders to read them back
  * separately.  Nothing is measured after that. */
-static inline int64_t writes_measured_us(const struct writes *self, int64_t t_us) {
+static inline int64_t writes_clamp_time_us(const struct writes *self, int64_t t_us) {
     return self->separated_us > 0 && self->separated_us < t_us ? self->separated_us : t_us;
 }
 /* Returns true if there was a `read` command and the last one has completed. */
-static inline bool writes_read_back(const struct writes *self) {
-    return self->checked_us >= self->read_requested_us;
+static inline bool writes_read_back_is_done(const struct writes *self) {
+    return self->read_back_until_us >= self->read_requested_us;
 }
 /* Returns true if the writes were read back since the last fault, so that the count of lost writes
  * is valid. */
 bool writes_are_checked(const struct writes *self);
 /* Returns how long no write has been acknowledged (for the external client, if there is one).
  * Returns 0 while writes succeed, and during startup. */
-int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
+int64_t writes_current_outage_us(const struct writes *self, int64_t now_us);
 enum write_outcome { WRITES_NONE, WRITES_DURABLE, WRITES_LOST };
 /* Returns the outcome of the writes that `node` acknowledged in [from_us, until_us): WRITES_LOST if
  * any was lost. */
@@ -147,8 +149,8 @@ struct write_metrics writes_metrics_of_client(const struct writes *self, uint8_t
 void writes_report_intervals(const struct writes *self, int64_t until_us,
                              const struct interval_listener *listener);
 /* Reports to `listener` the intervals added to self->past when it advances to until_us. */
-void writes_report_past_intervals(const struct writes *self, int64_t until_us,
-                                  const struct interval_listener *listener);
+void writes_report_evicted_intervals(const struct writes *self, int64_t until_us,
+                                     const struct interval_listener *listener);
 
 /* Appends "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s".  States
  * that none were lost only after a read-back. */
@@ -166,7 +168,7 @@ void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out);
 struct event;
 
 /* Handles the next event, ignoring unrelated ones. */
-void writes_event(struct writes *self, const struct event *event);
+void writes_handle_event(struct writes *self, const struct event *event);
 /* Returns true if applying this SYSTEM_EVENT_ACKNOWLEDGED would increase the split-brain time.  If
  * so, sets *out to the leaders and the interval that the event begins or extends. */
 bool writes_show_two_leaders(const struct writes *self, const struct event *event,
@@ -179,7 +181,7 @@ void writes_set_leaders(struct writes *self, int64_t t_us, struct node_set claim
  * primaries from t_us on.  Ignores writes within WRITES_GAP_US of a fault, which may have been
  * committed before it. */
 void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set primaries,
-                          struct sides sides);
+                          struct partition_sides sides);
 /* Describes a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST, SYSTEM_EVENT_MISSING_WRITES or
  * SYSTEM_EVENT_SERVED: how many writes, where and when. */
 void writes_describe_event(const struct event *event, struct text *out);

@@ -26,24 +26,25 @@ static struct short_text format_limit(int64_t limit_us) {
     return short_format("%s s", short_decimal(limit_us, US_PER_S).data);
 }
 
-void app_checker_event(struct monitor *monitor, const struct event *event, enum property property) {
+void app_checker_handle_event(struct monitor *monitor, const struct event *event,
+                              enum property property) {
     const struct app *app = app_of(monitor);
     const int64_t max_us = monitor->header.max_downtime_us;
     struct system_monitor *checker = system_monitor(monitor);
     (void)event;
 
     if (max_us > 0 && app->last.length_us > max_us &&
-        checker->long_app_outage < app->outage_count) {
-        checker->long_app_outage = app->outage_count;
+        checker->reported_long_outage < app->outage_count) {
+        checker->reported_long_outage = app->outage_count;
         violations_add_overdue(&monitor->found, app->last.from_us + max_us, property,
                                "it has not recovered within %s", format_limit(max_us).data);
     }
 
-    if (app->last.is_overdue && checker->overdue_app_outage < app->outage_count) {
-        checker->overdue_app_outage = app->outage_count;
+    if (app->last.is_overdue && checker->reported_overdue_outage < app->outage_count) {
+        checker->reported_overdue_outage = app->outage_count;
         violations_add(&monitor->found, property,
                        "it has not recovered, while the cluster has served for %s",
-                       format_limit(app->limit_us).data);
+                       format_limit(app->recovery_limit_us).data);
     }
 }
 
@@ -65,9 +66,9 @@ struct timed_failure app_checker_timed_failure(const struct monitor *monitor) {
     const double share = app_window_throughput(&last->totals) / app_window_throughput(&before);
     const double missing = 1 - share * 100 / APP_MIN_PERCENT;
     if (missing < 0.5) {
-        failure.miss.overrun_until_us = last->until_us;
-        failure.miss.until_us -= time_max((int64_t)(missing * (double)last->length_us), 0);
-        failure.miss.has_ended = true;
+        failure.missed_limit.overrun_until_us = last->until_us;
+        failure.missed_limit.until_us -= time_max((int64_t)(missing * (double)last->length_us), 0);
+        failure.missed_limit.has_ended = true;
     }
 
     return failure;
@@ -75,25 +76,25 @@ struct timed_failure app_checker_timed_failure(const struct monitor *monitor) {
 
 int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct app *app = app_of(monitor);
-    if (!app_is_checked(app) || app_has_failed(app) || monitor->gave_up[0] != '\0' ||
+    if (!app_is_checked(app) || app_has_failed(app) || monitor->gave_up_reason[0] != '\0' ||
         set_is_empty(state_running(&monitor->state)))
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     /* Each role change and each completion of an awaited job restarts the wait for jobs. */
-    const int64_t latest_us = time_plus(time_plus(planned_end_us, app->limit_us),
+    const int64_t latest_us = time_plus(time_plus(planned_end_us, app->recovery_limit_us),
                                         JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
     const int64_t jobs_us = time_min(app->jobs.deadline_us, latest_us);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
         return time_plus(jobs_us, EVENTS_LAG_US);
     if (app->condition == APP_RECOVERED && app->served_us > planned_end_us)
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     /* A flapping cluster must not extend the run indefinitely. */
     const int64_t from_us = time_max(planned_end_us, app->has_jobs ? jobs_us : 0);
     const int64_t last_us =
         app_deadline_us(app, time_plus(from_us, monitor->state.wait_timeout_us));
     const int64_t wait_us =
-        time_max(app->limit_us, app_baseline_max_gap_us(&app->baseline)) + EVENTS_LAG_US;
+        time_max(app->recovery_limit_us, app_baseline_max_gap_us(&app->baseline)) + EVENTS_LAG_US;
     return time_plus(time_max(planned_end_us, time_min(app->cluster_served_us, last_us)), wait_us);
 }
 
@@ -115,7 +116,7 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
         .forbids_pass = true,
         .inconclusive_text = "your application had not been seen to recover when the run ended",
     };
-    static const struct custom_unchecked_reason jobs_open = {
+    static const struct custom_unchecked_reason jobs_pending = {
         .text = "its jobs were still pending",
         .forbids_pass = true,
         .inconclusive_text =
@@ -134,10 +135,10 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
                : app->condition == APP_UNSTEADY  ? &unsteady
                                                  : NULL;
     if (app->condition != APP_RECOVERED)
-        return !app_outage_fails(app, &app->last) && app_cluster_serves(app, now_us)
+        return !app_outage_fails(app, &app->last) && app_cluster_is_available(app, now_us)
                    ? &not_recovered
                    : NULL;
-    return app->jobs.stage == APP_JOBS_AWAITED ? &jobs_open
+    return app->jobs.stage == APP_JOBS_AWAITED ? &jobs_pending
            : app->jobs.stage == APP_JOBS_STUCK ? &jobs_stuck
                                                : NULL;
 }
@@ -150,36 +151,36 @@ void app_checker_describe_symptom(const struct app_summary *summary, struct text
     const struct app_metrics *before = &summary->before, *after = &summary->after;
     switch (summary->symptom) {
     case APP_SYMPTOM_STOPPED:
-        text_addf(out, "it was not served for %s%s", summary->is_ongoing ? "at least " : "",
-                  summary_time(summary->worst_us).data);
+        text_appendf(out, "it was not served for %s%s", summary->is_ongoing ? "at least " : "",
+                     summary_time(summary->worst_outage_us).data);
         return;
     case APP_SYMPTOM_SILENT:
-        text_addf(out, "%s stopped working",
-                  app_source_name(APP_PROCESSES_MAX, summary->silent_source).data);
+        text_appendf(out, "%s stopped working",
+                     app_source_name(APP_PROCESSES_MAX, summary->silent_source).data);
         return;
     case APP_SYMPTOM_ERRORS:
-        text_addf(out, "its error rate rose from %.0f%% to %.0f%%, and ", before->error_rate * 100,
-                  after->error_rate * 100);
+        text_appendf(out, "its error rate rose from %.0f%% to %.0f%%, and ",
+                     before->error_rate * 100, after->error_rate * 100);
         break;
     case APP_SYMPTOM_GAPS:
-        text_addf(out, "its longest gap grew from %s to %s, and ",
-                  summary_time(before->longest_gap_us).data,
-                  summary_time(after->longest_gap_us).data);
+        text_appendf(out, "its longest gap grew from %s to %s, and ",
+                     summary_time(before->longest_gap_us).data,
+                     summary_time(after->longest_gap_us).data);
         break;
     case APP_SYMPTOM_SLOW:
         break;
     }
 
-    text_addf(out, "its throughput %s from %s/s to %s/s",
-              after->throughput < before->throughput ? "fell" : "went",
-              format_rate(before->throughput).data, format_rate(after->throughput).data);
+    text_appendf(out, "its throughput %s from %s/s to %s/s",
+                 after->throughput < before->throughput ? "fell" : "went",
+                 format_rate(before->throughput).data, format_rate(after->throughput).data);
 }
 
 void app_checker_describe(const struct app_summary *summary, struct text *out) {
     if (summary->missed_limit_us == 0)
-        text_add(out, "your application did not recover within --max-downtime: ");
+        text_append(out, "your application did not recover within --max-downtime: ");
     else
-        text_addf(out, "your application did not recover, although the cluster served for %s: ",
-                  format_limit(summary->missed_limit_us).data);
+        text_appendf(out, "your application did not recover, although the cluster served for %s: ",
+                     format_limit(summary->missed_limit_us).data);
     app_checker_describe_symptom(summary, out);
 }

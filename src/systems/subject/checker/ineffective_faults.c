@@ -23,7 +23,7 @@ static void begin_fault(struct ineffective_faults *self, const struct event *eve
 
     struct ineffective_fault *fault = &self->fault[self->count++];
     *fault = (struct ineffective_fault){
-        .from_us = event->t_us, .until_us = TIME_NEVER, .nodes = nodes, .target = target
+        .from_us = event->t_us, .until_us = TIME_NEVER, .nodes = nodes, .resource = target
     };
     struct text command = text_init(fault->command, sizeof fault->command);
     command_print(&event->command, &command);
@@ -34,7 +34,7 @@ static void end_faults(struct ineffective_faults *self, enum fault_resource targ
                        struct node_set repaired, int64_t t_us) {
     for (struct ineffective_fault *fault = self->fault; fault < self->fault + self->count;
          fault++) {
-        if (fault->target == target && set_is_empty(set_minus(fault->nodes, repaired)))
+        if (fault->resource == target && set_is_empty(set_minus(fault->nodes, repaired)))
             fault->until_us = time_min(fault->until_us, t_us);
     }
 }
@@ -53,7 +53,7 @@ static void on_links(struct ineffective_faults *self, const struct cuts *before,
     if (!cuts_apply(&after, &event->command))
         return;
 
-    for (uint8_t node = 0; node < after.nodes; node++) {
+    for (uint8_t node = 0; node < after.node_count; node++) {
         if (!set_is_empty(set_minus(after.blocked[node], before->blocked[node])))
             affected = set_with(affected, node);
         if (set_is_empty(after.blocked[node]))
@@ -66,9 +66,9 @@ static void on_links(struct ineffective_faults *self, const struct cuts *before,
 
 /* Returns true if the fault can have caused this SYSTEM_EVENT_IMPACT. */
 static bool is_impact_of(const struct ineffective_fault *fault, const struct event *event) {
-    const bool matches = fault->target == RESOURCE_DISK
-                             ? system_event(event)->impact == IMPACT_CALLS_HELD ||
-                                   system_event(event)->impact == IMPACT_CALLS_FAILED
+    const bool matches = fault->resource == RESOURCE_DISK
+                             ? system_event(event)->impact == IMPACT_DISK_OPS_DELAYED ||
+                                   system_event(event)->impact == IMPACT_DISK_OPS_FAILED
                              : system_event(event)->impact == IMPACT_PACKETS_DROPPED ||
                                    system_event(event)->impact == IMPACT_CARRIERS_LOST;
     return matches && set_has(fault->nodes, event->node) &&
@@ -85,8 +85,8 @@ static void on_impact(struct ineffective_faults *self, const struct event *event
     self->count = kept;
 }
 
-void ineffective_faults_event(struct ineffective_faults *self, const struct state *before,
-                              const struct event *event) {
+void ineffective_faults_handle_event(struct ineffective_faults *self, const struct state *before,
+                                     const struct event *event) {
     if (system_event_kind(event) == SYSTEM_EVENT_IMPACT)
         on_impact(self, event);
     else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_DISK)
@@ -108,11 +108,11 @@ void ineffective_faults_describe(const struct ineffective_faults *self, int64_t 
         return;
 
     const struct ineffective_fault *first = &self->fault[0];
-    text_add(out, note_info[NOTE_WARNING].label);
-    text_addf(out, "`%s` was not seen to %s, so it may have tested nothing", first->command,
-              first->target == RESOURCE_DISK ? "delay or fail any disk call"
-                                             : "drop any packet between nodes");
+    text_append(out, note_info[NOTE_WARNING].label);
+    text_appendf(out, "`%s` was not seen to %s, so it may have tested nothing", first->command,
+                 first->resource == RESOURCE_DISK ? "delay or fail any disk call"
+                                                  : "drop any packet between nodes");
     if (overdue_count > 1)
-        text_addf(out, "; likewise %d later fault%s", overdue_count - 1,
-                  plural((uint64_t)overdue_count - 1));
+        text_appendf(out, "; likewise %d later fault%s", overdue_count - 1,
+                     plural((uint64_t)overdue_count - 1));
 }

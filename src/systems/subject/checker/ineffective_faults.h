@@ -20,14 +20,14 @@ struct ineffective_faults {
     struct ineffective_fault {
         int64_t from_us, until_us; /* until_us is TIME_NEVER while the fault is active */
         struct node_set nodes;     /* nodes whose disks or packets are affected */
-        enum fault_resource { RESOURCE_DISK, RESOURCE_LINK, RESOURCE_PORT } target;
+        enum fault_resource { RESOURCE_DISK, RESOURCE_LINK, RESOURCE_PORT } resource;
         char command[48];
     } fault[INEFFECTIVE_FAULTS_MAX]; /* faults without an impact so far, oldest first */
 };
 
 /* Handles the next event of a run that counts impacts.  `before` is the state before the event. */
-void ineffective_faults_event(struct ineffective_faults *self, const struct state *before,
-                              const struct event *event);
+void ineffective_faults_handle_event(struct ineffective_faults *self, const struct state *before,
+                                     const struct event *event);
 /* Appends a warning if any fault has had no impact by now_us.  Skips faults so recent that their
  * counts may not have been reported yet. */
 void ineffective_faults_describe(const struct ineffective_faults *self, int64_t now_us,

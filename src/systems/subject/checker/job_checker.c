@@ -20,12 +20,12 @@
 
 enum { REPORTED_MAX = 20 }; /* further repeated jobs are only counted */
 
-void job_checker_repeated(struct monitor *monitor, const struct event *event,
-                          enum property property) {
+void job_checker_check_repeated(struct monitor *monitor, const struct event *event,
+                                enum property property) {
     const int64_t excess = system_state(&monitor->state)->jobs.repeated -
                            system_setup(&monitor->header)->max_duplicate_jobs;
     struct job_repeat repeat;
-    if (!job_is_repeated(event, &repeat) || excess <= 0 || excess > REPORTED_MAX)
+    if (!job_detect_repeat(event, &repeat) || excess <= 0 || excess > REPORTED_MAX)
         return;
 
     struct text detail = violations_add(&monitor->found, property, "%s", "");
@@ -47,12 +47,12 @@ void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
         job_skip_describe(skip, &detail);
     }
 
-    *reported = jobs.failures > *reported ? jobs.failures : *reported;
+    *reported = jobs.failure_count > *reported ? jobs.failure_count : *reported;
     (void)violations_is_overdue(&monitor->found, jobs_next_change_us(&jobs));
 }
 
-void job_checker_skipped(struct monitor *monitor, const struct event *event,
-                         enum property property) {
+void job_checker_check_skipped(struct monitor *monitor, const struct event *event,
+                               enum property property) {
     const struct app_jobs *jobs = &system_state(&monitor->state)->app.jobs;
     int64_t *reported = &system_monitor(monitor)->reported_lost_jobs;
     job_checker_check_deadlines(monitor, event->t_us);
@@ -62,7 +62,7 @@ void job_checker_skipped(struct monitor *monitor, const struct event *event,
     *reported = jobs->lost;
     violations_add(&monitor->found, property, "%s job%s began and did not end, such as `%s`",
                    short_count((uint64_t)jobs->lost).data, plural((uint64_t)jobs->lost),
-                   jobs->first_lost);
+                   jobs->first_lost_name);
 }
 
 static bool has_finished_none(const struct monitor *monitor) {
@@ -74,10 +74,10 @@ int64_t job_checker_pending_until_us(const struct monitor *monitor, int64_t plan
     const struct jobs *jobs = &system_state(&monitor->state)->jobs;
     return time_max(jobs_pending_until_us(jobs, planned_end_us),
                     has_finished_none(monitor) ? time_plus(planned_end_us, jobs->grace_us)
-                                               : TIME_PAST);
+                                               : TIME_DISTANT_PAST);
 }
 
-void job_checker_unchecked(const struct monitor *monitor, struct unchecked *out) {
+void job_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out) {
     static const struct custom_unchecked_reason none_finished = {
         .text = "no job was finished",
         .forbids_pass = true,
@@ -100,9 +100,9 @@ bool job_checker_describe_violation(enum property property, const struct summary
 
     if (summary->app.has_jobs &&
         (property == PROPERTY_AT_MOST_ONCE || property == PROPERTY_AT_LEAST_ONCE))
-        text_addf(out, "your application %s %s job%s%s",
-                  property == PROPERTY_AT_MOST_ONCE ? "ended" : "lost", short_count(count).data,
-                  plural(count), property == PROPERTY_AT_MOST_ONCE ? " twice" : "");
+        text_appendf(out, "your application %s %s job%s%s",
+                     property == PROPERTY_AT_MOST_ONCE ? "ended" : "lost", short_count(count).data,
+                     plural(count), property == PROPERTY_AT_MOST_ONCE ? " twice" : "");
     else if (!summary->jobs.applies)
         return false;
     else if (property == PROPERTY_AT_MOST_ONCE && examples->repeat.times > 0)

@@ -13,17 +13,17 @@
 #include "core/trace/summary.h"
 
 /* These implement `check` of struct property_info. */
-void job_checker_repeated(struct monitor *monitor, const struct event *event,
-                          enum property property);
-void job_checker_skipped(struct monitor *monitor, const struct event *event,
-                         enum property property);
+void job_checker_check_repeated(struct monitor *monitor, const struct event *event,
+                                enum property property);
+void job_checker_check_skipped(struct monitor *monitor, const struct event *event,
+                               enum property property);
 
 /* Reports the skipped jobs that have not been caught up by now_us. */
 void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
 /* See monitor_pending_until_us(). */
 int64_t job_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Makes the run inconclusive if no job was finished. */
-void job_checker_unchecked(const struct monitor *monitor, struct unchecked *out);
+void job_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out);
 /* Appends a description of a violated job property.  Returns false if there is nothing to
  * append. */
 bool job_checker_describe_violation(enum property property, const struct summary *summary,

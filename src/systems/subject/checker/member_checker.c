@@ -23,7 +23,7 @@
 
 static bool is_link_good(const struct state *state, uint8_t from, uint8_t to) {
     enum { HARMLESS_DELAY_DIVISOR = 20 };
-    return state_is_reliable(state, from, to) &&
+    return state_link_is_reliable(state, from, to) &&
            state->delay_us[from][to] <=
                state->elect.timers.vote_timeout_us / HARMLESS_DELAY_DIVISOR &&
            !packet_rules_exist_between(&system_state(state)->packet_rules, from, to);
@@ -41,7 +41,7 @@ static struct node_set connected_to(const struct state *state, uint8_t node,
 
 /* Returns the leader and the fault-free nodes connected to it.  Returns the empty set unless there
  * is a single leader and these nodes form a majority. */
-static struct node_set leaders_side(const struct monitor *monitor, int64_t now_us) {
+static struct node_set leader_partition(const struct monitor *monitor, int64_t now_us) {
     const struct member_check *self = &system_monitor(monitor)->members;
     const struct state *state = &monitor->state;
     const struct node_set leaders = state_running_leaders(state, now_us);
@@ -112,32 +112,32 @@ static void on_command(struct member_check *self, const struct state *state,
 /* ---- the check ---- */
 
 /* Updates the set of unhealthy members.  Returns false if there is no leader to compare with. */
-static bool update(struct monitor *monitor, int64_t now_us) {
+static bool update_unhealthy(struct monitor *monitor, int64_t now_us) {
     struct member_check *self = &system_monitor(monitor)->members;
-    const struct node_set side = leaders_side(monitor, now_us);
+    const struct node_set side = leader_partition(monitor, now_us);
     if (set_is_empty(side))
         return false;
 
     if (self->stage == MEMBER_CHECK_NEEDS_LEADER)
         self->from_us = now_us;
     self->deadline_us =
-        time_plus(time_plus(self->from_us, state_deadline_us(&monitor->state)),
+        time_plus(time_plus(self->from_us, state_recovery_timeout_us(&monitor->state)),
                   health_backoff_extension_us(&monitor->state, &monitor->header, self->from_us));
 
-    self->unhealthy = health_unhealthy(&monitor->state, members_to_check(monitor, side, now_us),
-                                       self->requested_us, now_us);
+    self->unhealthy = health_unhealthy_nodes(
+        &monitor->state, members_to_check(monitor, side, now_us), self->requested_us, now_us);
     self->stage = set_is_empty(self->unhealthy) ? MEMBER_CHECK_DECIDED : MEMBER_CHECK_WAITING;
     return true;
 }
 
-void member_checker_event(struct monitor *monitor, const struct event *event,
-                          enum property property) {
+void member_checker_handle_event(struct monitor *monitor, const struct event *event,
+                                 enum property property) {
     struct member_check *self = &system_monitor(monitor)->members;
     (void)property;
     if (event->kind == EVENT_COMMAND)
         on_command(self, &monitor->state, &event->command);
     if (self->stage == MEMBER_CHECK_NEEDS_LEADER || self->stage == MEMBER_CHECK_WAITING)
-        (void)update(monitor, event->t_us);
+        (void)update_unhealthy(monitor, event->t_us);
 }
 
 static void describe_unhealthy(const struct monitor *monitor, struct text *out) {
@@ -146,7 +146,7 @@ static void describe_unhealthy(const struct monitor *monitor, struct text *out) 
         if (!set_has(unhealthy, node))
             continue;
 
-        text_add(out, node == set_first(unhealthy) ? "" : "; ");
+        text_append(out, node == set_first(unhealthy) ? "" : "; ");
         health_describe(&monitor->state, node, monitor->state.now_us, out);
     }
 }
@@ -158,7 +158,7 @@ void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
         return;
 
     /* A revived follower that reports no leader becomes ready without an event. */
-    const bool has_leader = update(monitor, time_min(now_us, self->deadline_us));
+    const bool has_leader = update_unhealthy(monitor, time_min(now_us, self->deadline_us));
     int64_t next_check_us = TIME_NEVER;
     (void)recovery_is_ready(&monitor->state, self->unhealthy, now_us, &next_check_us);
     (void)violations_is_overdue(&monitor->found, next_check_us);
@@ -180,8 +180,8 @@ void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
 
 struct timed_failure member_checker_timed_failure(const struct monitor *monitor) {
     const struct member_check *self = &system_monitor(monitor)->members;
-    if (!set_is_empty(
-            set_intersect(self->unhealthy, health_broken(&monitor->state, self->deadline_us))))
+    if (!set_is_empty(set_intersect(self->unhealthy,
+                                    health_broken_nodes(&monitor->state, self->deadline_us))))
         return TIMED_FAILURE_CERTAIN;
     return timed_failure_from_limit(self->deadline_us - self->from_us, self->deadline_us,
                                     OVERDUE_UNTRACKED);
@@ -191,13 +191,13 @@ struct timed_failure member_checker_timed_failure(const struct monitor *monitor)
 
 /* A run that has failed or given up does not wait for its members. */
 static bool decides_verdict(const struct monitor *monitor) {
-    return monitor->verdict.exit != EXIT_VIOLATED && monitor->gave_up[0] == '\0';
+    return monitor->verdict.exit != EXIT_VIOLATED && monitor->gave_up_reason[0] == '\0';
 }
 
 int64_t member_checker_pending_until_us(const struct monitor *monitor) {
     const struct member_check *self = &system_monitor(monitor)->members;
     return self->stage == MEMBER_CHECK_WAITING && decides_verdict(monitor) ? self->deadline_us
-                                                                           : TIME_PAST;
+                                                                           : TIME_DISTANT_PAST;
 }
 
 static bool is_undecided(const struct monitor *monitor) {
@@ -206,7 +206,7 @@ static bool is_undecided(const struct monitor *monitor) {
            decides_verdict(monitor);
 }
 
-void member_checker_unchecked(const struct monitor *monitor, struct unchecked *out) {
+void member_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out) {
     static const struct custom_unchecked_reason not_healthy = {
         .text = "the run ended before all were healthy",
         .forbids_pass = true,
@@ -225,7 +225,7 @@ void member_checker_unchecked(const struct monitor *monitor, struct unchecked *o
     out->custom = &not_healthy;
 }
 
-bool member_checker_hint(const struct monitor *monitor, struct text *out) {
+bool member_checker_describe_hint(const struct monitor *monitor, struct text *out) {
     if (!is_undecided(monitor))
         return false;
 

@@ -31,12 +31,12 @@ struct member_check {
 };
 
 /* Implements `check` of struct property_info. */
-void member_checker_event(struct monitor *monitor, const struct event *event,
-                          enum property property);
+void member_checker_handle_event(struct monitor *monitor, const struct event *event,
+                                 enum property property);
 
 /* These implement the healthy-members part of the hooks in struct subject_checker. */
 void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
 struct timed_failure member_checker_timed_failure(const struct monitor *monitor);
 int64_t member_checker_pending_until_us(const struct monitor *monitor);
-void member_checker_unchecked(const struct monitor *monitor, struct unchecked *out);
-bool member_checker_hint(const struct monitor *monitor, struct text *out);
+void member_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out);
+bool member_checker_describe_hint(const struct monitor *monitor, struct text *out);

@@ -20,39 +20,39 @@ static void track_damage(struct monitor *monitor, const struct command *command)
     if (command->kind == COMMAND_DISK) {
         *bad = command->is_full || command->fails ? set_union(*bad, command->nodes)
                                                   : set_minus(*bad, command->nodes);
-        monitor->damaged = set_union(monitor->damaged, *bad);
+        monitor->disk_damaged = set_union(monitor->disk_damaged, *bad);
     } else if (command->kind == COMMAND_WIPE) {
-        monitor->damaged = set_union(monitor->damaged, command->nodes);
-    } else if (command_disturbs(command) && !command_has(command, ENDS_FAULT)) {
-        monitor->damaged = set_union(*bad, state_wiped(&monitor->state));
+        monitor->disk_damaged = set_union(monitor->disk_damaged, command->nodes);
+    } else if (command_disturbs(command) && !command_has_trait(command, ENDS_FAULT)) {
+        monitor->disk_damaged = set_union(*bad, state_wiped(&monitor->state));
     }
 }
 
-void shared_checker_before(struct monitor *monitor, const struct event *event) {
+void shared_checker_before_event(struct monitor *monitor, const struct event *event) {
     if (event->kind == EVENT_COMMAND)
         track_damage(monitor, &event->command);
     if (system_setup(&monitor->header)->counts_impacts)
-        ineffective_faults_event(&system_monitor(monitor)->ineffective_faults, &monitor->state,
-                                 event);
+        ineffective_faults_handle_event(&system_monitor(monitor)->ineffective_faults,
+                                        &monitor->state, event);
 
     if (action_has_failed(event) && state_is_ready(&monitor->state)) {
         struct text warning = text_init(monitor->warning, sizeof monitor->warning);
-        text_add(&warning, note_info[NOTE_WARNING].label);
+        text_append(&warning, note_info[NOTE_WARNING].label);
         action_describe_event(event, &warning);
     }
 }
 
-bool shared_checker_hint(const struct monitor *monitor, struct text *out) {
-    if (member_checker_hint(monitor, out) || hint_misnamed_role(monitor, out))
+bool shared_checker_describe_hint(const struct monitor *monitor, struct text *out) {
+    if (member_checker_describe_hint(monitor, out) || hint_misnamed_role(monitor, out))
         return true;
     if (monitor->warning[0] == '\0')
         return hint_non_voters(monitor, out);
 
-    text_add(out, monitor->warning);
+    text_append(out, monitor->warning);
     return true;
 }
 
-void shared_checker_ineffective_faults(const struct monitor *monitor, int64_t now_us,
-                                       struct text *out) {
+void shared_checker_describe_ineffective_faults(const struct monitor *monitor, int64_t now_us,
+                                                struct text *out) {
     ineffective_faults_describe(&system_monitor(monitor)->ineffective_faults, now_us, out);
 }

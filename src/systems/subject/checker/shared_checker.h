@@ -21,20 +21,20 @@ struct system_monitor {
     struct node_set bad_disks;        /* full or failing */
     struct node_set may_replace_data; /* nodes with a running action */
 
-    struct overlap_sum writers; /* time in which two leaders acknowledged writes */
-    int64_t summed_us;          /* part of that total already added to `writers` */
+    struct overlap_sum two_writers; /* time in which two leaders acknowledged writes */
+    int64_t summed_us;              /* part of that total already added to `two_writers` */
     bool has_reported_split;
-    uint64_t reported_lost;
+    uint64_t reported_lost_writes;
     /* Longest interval over `max-stale` since the last READ, or zero. */
-    struct stale_interval too_stale;
+    struct stale_interval worst_stale;
     int64_t reported_stale_us;
 
-    uint64_t long_app_outage, overdue_app_outage;
+    uint64_t reported_long_outage, reported_overdue_outage;
     int64_t reported_lost_jobs;
 
     /* The last reported overlap total of each lock. */
     struct reported_sum {
-        uint32_t overlap; /* number of the overlap that exceeded the limit; 0: none */
+        uint32_t overlap_number; /* number of the overlap that exceeded the limit; 0: none */
         int64_t fault_us;
     } reported_sum[WORK_LOCKS_MAX];
     int64_t uncounted_us;     /* split-brain time before the last reported total */
@@ -47,10 +47,10 @@ PRIVATE_DATA_FITS(struct system_monitor, struct monitor);
 
 /* Tracks damaged disks, ineffective faults and failed actions.  Call before the event is applied to
  * the state. */
-void shared_checker_before(struct monitor *monitor, const struct event *event);
+void shared_checker_before_event(struct monitor *monitor, const struct event *event);
 /* Appends why no node seems to lead, or else the last warning.  Returns false if there is no
  * hint. */
-bool shared_checker_hint(const struct monitor *monitor, struct text *out);
+bool shared_checker_describe_hint(const struct monitor *monitor, struct text *out);
 /* Appends a warning about faults without effect; see ineffective_faults_describe(). */
-void shared_checker_ineffective_faults(const struct monitor *monitor, int64_t now_us,
-                                       struct text *out);
+void shared_checker_describe_ineffective_faults(const struct monitor *monitor, int64_t now_us,
+                                                struct text *out);

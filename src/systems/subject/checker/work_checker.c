@@ -30,34 +30,35 @@ enum { SYSTEMATIC_OVERLAPS_MIN = 3 }; /* fewer overlaps may be a coincidence */
 
 static int64_t limit_us(const struct monitor *monitor) {
     const int64_t configured_us = monitor->header.programs.overlap_us;
-    return configured_us > 0 ? configured_us : WORK_OVERLAP_US;
+    return configured_us > 0 ? configured_us : WORK_DEFAULT_OVERLAP_US;
 }
 
 /* Returns true if most work under this lock is done by several instances concurrently.  Without
  * this check, short unprotected jobs would take hours to reach the default --overlap. */
 static bool is_lock_ineffective(const struct monitor *monitor, uint8_t lock) {
     const struct work *work = &system_state(&monitor->state)->work;
-    if (!work->uses_begin_end || work->groups.has_job || limit_us(monitor) > WORK_OVERLAP_US)
+    if (!work->uses_begin_end || work->groups.has_job ||
+        limit_us(monitor) > WORK_DEFAULT_OVERLAP_US)
         return false;
 
     return work->overlap_count >= SYSTEMATIC_OVERLAPS_MIN &&
-           work->lock[lock].split_us > work->lock[lock].busy_us / 2;
+           work->lock[lock].split_brain_us > work->lock[lock].busy_us / 2;
 }
 
 /* Returns true if the latest overlap under this lock, or its total, was already reported. */
 static bool is_reported(const struct monitor *monitor, uint8_t lock,
                         const struct overlap_sum *sum) {
     const struct reported_sum *last = &system_monitor(monitor)->reported_sum[lock];
-    return last->overlap == system_state(&monitor->state)->work.lock[lock].overlap.number ||
-           (last->overlap > 0 && last->fault_us == sum->fault_us);
+    return last->overlap_number == system_state(&monitor->state)->work.lock[lock].overlap.number ||
+           (last->overlap_number > 0 && last->fault_us == sum->fault_us);
 }
 
 static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     const struct work_overlap overlap = work_overlap_at(work, lock, known_us);
-    const struct overlap_sum sum = work_sum_at(work, lock, known_us);
+    const struct overlap_sum sum = work_overlap_sum_at(work, lock, known_us);
     const bool has_no_exclusion = is_lock_ineffective(monitor, lock);
-    const bool any_fails = has_no_exclusion || limit_us(monitor) == OVERLAP_ANY_US;
+    const bool any_fails = has_no_exclusion || limit_us(monitor) == OVERLAP_FORBIDDEN_US;
     const int64_t deadline_us =
         overlap.from_us + (any_fails ? 0 : time_max(limit_us(monitor) - sum.earlier_us, 0));
     if (is_reported(monitor, lock, &sum))
@@ -70,21 +71,21 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
     struct text text =
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
                                "%s work at the same time", short_names(overlap.nodes).data);
-    work_add_lock(work->lock[lock].name, &text);
+    work_append_lock_name(work->lock[lock].name, &text);
     if (has_no_exclusion)
-        text_add(&text, ", and most of the work is done by several at the same time");
+        text_append(&text, ", and most of the work is done by several at the same time");
     else if (!any_fails)
-        text_addf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_TEXT : " for",
-                  short_time(limit_us(monitor)).data);
+        text_appendf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_TEXT : " for",
+                     short_time(limit_us(monitor)).data);
 
     struct system_monitor *checker = system_monitor(monitor);
     checker->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
     checker->fails_at_any_length = any_fails;
     checker->uncounted_us =
-        work_metrics_of_lock(work, lock, known_us).split_us - overlap_sum_us(&sum);
+        work_metrics_of_lock(work, lock, known_us).split_brain_us - overlap_sum_us(&sum);
 }
 
-void work_checker_overlaps(struct monitor *monitor, int64_t now_us) {
+void work_checker_check_overlaps(struct monitor *monitor, int64_t now_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     /* Overlaps during startup count, but only once the service is ready to be checked. */
     if (work->ready_us == TIME_NEVER || work->overlap_count == 0)
@@ -95,8 +96,8 @@ void work_checker_overlaps(struct monitor *monitor, int64_t now_us) {
         check_lock_overlaps(monitor, lock, now_us - WORK_LAG_US);
 }
 
-void work_checker_tokens(struct monitor *monitor, const struct event *event,
-                         enum property property) {
+void work_checker_check_tokens(struct monitor *monitor, const struct event *event,
+                               enum property property) {
     const struct system_state *state = system_state(&monitor->state);
     uint32_t *reported = &system_monitor(monitor)->reported_token;
     if (monitor_is_annotation(event) || state->work.ready_us == TIME_NEVER ||
@@ -108,9 +109,9 @@ void work_checker_tokens(struct monitor *monitor, const struct event *event,
     *reported = state->tokens.wrong.number;
 }
 
-void work_checker_begin(struct monitor *monitor) {
+void work_checker_init(struct monitor *monitor) {
     if (programs_print_work(&monitor->header.programs))
-        monitor->programs.overlap_us = TIME_NEVER;
+        monitor->programs.max_overlap_us = TIME_NEVER;
 }
 
 /* Downtime while the store is unavailable does not count against the service. */
@@ -123,15 +124,15 @@ static void exempt_store_downtime(struct monitor *monitor, int64_t now_us) {
 
 static void after_event(struct monitor *monitor, const struct event *event) {
     exempt_store_downtime(monitor, event->t_us);
-    program_checker_event(monitor, event);
+    program_checker_handle_event(monitor, event);
     if (!monitor_is_annotation(event))
-        work_checker_overlaps(monitor, event->t_us);
+        work_checker_check_overlaps(monitor, event->t_us);
 }
 
 void work_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
-    program_checker_time(monitor, now_us);
-    work_checker_overlaps(monitor, now_us);
+    program_checker_handle_time(monitor, now_us);
+    work_checker_check_overlaps(monitor, now_us);
     job_checker_check_deadlines(monitor, now_us);
 
     /* An outage is detected late, so the downtime limit may already be exceeded by then. */
@@ -144,16 +145,16 @@ struct timed_failure work_checker_timed_failure(const struct monitor *monitor,
                                                 const struct event *violation) {
     const int64_t every_us = system_setup(&monitor->header)->every_us;
     if (violation->property == PROPERTY_AT_LEAST_ONCE)
-        return timed_failure_from_limit(every_us, event_violated_us(violation) + every_us,
+        return timed_failure_from_limit(every_us, event_violation_start_us(violation) + every_us,
                                         OVERDUE_UNTRACKED);
     if (violation->property != PROPERTY_SINGLE_LEADER)
-        return program_checker_span(monitor, violation);
+        return program_checker_timed_failure(monitor, violation);
     if (system_monitor(monitor)->fails_at_any_length)
         return TIMED_FAILURE_CERTAIN;
 
     struct timed_failure failure = timed_failure_from_limit(
-        limit_us(monitor), event_violated_us(violation), OVERDUE_SPLIT_BRAIN_TOTAL);
-    failure.uncounted_us = system_monitor(monitor)->uncounted_us;
+        limit_us(monitor), event_violation_start_us(violation), OVERDUE_SPLIT_BRAIN_TOTAL);
+    failure.initial_total_us = system_monitor(monitor)->uncounted_us;
     return failure;
 }
 
@@ -164,15 +165,15 @@ int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t pla
     int64_t until_us = time_max(program_checker_pending_until_us(monitor, planned_end_us),
                                 write_checker_read_back_deadline_us(monitor));
     until_us = time_max(until_us, job_checker_pending_until_us(monitor, planned_end_us));
-    if (set_is_empty(work_split_at(work, monitor->state.now_us)))
+    if (set_is_empty(work_split_brain_nodes(work, monitor->state.now_us)))
         return until_us;
 
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const struct work_overlap *overlap = &work->lock[lock].overlap;
-        const struct overlap_sum sum = work_sum_at(work, lock, monitor->state.now_us);
+        const struct overlap_sum sum = work_overlap_sum_at(work, lock, monitor->state.now_us);
         if (!is_reported(monitor, lock, &sum) && overlap->from_us <= planned_end_us)
             until_us = time_max(until_us, overlap->from_us + limit_us(monitor) +
-                                              work_idle_us(work, lock) + 2 * WORK_LAG_US);
+                                              work_idle_timeout_us(work, lock) + 2 * WORK_LAG_US);
     }
 
     return until_us;
@@ -182,10 +183,10 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
     struct unchecked out = program_checker_unchecked(monitor, now_us);
     if (state_is_ready(&monitor->state))
         out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NONE; /* work always has a limit */
-    job_checker_unchecked(monitor, &out);
+    job_checker_find_unchecked(monitor, &out);
 
     const struct writes *writes = &system_state(&monitor->state)->writes;
-    if (header_limits_losses(&monitor->header) &&
+    if (header_checks_lost_writes(&monitor->header) &&
         (writes->stores_nothing || !writes_are_checked(writes))) {
         out.reason[PROPERTY_STORE_DURABILITY] = UNCHECKED_CUSTOM;
         out.custom = writes->stores_nothing ? &unchecked_no_data : &unchecked_not_read_back;
@@ -197,11 +198,12 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
 static bool describe_violation(enum property property, const struct summary *summary,
                                struct text *out) {
     if (property == PROPERTY_SINGLE_LEADER)
-        text_addf(out, "%s worked at the same time", short_names(summary->split_nodes).data);
+        text_appendf(out, "%s worked at the same time",
+                     short_names(summary->split_brain_nodes).data);
     else if (property == PROPERTY_RISING_TOKENS)
-        text_add(out, TOKEN_VIOLATION_TEXT);
+        text_append(out, TOKEN_VIOLATION_TEXT);
     else if (property == PROPERTY_STORE_DURABILITY)
-        text_add(out, "the store lost more acknowledged writes than --max-lost allows");
+        text_append(out, "the store lost more acknowledged writes than --max-lost allows");
     else
         return job_checker_describe_violation(property, summary, out);
 
@@ -209,14 +211,14 @@ static bool describe_violation(enum property property, const struct summary *sum
 }
 
 const struct subject_checker service_checker_ops = {
-    .begin = work_checker_begin,
-    .before = shared_checker_before,
-    .after = after_event,
-    .time = work_checker_check_deadlines,
-    .span = work_checker_timed_failure,
+    .init = work_checker_init,
+    .before_event = shared_checker_before_event,
+    .after_event = after_event,
+    .handle_time = work_checker_check_deadlines,
+    .timed_failure = work_checker_timed_failure,
     .pending_until_us = work_checker_pending_until_us,
     .unchecked = find_unchecked,
-    .hint = shared_checker_hint,
+    .hint = shared_checker_describe_hint,
     .describe_violation = describe_violation,
-    .describe_ineffective_faults = shared_checker_ineffective_faults,
+    .describe_ineffective_faults = shared_checker_describe_ineffective_faults,
 };

@@ -40,16 +40,16 @@ static int64_t split_limit_us(const struct monitor *monitor) {
 
 /* The clients detect an actual split brain, so leadership claims are limited only by an explicit
  * --overlap. */
-static void begin(struct monitor *monitor) {
-    work_checker_begin(monitor);
+static void init_checker(struct monitor *monitor) {
+    work_checker_init(monitor);
     if (monitor->header.programs.overlap_us == 0)
-        monitor->programs.overlap_us = TIME_NEVER;
+        monitor->programs.max_overlap_us = TIME_NEVER;
 }
 
 /* Returns true if split brain is detected from writes, false if two leadership claims suffice. */
 static bool detects_split_by_writes(const struct monitor *monitor) {
     return system_state(&monitor->state)->has_clients &&
-           (monitor->programs.overlap_us == TIME_NEVER || monitor->programs.reports_term);
+           (monitor->programs.max_overlap_us == TIME_NEVER || monitor->programs.reports_term);
 }
 
 static struct write_metrics metrics_so_far(const struct monitor *monitor) {
@@ -61,14 +61,14 @@ static struct write_metrics metrics_so_far(const struct monitor *monitor) {
 static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
     struct system_monitor *checker = system_monitor(monitor);
     if (total_us != checker->summed_us)
-        overlap_sum_extend(&checker->writers,
-                           checker->writers.latest_us + total_us - checker->summed_us,
+        overlap_sum_extend(&checker->two_writers,
+                           checker->two_writers.latest_us + total_us - checker->summed_us,
                            monitor->state.now_us, monitor->programs.overlap.fault_us);
     if (!monitor->state.availability.has_conflict)
-        overlap_sum_next(&checker->writers);
+        overlap_sum_start_next(&checker->two_writers);
 
     checker->summed_us = total_us;
-    return overlap_sum_us(&checker->writers);
+    return overlap_sum_us(&checker->two_writers);
 }
 
 /* Reports a violation of the single-leader property, once. */
@@ -81,9 +81,9 @@ static void check_writers(struct monitor *monitor) {
 
     struct text text = violations_add(&monitor->found, PROPERTY_SINGLE_LEADER,
                                       "%s acknowledge writes at the same time",
-                                      short_names(metrics.split_nodes).data);
-    if (limit_us != OVERLAP_ANY_US)
-        text_addf(&text, " for more than %s", short_time(limit_us).data);
+                                      short_names(metrics.split_brain_nodes).data);
+    if (limit_us != OVERLAP_FORBIDDEN_US)
+        text_appendf(&text, " for more than %s", short_time(limit_us).data);
     system_monitor(monitor)->has_reported_split = true;
 }
 
@@ -100,38 +100,39 @@ static void exempt_actions(struct monitor *monitor, const struct event *event) {
         *replacing = set_with(*replacing, event->node);
 
     if (set_has(*replacing, event->node))
-        program_checker_on_data_loss(monitor, event->node);
+        program_checker_handle_data_loss(monitor, event->node);
     if (!is_acting)
         *replacing = set_without(*replacing, event->node);
 }
 
 static void after_event(struct monitor *monitor, const struct event *event) {
-    program_checker_event(monitor, event);
+    program_checker_handle_event(monitor, event);
     exempt_actions(monitor, event);
     if (!monitor_is_annotation(event))
-        work_checker_overlaps(monitor, event->t_us);
+        work_checker_check_overlaps(monitor, event->t_us);
     if (system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && detects_split_by_writes(monitor))
         check_writers(monitor);
 }
 
-void write_checker_durability(struct monitor *monitor, const struct event *event,
-                              enum property property) {
-    if (system_event_kind(event) != SYSTEM_EVENT_READ || !header_limits_losses(&monitor->header))
+void write_checker_check_durability(struct monitor *monitor, const struct event *event,
+                                    enum property property) {
+    if (system_event_kind(event) != SYSTEM_EVENT_READ ||
+        !header_checks_lost_writes(&monitor->header))
         return;
 
     const struct writes *writes = &system_state(&monitor->state)->writes;
     struct system_monitor *checker = system_monitor(monitor);
     if (writes->lost <= (uint64_t)system_setup(&monitor->header)->max_lost.count ||
-        writes->lost <= checker->reported_lost)
+        writes->lost <= checker->reported_lost_writes)
         return;
 
     struct text text = violations_add(&monitor->found, property, "%s", "");
     writes_describe_loss(writes, &text);
-    checker->reported_lost = writes->lost;
+    checker->reported_lost_writes = writes->lost;
 }
 
-void write_checker_fresh_reads(struct monitor *monitor, const struct event *event,
-                               enum property property) {
+void write_checker_check_fresh_reads(struct monitor *monitor, const struct event *event,
+                                     enum property property) {
     const int64_t limit_us = system_setup(&monitor->header)->max_stale_us;
     if (limit_us == 0)
         return;
@@ -139,11 +140,11 @@ void write_checker_fresh_reads(struct monitor *monitor, const struct event *even
     /* The stale reads found by a read-back arrive just before its READ event, and form one
      * violation. */
     struct system_monitor *checker = system_monitor(monitor);
-    struct stale_interval *worst = &checker->too_stale;
+    struct stale_interval *worst = &checker->worst_stale;
     if (system_event_kind(event) == SYSTEM_EVENT_STALE) {
         const struct stale_interval interval = stale_interval_of(event);
         const bool exceeds_limit =
-            limit_us == STALE_ANY_US || stale_length_us(&interval) > limit_us;
+            limit_us == STALE_FORBIDDEN_US || stale_length_us(&interval) > limit_us;
         if (exceeds_limit && interval.from_us > checker->reported_stale_us &&
             stale_length_us(&interval) >= stale_length_us(worst))
             *worst = interval;
@@ -155,7 +156,7 @@ void write_checker_fresh_reads(struct monitor *monitor, const struct event *even
     struct text text = violations_add_overdue(&monitor->found, worst->from_us + limit_us, property,
                                               "%s", "stale reads by ");
     stale_describe_source(worst, &text);
-    text_add_char(&text, ',');
+    text_append_char(&text, ',');
     writes_describe_times(worst->from_us, worst->until_us, &text);
     checker->reported_stale_us = worst->until_us;
     *worst = (struct stale_interval){ .from_us = 0 };
@@ -163,7 +164,7 @@ void write_checker_fresh_reads(struct monitor *monitor, const struct event *even
 
 static struct timed_failure stale_reads_timed_failure(const struct monitor *monitor) {
     const int64_t limit_us = system_setup(&monitor->header)->max_stale_us;
-    if (limit_us == STALE_ANY_US)
+    if (limit_us == STALE_FORBIDDEN_US)
         return TIMED_FAILURE_CERTAIN;
 
     const struct stale_interval *longest = &system_state(&monitor->state)->stale.longest;
@@ -171,7 +172,7 @@ static struct timed_failure stale_reads_timed_failure(const struct monitor *moni
                                        .until_us = time_plus(longest->from_us, limit_us),
                                        .overrun_until_us = longest->until_us,
                                        .has_ended = true };
-    return (struct timed_failure){ .miss = miss };
+    return (struct timed_failure){ .missed_limit = miss };
 }
 
 static struct timed_failure timed_failure_of(const struct monitor *monitor,
@@ -189,20 +190,21 @@ static struct timed_failure timed_failure_of(const struct monitor *monitor,
         violation->property == PROPERTY_AT_LEAST_ONCE)
         return work_checker_timed_failure(monitor, violation);
     if (violation->property != PROPERTY_SINGLE_LEADER || !detects_split_by_writes(monitor))
-        return program_checker_span(monitor, violation);
+        return program_checker_timed_failure(monitor, violation);
 
     const struct system_monitor *checker = system_monitor(monitor);
-    const int64_t sum_us = overlap_sum_us(&checker->writers), limit_us = split_limit_us(monitor);
+    const int64_t sum_us = overlap_sum_us(&checker->two_writers),
+                  limit_us = split_limit_us(monitor);
     struct timed_failure failure = timed_failure_from_limit(
         limit_us, violation->t_us - sum_us + limit_us, OVERDUE_SPLIT_BRAIN_TOTAL);
-    failure.uncounted_us = checker->summed_us - sum_us;
+    failure.initial_total_us = checker->summed_us - sum_us;
     return failure;
 }
 
 /* Returns true if servers needed for a majority have exited, or if only the external client is
  * unserved. */
 static bool is_outage_certain(const struct state *state) {
-    const struct node_set exited = health_exited(state);
+    const struct node_set exited = health_exited_nodes(state);
     if (!set_is_empty(exited) && !state_is_majority(state, set_minus(state_running(state), exited)))
         return true;
     return system_state(state)->writes.has_external_client &&
@@ -228,24 +230,25 @@ int64_t write_checker_read_back_deadline_us(const struct monitor *monitor) {
     };
     const struct state *state = &monitor->state;
     const struct writes *writes = &system_state(state)->writes;
-    const struct node_set running = set_intersect(state_running(state), system_state(state)->nodes);
-    const bool has_leaders = !set_is_empty(state_system_leaders(state)->leaders);
+    const struct node_set running =
+        set_intersect(state_running(state), system_state(state)->system_nodes);
+    const bool has_leaders = !set_is_empty(state_system_availability(state)->leaders);
 
-    if (writes->read_requested_us == TIME_NEVER || writes_read_back(writes) ||
+    if (writes->read_requested_us == TIME_NEVER || writes_read_back_is_done(writes) ||
         set_is_empty(running))
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     /* Wait only briefly for a metric that cannot affect the verdict. */
-    if (!header_limits_losses(&monitor->header))
+    if (!header_checks_lost_writes(&monitor->header))
         return has_leaders ? writes->read_requested_us + UNCHECKED_READ_BACK_S * US_PER_S
-                           : TIME_PAST;
+                           : TIME_DISTANT_PAST;
 
     /* After the run has given up, the only remaining step is to read each leader separately. */
-    if (monitor->gave_up[0] != '\0')
-        return has_leaders ? monitor->gave_up_us + LAST_READ_BACK_S * US_PER_S : TIME_PAST;
+    if (monitor->gave_up_reason[0] != '\0')
+        return has_leaders ? monitor->gave_up_us + LAST_READ_BACK_S * US_PER_S : TIME_DISTANT_PAST;
 
     const bool has_faults = state_needs_heal(state) ||
-                            !set_equal(running, system_state(state)->nodes) ||
+                            !set_equal(running, system_state(state)->system_nodes) ||
                             !set_is_empty(state_stuck_disks(state));
     int64_t wait_us = state->wait_timeout_us;
     if (has_faults && monitor->header.programs.wait_timeout_us == 0)
@@ -322,8 +325,8 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
     }
 
     if (state_is_ready(&monitor->state))
-        job_checker_unchecked(monitor, &out);
-    member_checker_unchecked(monitor, &out);
+        job_checker_find_unchecked(monitor, &out);
+    member_checker_find_unchecked(monitor, &out);
 
     return out;
 }
@@ -333,15 +336,15 @@ static bool describe_violation(enum property property, const struct summary *sum
     if (property == PROPERTY_DURABILITY && summary->lost_writes > 0)
         summary_describe_writes(summary, out);
     else if (property == PROPERTY_DURABILITY)
-        text_add(out, "acknowledged writes were lost");
+        text_append(out, "acknowledged writes were lost");
     else if (property == PROPERTY_APPLICATION)
         app_checker_describe(&summary->app, out);
     else if (property == PROPERTY_HEALTHY_MEMBERS)
-        text_add(out, "a member did not become healthy");
+        text_append(out, "a member did not become healthy");
     else if (property == PROPERTY_FRESH_READS)
-        text_add(out, "reads were stale for longer than the limit");
+        text_append(out, "reads were stale for longer than the limit");
     else if (property == PROPERTY_RISING_TOKENS)
-        text_add(out, TOKEN_VIOLATION_TEXT);
+        text_append(out, TOKEN_VIOLATION_TEXT);
     else
         return job_checker_describe_violation(property, summary, out);
 
@@ -349,15 +352,15 @@ static bool describe_violation(enum property property, const struct summary *sum
 }
 
 const struct subject_checker system_checker_ops = {
-    .begin = begin,
-    .before = shared_checker_before,
-    .after = after_event,
-    .time = check_deadlines,
-    .span = timed_failure_of,
+    .init = init_checker,
+    .before_event = shared_checker_before_event,
+    .after_event = after_event,
+    .handle_time = check_deadlines,
+    .timed_failure = timed_failure_of,
     .is_outage_certain = is_outage_certain,
     .pending_until_us = pending_until_us,
     .unchecked = find_unchecked,
-    .hint = shared_checker_hint,
+    .hint = shared_checker_describe_hint,
     .describe_violation = describe_violation,
-    .describe_ineffective_faults = shared_checker_ineffective_faults,
+    .describe_ineffective_faults = shared_checker_describe_ineffective_faults,
 };

@@ -44,8 +44,8 @@ static const struct incident_step_info *const work_step_info[INCIDENT_CUSTOM] = 
 };
 
 /* Adds a step about work, dated no earlier than the start of its incident. */
-static struct incident_step *add_work(struct incident *self, const struct state *state, int kind,
-                                      int64_t t_us, uint8_t node) {
+static struct incident_step *add_work_step(struct incident *self, const struct state *state,
+                                           int kind, int64_t t_us, uint8_t node) {
     struct incident_step *step = incident_add_step(
         self, state, kind, self->is_over ? t_us : time_max(t_us, self->began_us), node);
     if (kind < INCIDENT_CUSTOM)
@@ -76,15 +76,15 @@ static bool begins_to_work(const struct incident *self, const struct state *befo
 
     const struct node_set workers = work_workers(work, lock, system_event(event)->printed_us);
     const struct work_interval *interval = &work->lock[lock].interval[event->node];
-    const bool ends_gap =
-        system_event(event)->printed_us - work->lock[lock].last_us > work_idle_us(work, lock);
+    const bool ends_gap = system_event(event)->printed_us - work->lock[lock].last_us >
+                          work_idle_timeout_us(work, lock);
     if (set_has(workers, event->node) || !before->node[event->node].live ||
-        before->node[event->node].paused || !work->lock[lock].is_learned)
+        before->node[event->node].paused || !work->lock[lock].is_cadence_learned)
         return false;
     if (work->groups.has_job && !set_is_empty(workers))
         return false;
     if (set_is_empty(workers))
-        return ends_gap || (!self->is_over && !work_has_breaks(work, lock));
+        return ends_gap || (!self->is_over && !work_lock_is_intermittent(work, lock));
 
     const bool has_held =
         !interval->is_closed && interval->last_us >= work->instance[event->node].started_us;
@@ -94,20 +94,21 @@ static bool begins_to_work(const struct incident *self, const struct state *befo
 static void on_work(struct incident *self, const struct state *before, const struct event *event) {
     const struct work *work = &system_state(before)->work;
     if (system_event(event)->work_kind != WORK_ENDS) {
-        self->node[event->node].lease_event = before->events;
+        self->node[event->node].lease_event = before->event_count;
         if (begins_to_work(self, before, event))
-            incident_step_set_text(
-                add_work(self, before, INCIDENT_LEAD, system_event(event)->printed_us, event->node),
-                event->custom_name);
+            incident_step_set_text(add_work_step(self, before, INCIDENT_LEAD,
+                                                 system_event(event)->printed_us, event->node),
+                                   event->custom_name);
         return;
     }
 
     /* Only the first --ends line after work means that the instance has stopped. */
     const struct work_instance *instance = &work->instance[event->node];
-    if (instance->worked_us > instance->ended_us && !self->is_over && !work_has_breaks(work, 0) &&
+    if (instance->worked_us > instance->ended_us && !self->is_over &&
+        !work_lock_is_intermittent(work, 0) &&
         incident_find_step(self, INCIDENT_STEP_DOWN, event->node, true) == NULL)
-        incident_step_set_text(add_work(self, before, INCIDENT_STEP_DOWN,
-                                        system_event(event)->printed_us, event->node),
+        incident_step_set_text(add_work_step(self, before, INCIDENT_STEP_DOWN,
+                                             system_event(event)->printed_us, event->node),
                                event->custom_text);
 }
 
@@ -121,7 +122,8 @@ static void on_service_exit(struct incident *self, const struct state *before,
         return;
     }
 
-    step = add_work(self, before, SYSTEM_STEP_EXITED, system_event(event)->printed_us, event->node);
+    step = add_work_step(self, before, SYSTEM_STEP_EXITED, system_event(event)->printed_us,
+                         event->node);
     step->amount = system_event(event)->exit_status;
     incident_step_set_text(step, event->custom_text);
 }
@@ -133,13 +135,13 @@ static void on_store_wait(struct incident *self, const struct state *before,
     struct incident_step *step =
         incident_find_step(self, SYSTEM_STEP_STORE_WAIT, event->node, false);
     const struct work_instance *instance = &system_state(before)->work.instance[event->node];
-    if (event->has_exited && step != NULL && step->amount == 0) {
+    if (event->has_ended && step != NULL && step->amount == 0) {
         step->amount = event->t_us - event->span_from_us;
         step->last_us = event->t_us;
-        incident_step_add_evidence(step, before->events);
-    } else if (!event->has_exited &&
+        incident_step_add_evidence(step, before->event_count);
+    } else if (!event->has_ended &&
                instance->worked_us > time_max(instance->started_us, instance->ended_us)) {
-        add_work(self, before, SYSTEM_STEP_STORE_WAIT, event->span_from_us, event->node);
+        add_work_step(self, before, SYSTEM_STEP_STORE_WAIT, event->span_from_us, event->node);
     }
 }
 
@@ -150,28 +152,30 @@ static void on_role(struct incident *self, const struct state *before, const str
         !text_equal(role, ROLE_NAME_UNKNOWN)) {
         node->is_returning = false;
         /* Skip instances: their return is only inferred from elapsed time. */
-        if (set_has(state_store(before), event->node))
+        if (set_has(state_store_nodes(before), event->node))
             incident_add_step(self, before, INCIDENT_RETURNED, event->t_us, event->node);
     }
 
     if (text_equal(role, ROLE_NAME_STORE_LEADER) && !self->is_over &&
         system_state(before)->work.ready_us != TIME_NEVER)
-        add_work(self, before, SYSTEM_STEP_STORE_LEAD, event->t_us, event->node);
+        add_work_step(self, before, SYSTEM_STEP_STORE_LEADER, event->t_us, event->node);
 }
 
 static void add_repeat_step(struct incident *self, const struct state *before,
                             const struct event *event) {
     struct job_repeat repeat;
-    if (!job_is_repeated(event, &repeat))
+    if (!job_detect_repeat(event, &repeat))
         return;
 
-    struct incident_step *step = incident_find_step(self, SYSTEM_STEP_REPEATED, NODE_NONE, true);
+    struct incident_step *step =
+        incident_find_step(self, SYSTEM_STEP_JOB_REPEATED, NODE_NONE, true);
     if (step != NULL) {
         incident_step_repeat(step, before, system_event(event)->printed_us);
         return;
     }
 
-    step = add_work(self, before, SYSTEM_STEP_REPEATED, system_event(event)->printed_us, NODE_NONE);
+    step = add_work_step(self, before, SYSTEM_STEP_JOB_REPEATED, system_event(event)->printed_us,
+                         NODE_NONE);
     step->nodes = repeat.nodes;
     incident_step_set_text(step, repeat.job.name);
 }
@@ -181,25 +185,25 @@ static void add_repeat_step(struct incident *self, const struct state *before,
 static void add_skip_step(struct incident *self, const struct state *before,
                           const struct event *violation) {
     const struct jobs jobs =
-        jobs_at(&system_state(before)->jobs,
-                event_violated_us(violation) + system_state(before)->jobs.every_us + WORK_LAG_US);
+        jobs_at(&system_state(before)->jobs, event_violation_start_us(violation) +
+                                                 system_state(before)->jobs.every_us + WORK_LAG_US);
     for (const struct job_skip *skip = jobs.skip; skip < jobs.skip + jobs.skip_count; skip++) {
-        if (skip->from_us + 1 != event_violated_us(violation))
+        if (skip->from_us + 1 != event_violation_start_us(violation))
             continue;
 
         const int64_t t_us = time_max(skip->from_us, self->began_us);
         incident_step_set_text(
-            incident_insert_step(self,
-                                 incident_step_make(before, SYSTEM_STEP_SKIPPED, t_us, skip->node)),
-            job_skip_first(skip).name);
+            incident_insert_step(
+                self, incident_step_make(before, SYSTEM_STEP_JOB_SKIPPED, t_us, skip->node)),
+            job_skip_first_job(skip).name);
         return;
     }
 }
 
-bool service_incident_event(struct incident *self, const struct state *before,
-                            const struct event *event) {
+bool service_incident_handle_event(struct incident *self, const struct state *before,
+                                   const struct event *event) {
     if (!system_state(before)->has_roles_by_work)
-        return system_incident_event(self, before, event);
+        return system_incident_handle_event(self, before, event);
 
     add_repeat_step(self, before, event);
     if (event->kind == EVENT_VIOLATION && event->property == PROPERTY_AT_LEAST_ONCE)
@@ -210,15 +214,15 @@ bool service_incident_event(struct incident *self, const struct state *before,
 
     if (event->kind == EVENT_VIOLATION && event->property != PROPERTY_SINGLE_LEADER &&
         event->property != PROPERTY_RISING_TOKENS)
-        return system_incident_event(self, before, event);
+        return system_incident_handle_event(self, before, event);
     if (event->kind == EVENT_VIOLATION)
-        (void)service_incident_time(self, before,
-                                    event->t_us); /* the overlap or token gets the step */
+        (void)service_incident_handle_time(self, before,
+                                           event->t_us); /* the overlap or token gets the step */
 
     if (system_state(before)->has_store)
-        system_incident_cause(self, before, event);
+        system_incident_add_cause(self, before, event);
     else
-        (void)system_incident_event(self, before, event);
+        (void)system_incident_handle_event(self, before, event);
 
     if (event->node >= before->elect.nodes)
         return true;
@@ -247,13 +251,14 @@ static void update_overlap_step(struct incident *self, const struct state *state
 
     if (overlap->number > reported_work(self)->overlap) {
         reported_work(self)->overlap = overlap->number;
-        step = add_work(self, state, INCIDENT_SPLIT_BRAIN, overlap->from_us, overlap->old_holder);
+        step =
+            add_work_step(self, state, INCIDENT_SPLIT_BRAIN, overlap->from_us, overlap->old_holder);
         step->term = overlap->number;
         step->other = overlap->new_holder;
         step->custom_flags = (overlap->after_pause ? OVERLAP_AFTER_PAUSE : 0) |
                              (work->uses_begin_end ? OVERLAP_FROM_BEGIN_END : 0) |
                              overlap->kind * OVERLAP_KIND_UNIT;
-        incident_step_set_text(step, work->lock[overlap->lock].name);
+        incident_step_set_text(step, work->lock[overlap->lock_index].name);
         set_evidence(self, step, overlap->nodes);
     }
 
@@ -269,7 +274,7 @@ static void add_token_step(struct incident *self, const struct state *state, int
         return;
 
     struct text text = text_local(INCIDENT_TEXT_BYTES);
-    struct incident_step *step = add_work(self, state, kind, conflict->t_us, conflict->node);
+    struct incident_step *step = add_work_step(self, state, kind, conflict->t_us, conflict->node);
     token_conflict_describe(conflict, &text);
     incident_step_set_text(step, text.data);
     set_evidence(self, step, set_with(set_of(conflict->node), conflict->earlier_node));
@@ -278,16 +283,16 @@ static void add_token_step(struct incident *self, const struct state *state, int
 
 static void add_outage_step(struct incident *self, const struct state *state,
                             const struct work_metrics *metrics) {
-    if (!metrics->is_down || metrics->last.from_us == reported_work(self)->outage_us)
+    if (!metrics->is_down || metrics->last_outage.from_us == reported_work(self)->outage_us)
         return;
 
     const struct work *work = &system_state(state)->work;
-    reported_work(self)->outage_us = metrics->last.from_us;
+    reported_work(self)->outage_us = metrics->last_outage.from_us;
     struct incident_step *step =
-        add_work(self, state, SYSTEM_STEP_NO_WORK, metrics->last.from_us, NODE_NONE);
+        add_work_step(self, state, SYSTEM_STEP_NO_WORK, metrics->last_outage.from_us, NODE_NONE);
     set_evidence(self, step, set_of(work_last_worker(work)));
     for (uint8_t i = 0; i < work->lock_count && work->lock_count > 1; i++) {
-        if (time_max(work->lock[i].last_us, work->ready_us) == metrics->last.from_us)
+        if (time_max(work->lock[i].last_us, work->ready_us) == metrics->last_outage.from_us)
             incident_step_set_text(step, work->lock[i].name);
     }
 }
@@ -297,8 +302,8 @@ static bool is_steady(const struct incident *self, const struct state *state, in
     const struct work *work = &system_state(state)->work;
     if (work->ready_us == TIME_NEVER || state_needs_heal(state) ||
         !set_equal(state_running(state), state_live(state)) ||
-        !set_is_empty(set_minus(state_store(state), state_live(state))) ||
-        !set_is_empty(work_split_at(work, now_us)))
+        !set_is_empty(set_minus(state_store_nodes(state), state_live(state))) ||
+        !set_is_empty(work_split_brain_nodes(work, now_us)))
         return false;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -306,7 +311,7 @@ static bool is_steady(const struct incident *self, const struct state *state, in
             return false;
     }
 
-    int64_t changed_us = TIME_PAST;
+    int64_t changed_us = TIME_DISTANT_PAST;
     for (int i = 0; i < self->count; i++)
         changed_us = time_max(changed_us, self->steps[i].last_us);
     return changed_us < work->ready_us ||
@@ -327,14 +332,16 @@ static void update_progress(struct incident *self, const struct state *state, in
 
     const struct incident_step *last = &self->steps[self->count - 1];
     if (last->kind != INCIDENT_LEAD || last->node != set_first(workers))
-        set_evidence(self, add_work(self, state, INCIDENT_STILL_LEAD, now_us, set_first(workers)),
+        set_evidence(self,
+                     add_work_step(self, state, INCIDENT_STILL_LEAD, now_us, set_first(workers)),
                      workers);
     self->is_over = true;
 }
 
-bool service_incident_time(struct incident *self, const struct state *state, int64_t now_us) {
+bool service_incident_handle_time(struct incident *self, const struct state *state,
+                                  int64_t now_us) {
     const struct work *work = &system_state(state)->work;
-    const bool overlaps_count = !work->is_election || state_is_ready(state);
+    const bool overlaps_count = !work->nodes_elect_leader || state_is_ready(state);
     for (uint8_t lock = 0; lock < work->lock_count && overlaps_count; lock++) {
         const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
         if (overlap.number > 0)

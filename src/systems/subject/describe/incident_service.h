@@ -10,9 +10,9 @@
 #include "core/trace/state.h"
 
 /* Adds the steps for an event; see struct subject_describe. */
-bool service_incident_event(struct incident *self, const struct state *before,
-                            const struct event *event);
+bool service_incident_handle_event(struct incident *self, const struct state *before,
+                                   const struct event *event);
 /* Adds the steps that the work shows by now_us, and closes the incident once the service is steady.
  * If roles are polled, adds only overlaps and tokens, and returns false to leave the rest to the
  * common code. */
-bool service_incident_time(struct incident *self, const struct state *state, int64_t now_us);
+bool service_incident_handle_time(struct incident *self, const struct state *state, int64_t now_us);

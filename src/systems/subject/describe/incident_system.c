@@ -32,7 +32,7 @@ static int kind_of_action(const struct event *event) {
     static const int of_change[COMPONENT_CHANGE_COUNT][COMPONENT_COUNT] = {
         [COMPONENT_KILLED] = { SYSTEM_STEP_MANAGER_DOWN, SYSTEM_STEP_SERVER_DOWN },
         [COMPONENT_NOT_KILLED] = { SYSTEM_STEP_FAULT_MISSED, SYSTEM_STEP_FAULT_MISSED },
-        [COMPONENT_STARTED] = { SYSTEM_STEP_MANAGER_BACK, SYSTEM_STEP_SERVER_BACK },
+        [COMPONENT_STARTED] = { SYSTEM_STEP_MANAGER_STARTED, SYSTEM_STEP_SERVER_STARTED },
         [COMPONENT_EXITED] = { SYSTEM_STEP_MANAGER_DOWN, SYSTEM_STEP_SERVER_DOWN },
         [COMPONENT_PAUSED] = { SYSTEM_STEP_MANAGER_PAUSED, SYSTEM_STEP_SERVER_PAUSED },
         [COMPONENT_NOT_PAUSED] = { SYSTEM_STEP_FAULT_MISSED, SYSTEM_STEP_FAULT_MISSED },
@@ -41,8 +41,8 @@ static int kind_of_action(const struct event *event) {
         [COMPONENT_RESUMED] = { SYSTEM_STEP_MANAGER_RESUMED, SYSTEM_STEP_SERVER_RESUMED },
     };
 
-    if (action_component(event) != COMPONENT_COUNT)
-        return of_change[system_event(event)->component_change][action_component(event)];
+    if (action_event_component(event) != COMPONENT_COUNT)
+        return of_change[system_event(event)->component_change][action_event_component(event)];
     if (system_event(event)->action_stage == ACTION_BEGAN)
         return SYSTEM_STEP_ACTION;
     return system_event(event)->action_stage == ACTION_DONE ? SYSTEM_STEP_ACTION_DONE
@@ -59,7 +59,7 @@ static void add_action(struct incident *self, const struct state *before,
 
     struct incident_step *step =
         incident_causes_add_nodes(self, NULL, before, kind, event->t_us, set_of(event->node));
-    step->affects_leader &= incident_step_has(step, IS_CAUSE);
+    step->affects_leader &= incident_step_has_flag(step, IS_CAUSE);
     action_describe_event(event, &text);
     incident_step_set_text(step, text.data);
 }
@@ -107,12 +107,12 @@ static void add_rule(struct incident *self, const struct state *before, const st
     text_copy(step->text, sizeof step->text, packets.data);
 }
 
-void system_incident_cause(struct incident *self, const struct state *before,
-                           const struct event *event) {
-    if (event->kind == EVENT_COMMAND && !state_reflects(before, &event->command)) {
+void system_incident_add_cause(struct incident *self, const struct state *before,
+                               const struct event *event) {
+    if (event->kind == EVENT_COMMAND && !state_reflects_command(before, &event->command)) {
         if (system_command_kind(&event->command) == SYSTEM_COMMAND_RESET)
             add_reset(self, before, event);
-        if (command_changes_rules(&event->command))
+        if (command_changes_firewall(&event->command))
             add_rule(self, before, event);
     }
 
@@ -121,7 +121,7 @@ void system_incident_cause(struct incident *self, const struct state *before,
 
     const enum system_event_kind kind = system_event_kind(event);
     if ((kind == SYSTEM_EVENT_ACTION && system_event(event)->action_stage != ACTION_RESTARTS) ||
-        action_component(event) != COMPONENT_COUNT)
+        action_event_component(event) != COMPONENT_COUNT)
         add_action(self, before, event);
     if (kind == SYSTEM_EVENT_FENCE)
         add_fence(self, before, event);
@@ -135,8 +135,8 @@ void system_incident_cause(struct incident *self, const struct state *before,
  * detection. */
 static void add_lost(struct incident *self, const struct state *before, const struct event *event) {
     struct incident_step step =
-        incident_step_make(before, SYSTEM_STEP_LOST, event->t_us, NODE_NONE);
-    const int known = incident_first_step(self, SYSTEM_STEP_LOST, 0);
+        incident_step_make(before, SYSTEM_STEP_WRITES_LOST, event->t_us, NODE_NONE);
+    const int known = incident_first_step_index(self, SYSTEM_STEP_WRITES_LOST, 0);
     if (known >= 0) {
         step = self->steps[known];
         incident_remove_step(self, &self->steps[known]);
@@ -153,11 +153,11 @@ static void add_stale(struct incident *self, const struct state *before,
                       const struct event *event) {
     const struct stale_interval interval = stale_interval_of(event);
     struct incident_step step =
-        incident_step_make(before, SYSTEM_STEP_STALE, event->t_us, interval.server);
+        incident_step_make(before, SYSTEM_STEP_STALE_READS, event->t_us, interval.server);
     uint32_t reads = system_event(event)->read_count;
 
     for (struct incident_step *known = self->steps; known < self->steps + self->count; known++) {
-        if (known->kind != SYSTEM_STEP_STALE || known->node != interval.server)
+        if (known->kind != SYSTEM_STEP_STALE_READS || known->node != interval.server)
             continue;
 
         step = *known;
@@ -178,7 +178,7 @@ static void on_acknowledged(struct incident *self, const struct state *before,
                             const struct event *event) {
     struct write_conflict overlap;
     if (!system_state(before)->has_clients || self->count == 0 ||
-        incident_first_step(self, INCIDENT_SPLIT_BRAIN, 0) >= 0 ||
+        incident_first_step_index(self, INCIDENT_SPLIT_BRAIN, 0) >= 0 ||
         !writes_show_two_leaders(&system_state(before)->writes, event, &overlap))
         return;
 
@@ -198,11 +198,11 @@ static void add_missing_writes(struct incident *self, const struct state *before
         incident_insert_step(self, step);
 }
 
-bool system_incident_event(struct incident *self, const struct state *before,
-                           const struct event *event) {
+bool system_incident_handle_event(struct incident *self, const struct state *before,
+                                  const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     const bool has_node = event->node < before->elect.nodes;
-    system_incident_cause(self, before, event);
+    system_incident_add_cause(self, before, event);
 
     if (kind == SYSTEM_EVENT_LOST)
         add_lost(self, before, event);

@@ -8,8 +8,8 @@
 #include "core/trace/state.h"
 
 /* Adds the step for a fault, action or other cause.  Also used for services. */
-void system_incident_cause(struct incident *self, const struct state *before,
-                           const struct event *event);
+void system_incident_add_cause(struct incident *self, const struct state *before,
+                               const struct event *event);
 /* Adds the steps for an event; see struct subject_describe. */
-bool system_incident_event(struct incident *self, const struct state *before,
-                           const struct event *event);
+bool system_incident_handle_event(struct incident *self, const struct state *before,
+                                  const struct event *event);

@@ -21,7 +21,7 @@ static void add_line(struct node_lines *self, struct recent_line added) {
     *self = next;
 }
 
-void log_lines_event(struct log_lines *self, const struct event *event) {
+void log_lines_handle_event(struct log_lines *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     if (event->node >= NODES_MAX || (kind != SYSTEM_EVENT_LOG && kind != SYSTEM_EVENT_SERVER_EXIT))
         return;

@@ -27,7 +27,7 @@ struct log_lines {
 };
 
 /* Handles the next event.  A line that matches a rule evicts all unmatched lines. */
-void log_lines_event(struct log_lines *self, const struct event *event);
+void log_lines_handle_event(struct log_lines *self, const struct event *event);
 
 /* Adds the node's latest log lines to the empty explanation *out. */
 void log_lines_explain_node(const struct view *view, uint8_t node, int64_t now_us,

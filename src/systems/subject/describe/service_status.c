@@ -27,7 +27,7 @@
 
 /* ---- working instances ---- */
 
-struct node_set service_holders(const struct state *state, uint8_t lock, int64_t now_us) {
+struct node_set service_workers_of_lock(const struct state *state, uint8_t lock, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
     if (lock >= work->lock_count)
         return SET_EMPTY;
@@ -51,29 +51,30 @@ struct node_set service_holders(const struct state *state, uint8_t lock, int64_t
 struct node_set service_workers(const struct state *state, int64_t now_us) {
     struct node_set workers = SET_EMPTY;
     for (uint8_t lock = 0; lock < system_state(state)->work.lock_count; lock++)
-        workers = set_union(workers, service_holders(state, lock, now_us));
+        workers = set_union(workers, service_workers_of_lock(state, lock, now_us));
     return workers;
 }
 
-void service_add_locks(const struct state *state, uint8_t node, int64_t now_us, struct text *out) {
+void service_append_locks(const struct state *state, uint8_t node, int64_t now_us,
+                          struct text *out) {
     const struct work *work = &system_state(state)->work;
     const char *separator = "";
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const char *name = work->lock[lock].name;
-        if (name[0] == '\0' || !set_has(service_holders(state, lock, now_us), node))
+        if (name[0] == '\0' || !set_has(service_workers_of_lock(state, lock, now_us), node))
             continue;
 
-        text_addf(out, "%s%s", separator, name);
+        text_appendf(out, "%s%s", separator, name);
         separator = ", ";
     }
 }
 
-const struct work_lock *service_vacant_lock(const struct state *state, int64_t now_us) {
+const struct work_lock *service_find_idle_lock(const struct state *state, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
-    const struct work_metrics cost = work_metrics(work, time_max(now_us, state->now_us));
-    for (uint8_t lock = 0; lock < work->lock_count && cost.is_down; lock++) {
-        if (work->lock[lock].last_us <= cost.last.from_us &&
-            set_is_empty(service_holders(state, lock, now_us)))
+    const struct work_metrics metrics = work_metrics(work, time_max(now_us, state->now_us));
+    for (uint8_t lock = 0; lock < work->lock_count && metrics.is_down; lock++) {
+        if (work->lock[lock].last_us <= metrics.last_outage.from_us &&
+            set_is_empty(service_workers_of_lock(state, lock, now_us)))
             return &work->lock[lock];
     }
 
@@ -97,7 +98,7 @@ const char *service_node_label(const struct state *state, uint8_t node, int64_t 
     const enum node_status status = service_node_status(state, node, now_us);
     if (status == STATUS_DOWN || status == STATUS_PAUSED)
         return status == STATUS_DOWN ? "down" : "paused";
-    if (set_has(state_store(state), node))
+    if (set_has(state_store_nodes(state), node))
         return has_role(state, node, ROLE_NAME_STORE_LEADER) ? "store leader" : "store";
     if (status == STATUS_LEADER)
         return ROLE_NAME_WORKING;
@@ -109,8 +110,8 @@ const char *service_node_label(const struct state *state, uint8_t node, int64_t 
 }
 
 bool service_is_partitioned_from_store(const struct state *state, uint8_t node) {
-    const struct node_set store = state_store(state);
-    return set_is_empty(set_intersect(store, cuts_mutual(&state->cuts, node)));
+    const struct node_set store = state_store_nodes(state);
+    return set_is_empty(set_intersect(store, cuts_two_way_peers(&state->cuts, node)));
 }
 
 static struct node_set with_role(const struct state *state, struct node_set among,
@@ -135,7 +136,7 @@ static enum advice advice_for(const struct state *state, struct node_set nodes) 
 }
 
 const char *service_store_problem(const struct state *state, enum advice *advice) {
-    const struct node_set store = state_store(state);
+    const struct node_set store = state_store_nodes(state);
     const struct node_set running = set_intersect(store, state_running(state));
     const struct node_set starting =
         set_union(with_role(state, running, ROLE_NAME_STARTING), with_role(state, running, ""));
@@ -159,14 +160,14 @@ const char *service_store_problem(const struct state *state, enum advice *advice
 /* Returns what keeps an instance from working or from reaching the store, such as "A is paused", or
  * an empty phrase. */
 static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_t now_us) {
-    const int64_t unanswered_us = system_state(state)->work.instance[node].store_wait_since_us;
+    const int64_t wait_since_us = system_state(state)->work.instance[node].store_wait_since_us;
     if (!state->node[node].live)
         return phrase_format("%s is down", node_name(node));
     if (state->node[node].paused)
         return phrase_format("%s is paused", node_name(node));
-    if (unanswered_us != TIME_NEVER)
+    if (wait_since_us != TIME_NEVER)
         return phrase_format("%s has waited %s for the store", node_name(node),
-                             compact_duration(time_minus(now_us, unanswered_us)).data);
+                             compact_duration(time_minus(now_us, wait_since_us)).data);
     if (service_is_partitioned_from_store(state, node))
         return phrase_format("%s cannot reach the store", node_name(node));
     if (has_role(state, node, ROLE_NAME_RESTARTING))
@@ -190,12 +191,12 @@ static struct phrase first_obstacle(const struct state *state, struct node_set i
 /* ---- status line ---- */
 
 static struct phrase describe_workers(struct node_set workers) {
-    return phrase_format("%s work%s", compact_names(workers).data,
+    return phrase_format("%s work%s", compact_node_names(workers).data,
                          set_count(workers) > 1 ? "" : "s");
 }
 
 static struct phrase describe_no_workers(const struct state *state, int64_t now_us) {
-    const struct work_lock *vacant = service_vacant_lock(state, now_us);
+    const struct work_lock *vacant = service_find_idle_lock(state, now_us);
     if (vacant == NULL || set_is_empty(service_workers(state, now_us)))
         return phrase_format("nobody works");
     return phrase_format("nobody works under the lock `%s`", vacant->name);
@@ -207,7 +208,7 @@ static struct phrase describe_start(const struct state *state) {
     if (work->lock_count > 0)
         return phrase_format(
             "starting: waiting for all instances, and learning how often they work");
-    if (problem != NULL && situation_has_started(state))
+    if (problem != NULL && situation_any_node_started(state))
         return phrase_format("starting: the store %s", problem);
     return phrase_format("starting: no line of the service has matched %s yet",
                          work->uses_begin_end ? "--begins" : "--works");
@@ -221,7 +222,7 @@ static struct phrase describe_no_work(const struct state *state, int64_t now_us,
     const struct node_set holder = last == NODE_NONE ? SET_EMPTY : set_of(last);
     const struct phrase nobody = describe_no_workers(state, now_us);
     struct phrase obstacle = first_obstacle(state, holder, now_us);
-    if (phrase_is_empty(&obstacle) && service_vacant_lock(state, now_us) == NULL)
+    if (phrase_is_empty(&obstacle) && service_find_idle_lock(state, now_us) == NULL)
         return phrase_format("nobody works right now, but this gap is too short to be downtime");
 
     out->severity = SITUATION_WARN;
@@ -242,7 +243,7 @@ static struct phrase describe_no_work(const struct state *state, int64_t now_us,
 static struct phrase describe_work(const struct state *state, struct node_set workers,
                                    int64_t now_us, struct situation *out) {
     const struct work *work = &system_state(state)->work;
-    const struct work_overlap latest = work_metrics(work, now_us).latest;
+    const struct work_overlap latest = work_metrics(work, now_us).last_overlap;
     const struct node_set others = set_minus(state_instances(state), workers);
     const struct phrase obstacle = first_obstacle(state, workers, now_us);
     if (!phrase_is_empty(&obstacle)) {
@@ -263,7 +264,7 @@ static struct phrase describe_work(const struct state *state, struct node_set wo
     if (set_is_empty(others) || !phrase_is_empty(&other))
         return phrase_format("%s%s", describe_workers(workers).data, other.data);
     return phrase_format("%s, and %s %s not", describe_workers(workers).data,
-                         compact_names(others).data, set_count(others) > 1 ? "do" : "does");
+                         compact_node_names(others).data, set_count(others) > 1 ? "do" : "does");
 }
 
 static struct phrase describe_failed_job(const struct state *state, int64_t now_us) {
@@ -271,7 +272,7 @@ static struct phrase describe_failed_job(const struct state *state, int64_t now_
     struct text text = text_local(EXPLANATION_TEXT_BYTES);
     if (jobs.repeated > 0)
         job_repeat_describe(&jobs.repeat[0], &text);
-    else if (jobs.failures > 0)
+    else if (jobs.failure_count > 0)
         job_skip_describe(&jobs.first_failure, &text);
     return phrase_format("%s", text.data);
 }
@@ -298,17 +299,17 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
             return phrase_format("%s, although the store %s", describe_workers(workers).data,
                                  problem);
         return phrase_format("the store %s, and nobody works%s", problem,
-                             service_vacant_lock(state, now_us) != NULL ? ": that is downtime"
-                                                                        : "");
+                             service_find_idle_lock(state, now_us) != NULL ? ": that is downtime"
+                                                                           : "");
     }
 
     const struct phrase failed_job = describe_failed_job(state, now_us);
-    if (!phrase_is_empty(&failed_job) && service_vacant_lock(state, now_us) == NULL) {
+    if (!phrase_is_empty(&failed_job) && service_find_idle_lock(state, now_us) == NULL) {
         out->severity = SITUATION_BAD;
         return failed_job;
     }
 
-    if (set_is_empty(workers) || service_vacant_lock(state, now_us) != NULL)
+    if (set_is_empty(workers) || service_find_idle_lock(state, now_us) != NULL)
         return describe_no_work(state, now_us, out);
     return describe_work(state, workers, now_us, out);
 }

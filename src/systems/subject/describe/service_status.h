@@ -18,13 +18,14 @@
 
 /* Returns the instances to show as working under `lock`: those in a split brain, or else only the
  * latest. */
-struct node_set service_holders(const struct state *state, uint8_t lock, int64_t now_us);
+struct node_set service_workers_of_lock(const struct state *state, uint8_t lock, int64_t now_us);
 /* Returns the instances to show as working under any lock. */
 struct node_set service_workers(const struct state *state, int64_t now_us);
 /* Appends the comma-separated names of the locks under which `node` works.  Skips unnamed locks. */
-void service_add_locks(const struct state *state, uint8_t node, int64_t now_us, struct text *out);
+void service_append_locks(const struct state *state, uint8_t node, int64_t now_us,
+                          struct text *out);
 /* Returns a lock that has downtime at now_us, or NULL. */
-const struct work_lock *service_vacant_lock(const struct state *state, int64_t now_us);
+const struct work_lock *service_find_idle_lock(const struct state *state, int64_t now_us);
 
 /* Like state_status(), but a working instance is a leader and any other running node a follower. */
 enum node_status service_node_status(const struct state *state, uint8_t node, int64_t now_us);

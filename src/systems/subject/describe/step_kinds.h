@@ -12,27 +12,27 @@ enum {
     SYSTEM_STEP_POWER_ON,
     SYSTEM_STEP_FAULT_MISSED,
     SYSTEM_STEP_MANAGER_DOWN,
-    SYSTEM_STEP_MANAGER_BACK,
+    SYSTEM_STEP_MANAGER_STARTED,
     SYSTEM_STEP_MANAGER_PAUSED,
     SYSTEM_STEP_MANAGER_RESUMED,
     SYSTEM_STEP_SERVER_DOWN,
-    SYSTEM_STEP_SERVER_BACK,
+    SYSTEM_STEP_SERVER_STARTED,
     SYSTEM_STEP_SERVER_PAUSED,
     SYSTEM_STEP_SERVER_RESUMED,
     SYSTEM_STEP_RESET, /* uses `link` */
     SYSTEM_STEP_BLOCK, /* BLOCK and UNBLOCK: `text` describes the packets */
     SYSTEM_STEP_UNBLOCK,
-    SYSTEM_STEP_LOST,           /* `amount` is the number of writes */
+    SYSTEM_STEP_WRITES_LOST,    /* `amount` is the number of writes */
     SYSTEM_STEP_MISSING_WRITES, /* like LOST, for one of several leaders that was read separately */
-    SYSTEM_STEP_STALE,      /* `times` reads; `amount` is the longest interval in microseconds */
-    SYSTEM_STEP_NO_WORK,    /* this and the following are for services; `text` is the lock */
-    SYSTEM_STEP_EXITED,     /* `amount` is the exit status, `text` the stderr tail */
-    SYSTEM_STEP_STORE_WAIT, /* `amount` is the wait in microseconds, once it has ended */
-    SYSTEM_STEP_STORE_LEAD,
+    SYSTEM_STEP_STALE_READS, /* `times` reads; `amount` is the longest interval in microseconds */
+    SYSTEM_STEP_NO_WORK,     /* this and the following are for services; `text` is the lock */
+    SYSTEM_STEP_EXITED,      /* `amount` is the exit status, `text` the stderr tail */
+    SYSTEM_STEP_STORE_WAIT,  /* `amount` is the wait in microseconds, once it has ended */
+    SYSTEM_STEP_STORE_LEADER,
     SYSTEM_STEP_LATE_TOKEN, /* both token steps: `text` is from token_conflict_describe() */
     SYSTEM_STEP_WRONG_TOKEN,
-    SYSTEM_STEP_REPEATED, /* `text` is the first repeated job; the step's nodes finished it */
-    SYSTEM_STEP_SKIPPED,  /* `text` is the first missing job, or "" */
+    SYSTEM_STEP_JOB_REPEATED, /* `text` is the first repeated job; the step's nodes finished it */
+    SYSTEM_STEP_JOB_SKIPPED,  /* `text` is the first missing job, or "" */
 };
 extern const struct incident_step_info system_steps[];
 

@@ -33,11 +33,12 @@ enum { NARRATED_LINE_BYTES = 200 };
 
 static void narrate_service_setup(const struct trace_header *header, struct text *headline,
                                   struct text *note) {
-    const struct node_set store = header_store(header);
+    const struct node_set store = header_store_nodes(header);
     const struct node_set instances = header_instances(header);
-    text_addf(headline, "%s each run `%s`", short_names(instances).data, header->programs.command);
+    text_appendf(headline, "%s each run `%s`", short_names(instances).data,
+                 header->programs.command);
 
-    text_addf(note, "the store is on %s: ", short_names(store).data);
+    text_appendf(note, "the store is on %s: ", short_names(store).data);
     header_describe_system(header, note);
 }
 
@@ -45,13 +46,13 @@ static void narrate_service_setup(const struct trace_header *header, struct text
 static void describe_role(const struct state *before, const struct event *event, struct text *out) {
     const char *node = node_name(event->node), *role = event->role_name;
     if (text_equal(role, ROLE_NAME_STORE_LEADER))
-        text_addf(out, "%s leads the store", node);
-    else if (set_has(state_store(before), event->node) && text_equal(role, "store"))
-        text_addf(out, "%s serves as the store", node);
+        text_appendf(out, "%s leads the store", node);
+    else if (set_has(state_store_nodes(before), event->node) && text_equal(role, "store"))
+        text_appendf(out, "%s serves as the store", node);
     else if (text_equal(role, ROLE_NAME_WORKING))
-        text_addf(out, "%s works alongside the leader", node);
+        text_appendf(out, "%s works alongside the leader", node);
     else if (before->node[event->node].has_led && event->role != ROLE_LEADER)
-        text_addf(out, "%s has stopped working", node);
+        text_appendf(out, "%s has stopped working", node);
 }
 
 /* Prints the start of a job, at most once per second and instance. */
@@ -64,9 +65,9 @@ static void narrate_job(struct narration_sink *sink, const struct work *work,
         return;
 
     struct text line = text_local(NARRATED_LINE_BYTES);
-    text_addf(&line, "%s runs the job `%s`%s", node_name(event->node), job,
-              payload->job_status == JOB_NEW ? "" : " again");
-    work_add_lock(event->custom_name, &line);
+    text_appendf(&line, "%s runs the job `%s`%s", node_name(event->node), job,
+                 payload->job_status == JOB_NEW ? "" : " again");
+    work_append_lock_name(event->custom_name, &line);
     sink->put_line(sink, event->t_us, line.data);
 }
 
@@ -89,7 +90,7 @@ static bool narrate_service_event(struct narration_sink *sink, const struct stat
     if (is_role)
         describe_role(before, event, &line);
     else if (!before->node[event->node].has_led)
-        text_addf(&line, "%s works", node_name(event->node));
+        text_appendf(&line, "%s works", node_name(event->node));
 
     if (line.length > 0)
         sink->put_line(sink, event->t_us, line.data);
@@ -103,7 +104,7 @@ static void narrate_system_setup(const struct trace_header *header, struct text 
     (void)headline;
     header_describe_system(header, note);
     if (system_setup(header)->has_slow_timeouts)
-        text_add(note, "; with --timeouts short it fails over sooner");
+        text_append(note, "; with --timeouts short it fails over sooner");
 }
 
 /* Stale reads found by the current read-back.  When it ends, each client gets one line. */
@@ -146,7 +147,8 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
 
     /* Only the first exit of a server is printed, and none that a command has caused. */
     if (kind == SYSTEM_EVENT_SERVER_EXIT && !sink->is_verbose && event->node < NODES_MAX)
-        return health_of(before, event->node)->exits > 0 || state_exit_is_expected(before, event);
+        return health_of(before, event->node)->exit_count > 0 ||
+               state_exit_is_expected(before, event);
 
     /* If a client keeps exiting, only the first exit is printed. */
     if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {
@@ -176,30 +178,30 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
 /* ---- subject tables ---- */
 
 static void on_view_event(struct view *view, const struct event *event) {
-    work_log_event(&system_view(view)->work, &system_state(view->state)->work, event);
-    log_lines_event(&system_view(view)->logs, event);
+    work_log_handle_event(&system_view(view)->work, &system_state(view->state)->work, event);
+    log_lines_handle_event(&system_view(view)->logs, event);
 }
 
 const struct subject_describe system_describe = {
     .on_view_event = on_view_event,
-    .steps = system_steps,
-    .on_incident_event = service_incident_event,
-    .on_incident_time = service_incident_time,
-    .situation = system_status_line,
+    .step_kinds = system_steps,
+    .on_incident_event = service_incident_handle_event,
+    .on_incident_time = service_incident_handle_time,
+    .describe_situation = system_status_line,
     .explain_node = log_lines_explain_node,
-    .node_faults = system_node_faults,
+    .describe_node_faults = system_describe_node_faults,
     .narrate_setup = narrate_system_setup,
     .narrate_event = narrate_system_event,
 };
 
 const struct subject_describe service_describe = {
     .on_view_event = on_view_event,
-    .steps = system_steps,
-    .on_incident_event = service_incident_event,
-    .on_incident_time = service_incident_time,
-    .situation = service_status_line,
+    .step_kinds = system_steps,
+    .on_incident_event = service_incident_handle_event,
+    .on_incident_time = service_incident_handle_time,
+    .describe_situation = service_status_line,
     .explain_node = log_lines_explain_node,
-    .node_faults = system_node_faults,
+    .describe_node_faults = system_describe_node_faults,
     .narrate_setup = narrate_service_setup,
     .narrate_event = narrate_service_event,
 };

@@ -21,7 +21,7 @@
 
 /* "A is the only primary", "A and B are primaries" */
 static struct phrase name_primaries(struct node_set primaries) {
-    return phrase_format("%s %s", compact_names(primaries).data,
+    return phrase_format("%s %s", compact_node_names(primaries).data,
                          set_count(primaries) == 1 ? "is the only primary" : "are primaries");
 }
 
@@ -39,7 +39,7 @@ static struct phrase find_problem(const struct state *state, struct node_set pri
         return phrase_format(", but paused");
     }
 
-    if (writes_stopped_us(&system_state(state)->writes, now_us) > 0) {
+    if (writes_current_outage_us(&system_state(state)->writes, now_us) > 0) {
         out->severity = SITUATION_WARN;
         out->advice = set_is_empty(state->hung_disks) ? ADVICE_NONE : ADVICE_FIX_DISK;
         return phrase_format(", but no write is acknowledged");
@@ -49,7 +49,7 @@ static struct phrase find_problem(const struct state *state, struct node_set pri
         return NO_PHRASE;
 
     out->advice = ADVICE_HEAL;
-    return phrase_format("; %s %s partitioned", compact_names(unreachable).data,
+    return phrase_format("; %s %s partitioned", compact_node_names(unreachable).data,
                          set_count(unreachable) == 1 ? "is" : "are");
 }
 
@@ -82,12 +82,12 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
 
     const struct node_set leaders = situation_leaders(state, now_us);
     if (!state_is_ready(state) || set_is_empty(leaders))
-        return situation_by_roles(state, now_us, out);
-    if (state->has_many_leaders)
+        return situation_describe_by_roles(state, now_us, out);
+    if (state->is_multi_primary)
         return summarize_primaries(state, leaders, now_us, out);
 
     /* The clients' writes may reveal a problem that the roles do not show. */
-    const struct phrase by_roles = situation_by_roles(state, now_us, out);
+    const struct phrase by_roles = situation_describe_by_roles(state, now_us, out);
     if (leaders_are_several(leaders)) {
         if (set_is_empty(summary_split_brain_at(state, state->now_us)))
             return by_roles;
@@ -95,7 +95,7 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
         out->severity = SITUATION_BAD;
         return phrase_format(
             "split brain: %s",
-            situation_of_competing_leaders(
+            situation_describe_competing_leaders(
                 state, leaders, state_is_measured_by_work(state) ? "work" : "acknowledge writes")
                 .data);
     }
@@ -104,7 +104,7 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
     const struct node_set unreachable =
         set_minus(state_running(state), state_component(state, leader));
     const bool seems_healthy = out->severity == SITUATION_OK && set_is_empty(unreachable);
-    if (!seems_healthy || writes_stopped_us(&system_state(state)->writes, now_us) <= 0)
+    if (!seems_healthy || writes_current_outage_us(&system_state(state)->writes, now_us) <= 0)
         return by_roles;
 
     out->severity = SITUATION_WARN;
@@ -114,7 +114,7 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
 
 /* ---- node faults ---- */
 
-static void add_rules(const struct packet_rules *rules, uint8_t node, struct text *out) {
+static void append_rules(const struct packet_rules *rules, uint8_t node, struct text *out) {
     struct short_text blocked = { "" };
     for (int i = 0; i < rules->count; i++) {
         const struct packet_filter *filter = &rules->rule[i].filter;
@@ -128,19 +128,20 @@ static void add_rules(const struct packet_rules *rules, uint8_t node, struct tex
     }
 
     if (blocked.data[0] != '\0')
-        node_faults_add(out, blocked.data);
+        node_faults_append(out, blocked.data);
 }
 
-void system_node_faults(const struct state *state, uint8_t node, bool is_brief, struct text *out) {
+void system_describe_node_faults(const struct state *state, uint8_t node, bool is_brief,
+                                 struct text *out) {
     const struct system_state *system = system_state(state);
-    add_rules(&system->packet_rules, node, out);
+    append_rules(&system->packet_rules, node, out);
 
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         if (system->node[node].component[i] == COMPONENT_IS_DOWN)
-            node_faults_add(out,
-                            text_temp(is_brief ? "no %s" : "its %s is down", component_name(i)));
+            node_faults_append(out,
+                               text_temp(is_brief ? "no %s" : "its %s is down", component_name(i)));
         if (system->node[node].component[i] == COMPONENT_IS_PAUSED)
-            node_faults_add(out,
-                            text_temp(is_brief ? "%s hangs" : "its %s hangs", component_name(i)));
+            node_faults_append(
+                out, text_temp(is_brief ? "%s hangs" : "its %s hangs", component_name(i)));
     }
 }

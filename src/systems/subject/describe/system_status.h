@@ -10,4 +10,5 @@
 #include "core/trace/state.h"
 
 struct phrase system_status_line(const struct state *state, int64_t now_us, struct situation *out);
-void system_node_faults(const struct state *state, uint8_t node, bool is_brief, struct text *out);
+void system_describe_node_faults(const struct state *state, uint8_t node, bool is_brief,
+                                 struct text *out);

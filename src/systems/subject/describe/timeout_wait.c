@@ -15,7 +15,8 @@
 /* Returns true if a fault has separated the leader from a majority that has not reacted yet. */
 static bool is_waiting(const struct state *state, int64_t now_us) {
     const struct failovers *failovers = &state->availability.failovers;
-    const struct node_set survivors = set_intersect(state_connected(state), state_running(state));
+    const struct node_set survivors =
+        set_intersect(state_main_component(state), state_running(state));
     if (!state_is_ready(state) || failovers->fault_end_us != TIME_NEVER ||
         set_has(survivors, failovers->leader) || !state_is_majority(state, survivors))
         return false;
@@ -60,10 +61,10 @@ static bool describe_settings(const struct system_state *system, struct text *ou
                 strstr(system->downtime_advice, text_temp("`--%s`", setting.name)) == NULL)
                 continue;
 
-            text_addf(out, "%s%s=%s", out->length > 0 ? ", " : "the wait depends on ", setting.name,
-                      setting.value);
+            text_appendf(out, "%s%s=%s", out->length > 0 ? ", " : "the wait depends on ",
+                         setting.name, setting.value);
             if (server_settings_differ(&system->settings, setting.name))
-                text_addf(out, " on %s", short_names(setting.nodes).data);
+                text_appendf(out, " on %s", short_names(setting.nodes).data);
         }
     }
 
@@ -85,12 +86,12 @@ bool timeout_wait_describe(const struct state *state, int64_t now_us, struct tex
     if (left_us <= 0)
         return false;
 
-    text_addf(out, "%s waits %s s (%s): ",
-              system->detector.name[0] != '\0' ? system->detector.name : "the cluster",
-              short_decimal(timeout_us, US_PER_S).data, system->detector.setting);
+    text_appendf(out, "%s waits %s s (%s): ",
+                 system->detector.name[0] != '\0' ? system->detector.name : "the cluster",
+                 short_decimal(timeout_us, US_PER_S).data, system->detector.setting);
     if (left_us < US_PER_S)
-        text_add(out, "almost over");
+        text_append(out, "almost over");
     else
-        text_addf(out, "about %lld s left", (long long)((left_us / (US_PER_S / 2) + 1) / 2));
+        text_appendf(out, "about %lld s left", (long long)((left_us / (US_PER_S / 2) + 1) / 2));
     return true;
 }

@@ -15,7 +15,7 @@ static bool is_same(const struct work_span *a, const struct work_span *b) {
     if (a->kind != b->kind || a->lock != b->lock)
         return false;
     if (a->kind == SPAN_OVERLAP)
-        return a->number == b->number;
+        return a->overlap_number == b->overlap_number;
     return a->from_us == b->from_us && set_equal(a->nodes, b->nodes);
 }
 
@@ -51,42 +51,44 @@ static struct work_span span_of_overlap(const struct work_overlap *overlap) {
     return (struct work_span){
         .from_us = overlap->from_us,
         .until_us = overlap->until_us,
-        .number = overlap->number,
+        .overlap_number = overlap->number,
         .nodes = overlap->nodes,
         .kind = SPAN_OVERLAP,
-        .lock = overlap->lock,
-        .slow_holder = overlap->is_slow ? overlap->old_holder : NODE_NONE,
+        .lock = overlap->lock_index,
+        .slow_holder = overlap->has_slow_holder ? overlap->old_holder : NODE_NONE,
     };
 }
 
 /* Stores the spans that an event has changed under one lock, which may be new. */
 static void store_lock_spans(struct work_log *self, const struct work *before,
-                             const struct work *after, uint8_t number) {
-    const struct work_lock *old = &before->lock[number], *lock = &after->lock[number];
-    const bool is_new = number >= before->lock_count;
+                             const struct work *after, uint8_t lock_index) {
+    const struct work_lock *old = &before->lock[lock_index], *lock = &after->lock[lock_index];
+    const bool is_new = lock_index >= before->lock_count;
     const struct node_set active = before->uses_begin_end && !is_new
-                                       ? work_workers(before, number, old->summed_until_us)
+                                       ? work_workers(before, lock_index, old->summed_until_us)
                                        : SET_EMPTY;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct work_interval *interval = &lock->interval[node];
         const bool has_grown = is_new || interval->last_us != old->interval[node].last_us;
         if (set_has(active, node))
-            store_span(self, span_of_work(number, node, old->interval[node].first_us,
+            store_span(self, span_of_work(lock_index, node, old->interval[node].first_us,
                                           lock->summed_until_us));
-        else if (has_grown && interval->last_us != TIME_PAST)
-            store_span(self, span_of_work(number, node, interval->first_us, interval->last_us));
+        else if (has_grown && interval->last_us != TIME_DISTANT_PAST)
+            store_span(self, span_of_work(lock_index, node, interval->first_us, interval->last_us));
     }
 
     if (lock->overlap.number != 0 && lock->overlap.until_us > self->dropped_until_us)
         store_span(self, span_of_overlap(&lock->overlap));
     if (lock->downtime_us > old->downtime_us)
-        store_span(self, (struct work_span){ lock->last.from_us,
-                                             lock->last.from_us + lock->last.length_us,
-                                             .kind = SPAN_GAP, .lock = number });
+        store_span(self,
+                   (struct work_span){ lock->last_outage.from_us,
+                                       lock->last_outage.from_us + lock->last_outage.length_us,
+                                       .kind = SPAN_GAP, .lock = lock_index });
 }
 
-void work_log_event(struct work_log *self, const struct work *before, const struct event *event) {
+void work_log_handle_event(struct work_log *self, const struct work *before,
+                           const struct event *event) {
     const enum event_kind kind = event->kind;
     const bool is_relevant = system_event_kind(event) == SYSTEM_EVENT_WORK ||
                              system_event_kind(event) == SYSTEM_EVENT_EXIT || kind == EVENT_STOP ||
@@ -102,7 +104,7 @@ void work_log_event(struct work_log *self, const struct work *before, const stru
     }
 
     struct work after = *before;
-    work_event(&after, event);
+    work_handle_event(&after, event);
     for (uint8_t lock = 0; lock < after.lock_count; lock++)
         store_lock_spans(self, before, &after, lock);
 }
@@ -110,13 +112,13 @@ void work_log_event(struct work_log *self, const struct work *before, const stru
 /* ---- queries ---- */
 
 /* A query and its partial result.  The masks have one bit per lock. */
-struct mark_query {
+struct activity_query {
     uint8_t node;
     int64_t from_us, until_us;
     unsigned works, overlaps, gaps;
 };
 
-static void query_add_span(struct mark_query *self, struct work_span span) {
+static void query_add_span(struct activity_query *self, struct work_span span) {
     const unsigned lock = 1u << span.lock;
     if (span.until_us < self->from_us || span.from_us >= self->until_us)
         return;
@@ -133,7 +135,8 @@ static void query_add_span(struct mark_query *self, struct work_span span) {
 }
 
 /* With --begins, work and overlaps continue without events. */
-static void query_add_open_work(struct mark_query *self, const struct work *work, int64_t now_us) {
+static void query_add_open_work(struct activity_query *self, const struct work *work,
+                                int64_t now_us) {
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
         if (overlap.number != 0)
@@ -145,28 +148,31 @@ static void query_add_open_work(struct mark_query *self, const struct work *work
     }
 }
 
-enum work_mark work_log_mark(const struct work_log *self, const struct work *work, uint8_t node,
-                             int64_t from_us, int64_t until_us, int64_t now_us) {
-    struct mark_query mark_query = { .node = node, .from_us = from_us, .until_us = until_us };
-    const struct work_metrics cost = work_metrics(work, now_us);
+enum work_activity work_log_activity(const struct work_log *self, const struct work *work,
+                                     uint8_t node, int64_t from_us, int64_t until_us,
+                                     int64_t now_us) {
+    struct activity_query activity_query = { .node = node,
+                                             .from_us = from_us,
+                                             .until_us = until_us };
+    const struct work_metrics metrics = work_metrics(work, now_us);
     for (int i = 0; i < self->count; i++)
-        query_add_span(&mark_query, self->span[i]);
+        query_add_span(&activity_query, self->span[i]);
     if (work->uses_begin_end)
-        query_add_open_work(&mark_query, work, now_us);
+        query_add_open_work(&activity_query, work, now_us);
 
-    if ((mark_query.works & mark_query.overlaps) != 0)
-        return WORK_MARK_OVERLAP;
-    if (mark_query.works != 0)
-        return WORK_MARK_WORKS;
+    if ((activity_query.works & activity_query.overlaps) != 0)
+        return WORK_ACTIVITY_OVERLAP;
+    if (activity_query.works != 0)
+        return WORK_ACTIVITY_WORKS;
     if (from_us > now_us - WORK_LAG_US || from_us < self->dropped_until_us)
-        return WORK_MARK_UNKNOWN;
-    if (mark_query.gaps != 0 || (cost.is_down && until_us > cost.last.from_us))
-        return WORK_MARK_DOWNTIME;
+        return WORK_ACTIVITY_UNKNOWN;
+    if (activity_query.gaps != 0 || (metrics.is_down && until_us > metrics.last_outage.from_us))
+        return WORK_ACTIVITY_DOWNTIME;
 
     const bool is_silent = from_us > work->instance[node].worked_us &&
                            set_has(work_all_workers(work, now_us - WORK_LAG_US), node);
     if (is_silent)
-        return now_us - work->instance[node].worked_us > US_PER_S ? WORK_MARK_SILENT
-                                                                  : WORK_MARK_UNKNOWN;
-    return WORK_MARK_IDLE;
+        return now_us - work->instance[node].worked_us > US_PER_S ? WORK_ACTIVITY_SILENT
+                                                                  : WORK_ACTIVITY_UNKNOWN;
+    return WORK_ACTIVITY_IDLE;
 }

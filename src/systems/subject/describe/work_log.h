@@ -18,7 +18,7 @@ enum work_span_kind { SPAN_WORK, SPAN_OVERLAP, SPAN_GAP };
 
 struct work_span {
     int64_t from_us, until_us; /* inclusive; a single line has zero length */
-    uint32_t number;           /* of an overlap */
+    uint32_t overlap_number;   /* of an overlap */
     struct node_set nodes;     /* the working instance, or those in an overlap */
     uint8_t kind, lock;
     uint8_t slow_holder; /* instance that counts as working throughout an overlap, or NODE_NONE */
@@ -34,20 +34,22 @@ struct work_log {
 };
 
 /* Handles the next event.  `before` is the work before the event. */
-void work_log_event(struct work_log *self, const struct work *before, const struct event *event);
+void work_log_handle_event(struct work_log *self, const struct work *before,
+                           const struct event *event);
 
 /* An instance's activity in an interval.  If several values apply, the highest wins. */
-enum work_mark {
-    WORK_MARK_UNKNOWN, /* lines may still arrive, or the spans were dropped */
-    WORK_MARK_IDLE,
-    WORK_MARK_SILENT,   /* counts as working, but its last line is over a second old */
-    WORK_MARK_DOWNTIME, /* no instance worked under some lock */
-    WORK_MARK_WORKS,
-    WORK_MARK_OVERLAP, /* another instance worked under the same lock */
-    WORK_MARK_COUNT
+enum work_activity {
+    WORK_ACTIVITY_UNKNOWN, /* lines may still arrive, or the spans were dropped */
+    WORK_ACTIVITY_IDLE,
+    WORK_ACTIVITY_SILENT,   /* counts as working, but its last line is over a second old */
+    WORK_ACTIVITY_DOWNTIME, /* no instance worked under some lock */
+    WORK_ACTIVITY_WORKS,
+    WORK_ACTIVITY_OVERLAP, /* another instance worked under the same lock */
+    WORK_ACTIVITY_COUNT
 };
 
 /* Returns the activity of `node` in [from_us, until_us), as known at now_us.  `work` must have
  * received the same events as the log. */
-enum work_mark work_log_mark(const struct work_log *self, const struct work *work, uint8_t node,
-                             int64_t from_us, int64_t until_us, int64_t now_us);
+enum work_activity work_log_activity(const struct work_log *self, const struct work *work,
+                                     uint8_t node, int64_t from_us, int64_t until_us,
+                                     int64_t now_us);

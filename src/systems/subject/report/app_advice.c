@@ -16,9 +16,9 @@ static struct node_set proxies_of(const struct trace_header *header) {
     return header->programs.kinds.declared[KIND_PROXY];
 }
 
-void app_advice_add_observation(const struct app_connection_history *history,
-                                const struct trace_header *header, int64_t resumed_us,
-                                struct text *out) {
+void app_advice_append_observation(const struct app_connection_history *history,
+                                   const struct trace_header *header, int64_t resumed_us,
+                                   struct text *out) {
     /* Past and present tense. */
     static const char *const phrases[CONNECTION_NONE][2] = {
         [CONNECTION_PROXY_KEEPS] = { "The proxy kept it connected to",
@@ -31,62 +31,62 @@ void app_advice_add_observation(const struct app_connection_history *history,
         [CONNECTION_ALSO_RETRIES] = { "It reached another node, but also kept connecting to",
                                       "It reaches another node, but also keeps connecting to" },
     };
-    const enum connection_symptom symptom = app_connections_symptom(history);
+    const enum connection_symptom symptom = app_connections_main_symptom(history);
     if (symptom == CONNECTION_NONE)
         return;
 
     const struct app_finding *finding = &history->finding[symptom];
-    const bool dominates = app_connections_dominates(history, symptom);
+    const bool dominates = app_connections_symptom_dominates(history, symptom);
     const bool is_ongoing =
-        resumed_us == TIME_NEVER && dominates && (history->current >> symptom & 1) != 0;
-    text_addf(out, "%s %s", phrases[symptom][is_ongoing], node_name(finding->node));
+        resumed_us == TIME_NEVER && dominates && (history->current_symptoms >> symptom & 1) != 0;
+    text_appendf(out, "%s %s", phrases[symptom][is_ongoing], node_name(finding->node));
     if (finding->is_old_primary)
-        text_add(out, ", the old primary");
+        text_append(out, ", the old primary");
     else if (set_has(proxies_of(header), finding->node))
-        text_add(out, ", the proxy");
+        text_append(out, ", the proxy");
     else if (symptom != CONNECTION_BLOCKED)
-        text_add(out, is_ongoing ? ", which does not answer" : ", which did not answer");
+        text_append(out, is_ongoing ? ", which does not answer" : ", which did not answer");
 
     if (!dominates)
-        text_addf(out, ", though only for %s", summary_time(finding->duration_us).data);
+        text_appendf(out, ", though only for %s", summary_time(finding->duration_us).data);
     if (symptom == CONNECTION_IDLE && history->idle_closed_us > 0 && resumed_us != TIME_NEVER &&
         resumed_us > history->idle_closed_us - COINCIDES_US &&
         resumed_us < history->idle_closed_us + COINCIDES_US)
-        text_add(out, ", and was served again when that was closed");
-    text_add_char(out, '.');
+        text_append(out, ", and was served again when that was closed");
+    text_append_char(out, '.');
 
     if (history->intermediary[0] != '\0')
-        text_addf(out, " Its requests may go through `%s`.", history->intermediary);
+        text_appendf(out, " Its requests may go through `%s`.", history->intermediary);
 }
 
-static void add_advice(const char *advice, struct text *out) {
+static void append_advice(const char *advice, struct text *out) {
     if (advice[0] != '\0')
-        text_addf(out, " %s", advice);
+        text_appendf(out, " %s", advice);
 }
 
 /* Adds advice for an application that sticks to a node that cannot serve it. */
-static void add_for_wrong_node(const struct app_connection_history *history,
-                               enum connection_symptom symptom, const struct system_setup *setup,
-                               struct text *out) {
+static void append_for_wrong_node(const struct app_connection_history *history,
+                                  enum connection_symptom symptom, const struct system_setup *setup,
+                                  struct text *out) {
     const struct app_finding *finding = &history->finding[symptom];
     const char *advice = finding->is_old_primary ? setup->advice[ADVICE_APP_OLD_PRIMARY] : "";
     if (advice[0] == '\0' && finding->is_silent)
         advice = setup->advice[ADVICE_APP_SILENT_NODE];
 
-    add_advice(advice, out);
+    append_advice(advice, out);
     if (history->has_one_address && (advice[0] != '\0' || finding->is_silent))
-        add_advice(setup->advice[ADVICE_APP_ONE_ADDRESS], out);
+        append_advice(setup->advice[ADVICE_APP_ONE_ADDRESS], out);
 }
 
-void app_advice_add(const struct app_connection_history *history, const struct trace_header *header,
-                    struct text *out) {
+void app_advice_append(const struct app_connection_history *history,
+                       const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const enum connection_symptom symptom = app_connections_symptom(history);
-    if (symptom == CONNECTION_NONE || !app_connections_dominates(history, symptom))
+    const enum connection_symptom symptom = app_connections_main_symptom(history);
+    if (symptom == CONNECTION_NONE || !app_connections_symptom_dominates(history, symptom))
         return;
 
     if (symptom == CONNECTION_PROXY_KEEPS)
-        add_advice(setup->advice[ADVICE_PROXY_SESSIONS], out);
+        append_advice(setup->advice[ADVICE_PROXY_SESSIONS], out);
 
     /* Behind a pooler, the observed connections are the pooler's, which driver settings do not
      * affect. */
@@ -94,8 +94,8 @@ void app_advice_add(const struct app_connection_history *history, const struct t
         return;
 
     if (symptom == CONNECTION_BLOCKED)
-        add_advice(setup->advice[ADVICE_APP_BLOCKED], out);
+        append_advice(setup->advice[ADVICE_APP_BLOCKED], out);
     else if ((symptom == CONNECTION_IN_USE || symptom == CONNECTION_RETRIES) &&
              !set_has(proxies_of(header), history->finding[symptom].node))
-        add_for_wrong_node(history, symptom, setup, out);
+        append_for_wrong_node(history, symptom, setup, out);
 }

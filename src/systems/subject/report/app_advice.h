@@ -10,11 +10,11 @@
 
 /* Appends full sentences about the main symptom, if there is one.  resumed_us is when the
  * application was served again, or TIME_NEVER if the outage is ongoing. */
-void app_advice_add_observation(const struct app_connection_history *history,
-                                const struct trace_header *header, int64_t resumed_us,
-                                struct text *out);
+void app_advice_append_observation(const struct app_connection_history *history,
+                                   const struct trace_header *header, int64_t resumed_us,
+                                   struct text *out);
 
 /* Appends the adapter's advice for the main symptom, with a space before each sentence.  Appends
  * nothing unless the run shows that the advice applies. */
-void app_advice_add(const struct app_connection_history *history, const struct trace_header *header,
-                    struct text *out);
+void app_advice_append(const struct app_connection_history *history,
+                       const struct trace_header *header, struct text *out);

@@ -23,27 +23,31 @@
 /* ---- the worst outage ---- */
 
 /* Returns true if the worst outage is ongoing. */
-static bool is_stuck(const struct app *app) {
+static bool is_worst_outage_ongoing(const struct app *app) {
     return app->has_outage && app->last.from_us == app->worst.from_us;
 }
 
-static void add_reason(const struct app *app, const struct trace_header *header, struct text *out) {
+static void append_reason(const struct app *app, const struct trace_header *header,
+                          struct text *out) {
     const struct app_evidence *evidence = &app->worst.evidence;
-    const bool has_symptom = app_connections_are_notable(&evidence->connections);
+    const bool has_symptom = app_connections_have_symptom(&evidence->connections);
     if (!has_symptom && evidence->error[0] == '\0') {
-        text_add(out, "The reason is unknown: no connection was blocked or led to an old primary, "
-                      "and no error recurred.");
+        text_append(out,
+                    "The reason is unknown: no connection was blocked or led to an old primary, "
+                    "and no error recurred.");
         return;
     }
 
-    app_advice_add_observation(&evidence->connections, header,
-                               is_stuck(app) ? TIME_NEVER : app->worst.until_us, out);
+    app_advice_append_observation(&evidence->connections, header,
+                                  is_worst_outage_ongoing(app) ? TIME_NEVER : app->worst.until_us,
+                                  out);
     if (evidence->error[0] != '\0')
-        text_addf(out,
-                  evidence->is_of_request ? "%sThe request %s failing with %s."
-                                          : "%sIt %s printing `%s`.",
-                  has_symptom ? " " : "", is_stuck(app) ? "keeps" : "kept", evidence->error);
-    app_advice_add(&evidence->connections, header, out);
+        text_appendf(out,
+                     evidence->is_from_request ? "%sThe request %s failing with %s."
+                                               : "%sIt %s printing `%s`.",
+                     has_symptom ? " " : "", is_worst_outage_ongoing(app) ? "keeps" : "kept",
+                     evidence->error);
+    app_advice_append(&evidence->connections, header, out);
 }
 
 static bool is_far_behind(const struct app *app) {
@@ -60,20 +64,20 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
 
     /* If this property was violated, the verdict already includes the metrics. */
     if (run->violated != PROPERTY_APPLICATION) {
-        text_add(out, is_stuck(app) ? "Your application did not recover: "
-                      : fails       ? "Your application recovered too late: "
-                                    : "Your application was slow to recover: ");
+        text_append(out, is_worst_outage_ongoing(app) ? "Your application did not recover: "
+                         : fails                      ? "Your application recovered too late: "
+                                                      : "Your application was slow to recover: ");
         app_checker_describe_symptom(summary, out);
-        text_add(out, ". ");
+        text_append(out, ". ");
     }
 
     /* Advice is useless if the cluster itself was down for nearly the whole outage. */
     if (app->worst.cluster_down_us > 0 && !is_far_behind(app))
-        text_addf(out, "The cluster itself did not serve for %s.",
-                  summary_time(app->worst.cluster_down_us).data);
+        text_appendf(out, "The cluster itself did not serve for %s.",
+                     summary_time(app->worst.cluster_down_us).data);
     else
-        add_reason(app, run->header, out);
-    text_add_char(out, '\n');
+        append_reason(app, run->header, out);
+    text_append_char(out, '\n');
 }
 
 /* ---- jobs, baseline and exits ---- */
@@ -84,38 +88,39 @@ static void describe_jobs(const struct system_state *state, const struct trace_h
     const struct system_setup *setup = system_setup(header);
 
     if (jobs->lost > 0) {
-        text_addf(out, "The job `%s` began, and had not ended %s after the recovery. ",
-                  jobs->first_lost, short_duration(jobs->timeout_us).data);
+        text_appendf(out, "The job `%s` began, and had not ended %s after the recovery. ",
+                     jobs->first_lost_name, short_duration(jobs->timeout_us).data);
         if (jobs->late > 0)
-            text_addf(out, "Of the lost jobs, %s ended later. ",
-                      short_count((uint64_t)jobs->late).data);
-        text_add(out, "If your queue redelivers late, wait longer with --set job-timeout=DUR.");
-        text_add(out, jobs->lost > setup->max_lost_jobs
-                          ? " To allow lost jobs, give --set max-lost-jobs=N.\n"
-                          : "\n");
+            text_appendf(out, "Of the lost jobs, %s ended later. ",
+                         short_count((uint64_t)jobs->late).data);
+        text_append(out, "If your queue redelivers late, wait longer with --set job-timeout=DUR.");
+        text_append(out, jobs->lost > setup->max_lost_jobs
+                             ? " To allow lost jobs, give --set max-lost-jobs=N.\n"
+                             : "\n");
     }
 
     if (state->jobs.repeated > setup->max_duplicate_jobs) {
-        text_add(out, "Among the duplicates, ");
+        text_append(out, "Among the duplicates, ");
         job_repeat_describe(&state->jobs.repeat[0], out);
-        text_add(out, ". If your queue delivers at least once, allow that with --set "
-                      "max-duplicate-jobs=N.\n");
+        text_append(out, ". If your queue delivers at least once, allow that with --set "
+                         "max-duplicate-jobs=N.\n");
     }
 }
 
 static void describe_missing_baseline(const struct app *app, struct text *out) {
     const struct app_baseline *baseline = &app->baseline;
-    const uint8_t sparse = app_baseline_sparse_source(baseline);
+    const uint8_t sparse = app_baseline_find_sparse_source(baseline);
     const uint64_t count =
         sparse < APP_SOURCES ? baseline->source[sparse].count : baseline->all.count;
 
-    text_addf(out, "Before any fault, %s succeeded %s time%s",
-              sparse < APP_SOURCES ? app_source_name(app->processes, sparse).data
-                                   : "your application",
-              short_count(count).data, plural(count));
+    text_appendf(out, "Before any fault, %s succeeded %s time%s",
+                 sparse < APP_SOURCES ? app_source_name(app->process_count, sparse).data
+                                      : "your application",
+                 short_count(count).data, plural(count));
     if (baseline->all.longest_gap_us >= SLOW_GAP_US)
-        text_addf(out, ", with gaps of up to %s", summary_time(baseline->all.longest_gap_us).data);
-    text_add(out, ". Give it more load, or more time with --set patience=DUR.\n");
+        text_appendf(out, ", with gaps of up to %s",
+                     summary_time(baseline->all.longest_gap_us).data);
+    text_append(out, ". Give it more load, or more time with --set patience=DUR.\n");
 }
 
 void app_report_describe(const struct finished_run *run, struct text *out) {
@@ -129,20 +134,21 @@ void app_report_describe(const struct finished_run *run, struct text *out) {
     if (app->condition == APP_NO_BASELINE)
         describe_missing_baseline(app, out);
     else if (app->baseline.all.longest_gap_us >= SLOW_GAP_US)
-        text_addf(out,
-                  "Your application had gaps of %s without any fault, so its downtime can be off "
-                  "by that much.\n",
-                  summary_time(app->baseline.all.longest_gap_us).data);
+        text_appendf(
+            out,
+            "Your application had gaps of %s without any fault, so its downtime can be off "
+            "by that much.\n",
+            summary_time(app->baseline.all.longest_gap_us).data);
 
-    if (app->exits > 0) {
-        text_addf(out, "Your application was started again after %s exit%s",
-                  short_count(app->exits).data, app->exits > 1 ? "s, the last" : "");
-        if (app->processes > 1)
-            text_addf(out, " of %s", app_source_name(app->processes, app->exit_source).data);
-        text_addf(out, " with status %u", (unsigned)app->exit_status);
+    if (app->exit_count > 0) {
+        text_appendf(out, "Your application was started again after %s exit%s",
+                     short_count(app->exit_count).data, app->exit_count > 1 ? "s, the last" : "");
+        if (app->process_count > 1)
+            text_appendf(out, " of %s", app_source_name(app->process_count, app->exit_source).data);
+        text_appendf(out, " with status %u", (unsigned)app->exit_status);
         if (app->exit_line[0] != '\0')
-            text_addf(out, " and `%s`", app->exit_line);
-        text_add(out, ".\n");
+            text_appendf(out, " and `%s`", app->exit_line);
+        text_append(out, ".\n");
     }
 }
 
@@ -151,21 +157,23 @@ void app_report_describe_caveats(const struct app *app, struct text *out) {
         return;
 
     const struct app_evidence *evidence = &app->evidence;
-    if (app->faulted_us > 0 && !evidence->is_of_request &&
+    if (app->last_fault_us > 0 && !evidence->is_from_request &&
         stderr_tail_is_error_line(evidence->error))
-        text_addf(out, "Your application is within the tolerance, but was still printing `%s`.\n",
-                  evidence->error);
-    else if (app->faulted_us > 0 && evidence->is_of_request)
-        text_addf(out,
-                  "Your application is within the tolerance, but requests were still failing "
-                  "with %s.\n",
-                  evidence->error);
+        text_appendf(out,
+                     "Your application is within the tolerance, but was still printing `%s`.\n",
+                     evidence->error);
+    else if (app->last_fault_us > 0 && evidence->is_from_request)
+        text_appendf(out,
+                     "Your application is within the tolerance, but requests were still failing "
+                     "with %s.\n",
+                     evidence->error);
 
     const bool has_lines = app->baseline.source[APP_REQUESTS].count == 0 || app->has_jobs;
-    for (uint8_t i = 0; i < app->processes && app->processes > 1 && has_lines; i++) {
+    for (uint8_t i = 0; i < app->process_count && app->process_count > 1 && has_lines; i++) {
         if (app->baseline.source[i].count == 0)
-            text_addf(out, "No line of %s matched in the baseline, so it did not have to work.\n",
-                      app_source_name(app->processes, i).data);
+            text_appendf(out,
+                         "No line of %s matched in the baseline, so it did not have to work.\n",
+                         app_source_name(app->process_count, i).data);
     }
 }
 
@@ -188,7 +196,7 @@ static void write_connections(struct writer *out, const struct app_connection_hi
         [CONNECTION_IDLE] = "idle",
         [CONNECTION_ALSO_RETRIES] = "also_connecting",
     };
-    const enum connection_symptom symptom = app_connections_symptom(history);
+    const enum connection_symptom symptom = app_connections_main_symptom(history);
     if (symptom == CONNECTION_NONE)
         return;
 
@@ -216,7 +224,7 @@ void app_report_write(const struct finished_run *run, struct writer *out) {
     writer_begin(out, "app", '{');
     writer_bool(out, "recovered", app->condition == APP_RECOVERED);
     writer_put(out, "outages", app->outage_count);
-    writer_put(out, "exits", app->exits);
+    writer_put(out, "exits", app->exit_count);
     if (summary->is_measured)
         write_metrics(out, "baseline", &summary->before);
     if (summary->is_measured && app->outage_count > 0) {
@@ -238,9 +246,9 @@ static void update_lane(struct run_record *record) {
 
     /* A short gap is detected only after it ends, and low throughput several windows later. */
     if (app->span_count > 0 && span.until_us >= app->served_us)
-        timeline_set(&record->timeline, TIMELINE_APP, outage);
+        timeline_begin_interval(&record->timeline, TIMELINE_APP, outage);
     if (app->served_us > 0 && !app_is_down(app))
-        timeline_set(&record->timeline, TIMELINE_APP, served);
+        timeline_begin_interval(&record->timeline, TIMELINE_APP, served);
 }
 
 void app_report_record_event(struct run_record *record, const struct event *event) {
@@ -249,9 +257,9 @@ void app_report_record_event(struct run_record *record, const struct event *even
     const struct system_event *payload = system_event(event);
 
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_ERROR)
-        timeline_add_app(&record->timeline,
-                         kind == SYSTEM_EVENT_APP_SERVED ? SERIES_SUCCESSES : SERIES_ERRORS,
-                         time_min(payload->printed_us, event->t_us), payload->app_count);
+        timeline_add_app_count(&record->timeline,
+                               kind == SYSTEM_EVENT_APP_SERVED ? SERIES_SUCCESSES : SERIES_ERRORS,
+                               time_min(payload->printed_us, event->t_us), payload->app_count);
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
         update_lane(record);
 

@@ -23,7 +23,7 @@ static const struct server_settings *settings_of(const struct finished_run *run)
     return &((const struct system_state *)run->private_state)->settings;
 }
 
-static bool are_known(const struct server_settings *settings) {
+static bool settings_are_known(const struct server_settings *settings) {
     return settings->lines[SOURCE_REPORTED][0] != '\0' ||
            settings->lines[SOURCE_CONFIGURED][0] != '\0';
 }
@@ -41,7 +41,7 @@ static struct node_set servers_of(const struct trace_header *header) {
     return set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
 }
 
-static struct short_text name_nodes(const struct trace_header *header, struct node_set nodes) {
+static struct short_text format_nodes(const struct trace_header *header, struct node_set nodes) {
     if (set_is_empty(nodes))
         return short_format("no node");
     return set_count(nodes) > 1 && set_equal(nodes, servers_of(header)) ? short_format("all nodes")
@@ -61,10 +61,10 @@ static bool find_overridden(const struct server_settings *settings,
     return false;
 }
 
-static void add_names(struct change_group group, struct text *out) {
+static void append_names(struct change_group group, struct text *out) {
     const char *separator = "";
     for (char name[CHANGE_FIELD_BYTES]; change_group_next_name(&group, name); separator = ", ")
-        text_addf(out, "%s%s", separator, name);
+        text_appendf(out, "%s%s", separator, name);
 }
 
 /* ---- text ---- */
@@ -84,17 +84,17 @@ static void describe_file(const char *lines, const struct change_group *group, c
         if (other.names < group->names)
             return;
 
-        text_add(out, count++ > 0 ? "; " : text_temp("%s %s: ", verb, group->file));
-        add_names(other, out);
-        text_addf(out, " (%s)", other.reason);
+        text_append(out, count++ > 0 ? "; " : text_temp("%s %s: ", verb, group->file));
+        append_names(other, out);
+        text_appendf(out, " (%s)", other.reason);
     }
 
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
 }
 
 static void describe_changes(const struct config_changes *changes, struct text *out) {
-    static const char *const verbs[CHANGE_KINDS] = { "Replaced in", "Left out of" };
-    for (enum change_kind kind = 0; kind < CHANGE_KINDS; kind++) {
+    static const char *const verbs[CHANGE_KIND_COUNT] = { "Replaced in", "Left out of" };
+    for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++) {
         struct change_group group;
         for (const char *at = changes->lines[kind]; config_changes_next(&at, &group);) {
             if (!is_unset(&group)) {
@@ -102,35 +102,35 @@ static void describe_changes(const struct config_changes *changes, struct text *
                 continue;
             }
 
-            text_add(out, "Not in your files, and set by the test: ");
-            add_names(group, out);
-            text_add_char(out, '\n');
+            text_append(out, "Not in your files, and set by the test: ");
+            append_names(group, out);
+            text_append_char(out, '\n');
         }
     }
 
-    if (changes->unlisted > 0)
-        text_addf(out, UNLISTED_CHANGES "\n", changes->unlisted);
+    if (changes->omitted_count > 0)
+        text_appendf(out, UNLISTED_CHANGES "\n", changes->omitted_count);
 }
 
 static void describe_mismatches(const struct trace_header *header, struct text *out) {
     const struct config_assignment *assignment = &system_setup(header)->assignment;
     const uint8_t count = set_count(servers_of(header));
-    if (assignment->nodes > 0 && assignment->nodes != count)
-        text_addf(out, "Your files describe %d node%s, but the test has %d.\n", assignment->nodes,
-                  plural(assignment->nodes), count);
+    if (assignment->node_count > 0 && assignment->node_count != count)
+        text_appendf(out, "Your files describe %d node%s, but the test has %d.\n",
+                     assignment->node_count, plural(assignment->node_count), count);
 
     const uint8_t members =
         set_count(set_minus(servers_of(header), kinds_non_members(&header->programs.kinds)));
-    if (assignment->proxy_servers > 0 && assignment->proxy_servers != members)
-        text_addf(out, "Your proxy has %d server%s, but the test has %d member%s, so %s.\n",
-                  assignment->proxy_servers, plural(assignment->proxy_servers), members,
-                  plural(members),
-                  assignment->proxy_servers > members ? "the other servers are disabled"
-                                                      : "it cannot reach them all");
+    if (assignment->proxy_server_count > 0 && assignment->proxy_server_count != members)
+        text_appendf(out, "Your proxy has %d server%s, but the test has %d member%s, so %s.\n",
+                     assignment->proxy_server_count, plural(assignment->proxy_server_count),
+                     members, plural(members),
+                     assignment->proxy_server_count > members ? "the other servers are disabled"
+                                                              : "it cannot reach them all");
 
     struct node_line line;
     for (const char *at = assignment->same_identity; node_lines_next(&at, &line);)
-        text_addf(
+        text_appendf(
             out,
             "%s have the same `%s` in your files, and keep it in the test. It should be unique.\n",
             short_names(line.nodes).data, line.text);
@@ -139,28 +139,29 @@ static void describe_mismatches(const struct trace_header *header, struct text *
 /* Appends the member list, or a note that the files do not determine the node kinds. */
 static void describe_topology(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const char *at = setup->assignment.listed;
+    const char *at = setup->assignment.listed_kinds;
     if (*at != '\0') {
-        text_addf(out, "Member list: %d node%s", setup->assignment.nodes,
-                  plural(setup->assignment.nodes));
+        text_appendf(out, "Member list: %d node%s", setup->assignment.node_count,
+                     plural(setup->assignment.node_count));
         for (struct node_line line; node_lines_next(&at, &line);) {
             if (!text_equal(line.text, kind_names[KIND_MEMBER]))
-                text_addf(out, "; %s: %s", line.text, short_names(line.nodes).data);
+                text_appendf(out, "; %s: %s", line.text, short_names(line.nodes).data);
         }
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     } else if (setup->assignment.files[0] != '\0' && !programs_are_service(&header->programs) &&
                set_is_empty(
                    set_intersect(kinds_declared(&header->programs.kinds), servers_of(header))) &&
-               setup->assignment.proxy_servers == 0) {
-        text_addf(out,
-                  "No file has a member list, so the test has %d nodes and no arbiter or the like. "
-                  "See -n and --set kinds.\n",
-                  set_count(servers_of(header)));
+               setup->assignment.proxy_server_count == 0) {
+        text_appendf(
+            out,
+            "No file has a member list, so the test has %d nodes and no arbiter or the like. "
+            "See -n and --set kinds.\n",
+            set_count(servers_of(header)));
     }
 
     if (setup->assignment.proxy_port != 0)
-        text_addf(out, "Clients write through port %d of the proxy.\n",
-                  setup->assignment.proxy_port);
+        text_appendf(out, "Clients write through port %d of the proxy.\n",
+                     setup->assignment.proxy_port);
 }
 
 void configuration_describe_plan(const struct trace_header *header, struct text *out) {
@@ -168,8 +169,9 @@ void configuration_describe_plan(const struct trace_header *header, struct text 
     const char *separator = "Files: ";
     struct node_line line;
     for (const char *at = setup->assignment.files; node_lines_next(&at, &line); separator = "; ")
-        text_addf(out, "%s%s on %s", separator, line.text, name_nodes(header, line.nodes).data);
-    text_add(out, setup->assignment.files[0] != '\0' ? "\n" : "");
+        text_appendf(out, "%s%s on %s", separator, line.text,
+                     format_nodes(header, line.nodes).data);
+    text_append(out, setup->assignment.files[0] != '\0' ? "\n" : "");
 
     describe_topology(header, out);
     describe_mismatches(header, out);
@@ -188,11 +190,11 @@ static void describe_common(const struct server_settings *settings, enum setting
              strstr(settings->lines[SOURCE_REPORTED], as_read) != NULL))
             continue;
 
-        text_addf(out, "%s %s=%s", separator, setting.name, setting.value);
+        text_appendf(out, "%s %s=%s", separator, setting.name, setting.value);
         separator = ",";
     }
 
-    text_add(out, separator != heading ? "\n" : "");
+    text_append(out, separator != heading ? "\n" : "");
 }
 
 /* Nodes reply in any order, so iterate by node to get deterministic output. */
@@ -206,14 +208,14 @@ static void describe_difference(const struct server_settings *settings, const ch
                 if (set_first(setting.nodes) != node || !text_equal(setting.name, name))
                     continue;
 
-                text_addf(out, "%s%s on %s", separator, setting.value,
-                          short_names(setting.nodes).data);
+                text_appendf(out, "%s%s on %s", separator, setting.value,
+                             short_names(setting.nodes).data);
                 separator = "; ";
             }
         }
     }
 
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
 }
 
 static void describe_differences(const struct server_settings *settings, struct text *out) {
@@ -236,27 +238,28 @@ static void describe_overrides(const struct trace_header *header,
     struct server_setting reported, configured;
     for (const char *at = settings->lines[SOURCE_REPORTED]; server_settings_next(&at, &reported);) {
         if (find_overridden(settings, &reported, &configured))
-            text_addf(out, "Overridden by the server: %s=%s instead of %s, on %s\n", reported.name,
-                      reported.value, configured.value,
-                      name_nodes(header, set_intersect(reported.nodes, configured.nodes)).data);
+            text_appendf(
+                out, "Overridden by the server: %s=%s instead of %s, on %s\n", reported.name,
+                reported.value, configured.value,
+                format_nodes(header, set_intersect(reported.nodes, configured.nodes)).data);
     }
 
-    const int64_t stated_us = system_setup(header)->declared_failover_us;
-    if (stated_us > 0 && settings->failover_us > 0 && settings->failover_us != stated_us)
-        text_addf(out,
-                  "With the settings in force a failover takes about %s, not %s. The deadlines "
-                  "follow that.\n",
-                  short_duration(settings->failover_us).data, short_duration(stated_us).data);
+    const int64_t declared_us = system_setup(header)->declared_failover_us;
+    if (declared_us > 0 && settings->failover_us > 0 && settings->failover_us != declared_us)
+        text_appendf(out,
+                     "With the settings in force a failover takes about %s, not %s. The deadlines "
+                     "follow that.\n",
+                     short_duration(settings->failover_us).data, short_duration(declared_us).data);
 }
 
 static void describe_versions(const struct trace_header *header,
                               const struct server_settings *settings, struct text *out) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const char *first = settings->first_version[node];
-        if (first[0] != '\0' && !text_equal(first, system_setup(header)->system)) {
-            text_add(out, "Versions: ");
+        if (first[0] != '\0' && !text_equal(first, system_setup(header)->system_version)) {
+            text_append(out, "Versions: ");
             versions_describe(settings->first_version, out);
-            text_add_char(out, '\n');
+            text_append_char(out, '\n');
             return;
         }
     }
@@ -279,8 +282,8 @@ void configuration_describe(const struct finished_run *run, struct text *out) {
     }
 
     describe_unexpected(run->header, settings, out);
-    if (settings->unlisted > 0)
-        text_addf(out, UNLISTED_SETTINGS "\n", settings->unlisted);
+    if (settings->omitted_count > 0)
+        text_appendf(out, UNLISTED_SETTINGS "\n", settings->omitted_count);
 }
 
 /* ---- tables ---- */
@@ -308,25 +311,25 @@ static const char *explain_reason(const char *reason) {
 }
 
 static void add_changes(struct document *document, const struct config_changes *changes) {
-    static const char *const verbs[CHANGE_KINDS] = { "replaced", "left out" };
+    static const char *const verbs[CHANGE_KIND_COUNT] = { "replaced", "left out" };
     if (changes->lines[CHANGE_REPLACED][0] == '\0' && changes->lines[CHANGE_LEFT_OUT][0] == '\0')
         return;
 
     document_add(document, BLOCK_PARAGRAPH,
                  "These settings of the configuration were changed for the test.");
     document_add(document, BLOCK_TABLE, "File\tSettings\tChange\t~Reason");
-    for (enum change_kind kind = 0; kind < CHANGE_KINDS; kind++) {
+    for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++) {
         struct change_group group;
         for (const char *at = changes->lines[kind]; config_changes_next(&at, &group);) {
             struct text names = text_local(2 * CHANGES_BYTES);
-            add_names(group, &names);
+            append_names(group, &names);
             document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", group.file, names.data, verbs[kind],
                          explain_reason(group.reason));
         }
     }
 
-    if (changes->unlisted > 0)
-        document_add(document, BLOCK_NOTE, UNLISTED_CHANGES, changes->unlisted);
+    if (changes->omitted_count > 0)
+        document_add(document, BLOCK_NOTE, UNLISTED_CHANGES, changes->omitted_count);
 }
 
 static void add_files(struct document *document, const struct trace_header *header) {
@@ -334,7 +337,8 @@ static void add_files(struct document *document, const struct trace_header *head
     if (*at != '\0')
         document_add(document, BLOCK_TABLE, "Configuration file\tNodes");
     for (struct node_line line; node_lines_next(&at, &line);)
-        document_add(document, BLOCK_ROW, "%s\t%s", line.text, name_nodes(header, line.nodes).data);
+        document_add(document, BLOCK_ROW, "%s\t%s", line.text,
+                     format_nodes(header, line.nodes).data);
 }
 
 static void add_versions(struct document *document, const struct server_settings *settings) {
@@ -358,7 +362,7 @@ static void add_server_settings(struct document *document, const struct trace_he
         "Read back from the running server.", "Given to the server, which does not report it.",
         "Given to the server, which has overridden it."
     };
-    if (!are_known(settings))
+    if (!settings_are_known(settings))
         return;
 
     document_add(document, BLOCK_PARAGRAPH,
@@ -369,11 +373,11 @@ static void add_server_settings(struct document *document, const struct trace_he
         struct server_setting setting;
         for (const char *at = settings->lines[source]; server_settings_next(&at, &setting);)
             document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", setting.name, setting.value,
-                         name_nodes(header, setting.nodes).data, sources[source]);
+                         format_nodes(header, setting.nodes).data, sources[source]);
     }
 
-    if (settings->unlisted > 0)
-        document_add(document, BLOCK_NOTE, UNLISTED_SETTINGS, settings->unlisted);
+    if (settings->omitted_count > 0)
+        document_add(document, BLOCK_NOTE, UNLISTED_SETTINGS, settings->omitted_count);
 }
 
 void configuration_add_tables(struct document *document, const struct run_record *record) {
@@ -435,21 +439,21 @@ static void write_config(const struct system_setup *setup, struct writer *out) {
         struct text path = text_local(PROGRAM_BYTES);
         size_t length;
         const char *line = text_next_line(&at, end, &length);
-        text_add_n(&path, line, length);
+        text_append_n(&path, line, length);
         writer_put(out, NULL, path.data);
     }
     writer_end(out);
 
     write_node_lines("assigned", setup->assignment.files, out);
     write_node_lines("same_identity", setup->assignment.same_identity, out);
-    if (setup->assignment.nodes > 0)
-        writer_put(out, "described_nodes", (uint32_t)setup->assignment.nodes);
+    if (setup->assignment.node_count > 0)
+        writer_put(out, "described_nodes", (uint32_t)setup->assignment.node_count);
     if (setup->assignment.proxy_port != 0)
         writer_put(out, "proxy_port", (uint32_t)setup->assignment.proxy_port);
     write_changes("replaced", setup->changes.lines[CHANGE_REPLACED], out);
     write_changes("left_out", setup->changes.lines[CHANGE_LEFT_OUT], out);
-    if (setup->changes.unlisted > 0)
-        writer_put(out, "unlisted", setup->changes.unlisted);
+    if (setup->changes.omitted_count > 0)
+        writer_put(out, "unlisted", setup->changes.omitted_count);
     writer_end(out);
 }
 
@@ -468,8 +472,8 @@ static void write_settings(const struct server_settings *settings, struct writer
     }
     writer_end(out);
 
-    if (settings->unlisted > 0)
-        writer_put(out, "settings_unlisted", settings->unlisted);
+    if (settings->omitted_count > 0)
+        writer_put(out, "settings_unlisted", settings->omitted_count);
 }
 
 static void write_versions(const struct server_settings *settings, struct writer *out) {
@@ -486,10 +490,10 @@ static void write_versions(const struct server_settings *settings, struct writer
     writer_end(out);
 }
 
-void configuration_write(const struct finished_run *run, struct writer *out) {
+void configuration_write_json(const struct finished_run *run, struct writer *out) {
     if (system_setup(run->header)->config_paths[0] != '\0')
         write_config(system_setup(run->header), out);
-    if (are_known(settings_of(run)))
+    if (settings_are_known(settings_of(run)))
         write_settings(settings_of(run), out);
     if (versions_are_known(settings_of(run)))
         write_versions(settings_of(run), out);

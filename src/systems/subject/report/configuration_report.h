@@ -18,4 +18,4 @@ void configuration_describe(const struct finished_run *run, struct text *out);
 /* Adds the tables of versions, files, changes and settings, omitting empty ones. */
 void configuration_add_tables(struct document *document, const struct run_record *record);
 /* Writes the JSON members "config", "settings" and "versions", if the run has them. */
-void configuration_write(const struct finished_run *run, struct writer *out);
+void configuration_write_json(const struct finished_run *run, struct writer *out);

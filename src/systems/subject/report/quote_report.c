@@ -56,7 +56,7 @@ static struct shown_line *find_or_add_line(struct shown_lines *self,
 
 /* Collects all exits, then fills the remaining slots with log lines.  The caller must close
  * self->matcher. */
-static void collect(const struct finished_run *run, struct shown_lines *self) {
+static void collect_lines(const struct finished_run *run, struct shown_lines *self) {
     const struct system_state *state = run->private_state;
     *self = (struct shown_lines){ .quotes = state->quotes };
     if (run->exit_code != EXIT_VIOLATED && run->exit_code != EXIT_INCONCLUSIVE)
@@ -72,8 +72,8 @@ static void collect(const struct finished_run *run, struct shown_lines *self) {
 
     /* A failed startup produces no event.  The store's logs are irrelevant to a service's failure
      * as long as the store has a leader. */
-    if (self->quotes.phase == QUOTES_START_UP)
-        log_quotes_fail(&self->quotes);
+    if (self->quotes.phase == QUOTES_STARTUP)
+        log_quotes_mark_failed(&self->quotes);
     else if (state->has_store && !self->quotes.was_store_unavailable)
         return;
 
@@ -92,26 +92,26 @@ static void collect(const struct finished_run *run, struct shown_lines *self) {
 }
 
 static void describe_line(const struct shown_line *line, struct text *out) {
-    text_addf(out, "%s %s: ", node_name(line->node), short_seconds(line->at_us).data);
+    text_appendf(out, "%s %s: ", node_name(line->node), short_seconds(line->at_us).data);
     if (line->exit != NULL)
-        text_addf(out, "exited with status %u%s", line->exit->status,
-                  line->text[0] != '\0' ? ": " : "");
-    text_addf(out, "%s", line->text);
+        text_appendf(out, "exited with status %u%s", line->exit->status,
+                     line->text[0] != '\0' ? ": " : "");
+    text_appendf(out, "%s", line->text);
 
     const bool repeats = line->count > 1, has_others = !set_is_empty(line->others);
     if (repeats)
-        text_addf(out, " (%s times%s", short_count(line->count).data, has_others ? "; " : ")");
+        text_appendf(out, " (%s times%s", short_count(line->count).data, has_others ? "; " : ")");
     if (has_others)
-        text_addf(out, "%salso on %s)", repeats ? "" : " (", short_names(line->others).data);
-    text_add_char(out, '\n');
+        text_appendf(out, "%salso on %s)", repeats ? "" : " (", short_names(line->others).data);
+    text_append_char(out, '\n');
 
     if (line->advice[0] != '\0')
-        text_addf(out, QUOTE_ADVICE_INDENT "%s\n", line->advice);
+        text_appendf(out, QUOTE_ADVICE_INDENT "%s\n", line->advice);
 }
 
 void quote_report_describe(const struct finished_run *run, struct text *out) {
     struct shown_lines shown;
-    collect(run, &shown);
+    collect_lines(run, &shown);
     for (int i = 0; i < shown.count; i++)
         describe_line(&shown.line[i], out);
     line_matcher_close(shown.matcher);
@@ -134,9 +134,9 @@ static void write_line(const struct shown_line *line, struct writer *out) {
     writer_end(out);
 }
 
-void quote_report_write(const struct finished_run *run, struct writer *out) {
+void quote_report_write_json(const struct finished_run *run, struct writer *out) {
     struct shown_lines shown;
-    collect(run, &shown);
+    collect_lines(run, &shown);
     if (shown.count > 0) {
         writer_begin(out, "log_lines", '[');
         for (int i = 0; i < shown.count; i++)

@@ -36,8 +36,8 @@ void sandbox_customize_phrases(struct report_phrases *phrases) {
 void sandbox_add_settings(struct document *document, const struct run_record *record) {
     const struct trace_header *header = &record->header;
     const struct system_setup *setup = system_setup(header);
-    if (setup->system[0] != '\0')
-        document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.", setup->system,
+    if (setup->system_version[0] != '\0')
+        document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.", setup->system_version,
                      programs_are_service(&header->programs) ? "The store"
                                                              : "The software under test");
     if (setup->driver[0] != '\0')
@@ -67,34 +67,34 @@ static const char *const effects[SYSTEM_COMMAND_NONE] = {
     [SYSTEM_COMMAND_UNBLOCK] = "had this firewall rule removed",
 };
 
-void sandbox_caption(const struct command *command, const struct command_context *scene,
-                     struct text *out) {
+void sandbox_describe_command(const struct command *command, const struct command_context *context,
+                              struct text *out) {
     const enum system_command_kind kind = system_command_kind(command);
     switch (kind) {
     case SYSTEM_COMMAND_READ:
-        text_add(out, "The clients began to read back all acknowledged writes");
+        text_append(out, "The clients began to read back all acknowledged writes");
         break;
     case SYSTEM_COMMAND_SEARCH_LOG:
-        text_add(out, "The logs were searched for a text");
+        text_append(out, "The logs were searched for a text");
         break;
     case SYSTEM_COMMAND_COMPARE:
     case SYSTEM_COMMAND_CHECK_MEMBERS:
-        text_add(out, "A health check of the members began");
+        text_append(out, "A health check of the members began");
         break;
     case SYSTEM_COMMAND_RESET:
-        caption_add_links(command, scene->leader, out);
-        text_add(out, ", any open TCP connection was reset at both ends");
+        caption_append_links(command, context->leader, out);
+        text_append(out, ", any open TCP connection was reset at both ends");
         break;
     case SYSTEM_COMMAND_BLOCK:
     case SYSTEM_COMMAND_UNBLOCK:
-        caption_add_effect(command->nodes, scene->leader, effects[kind], out);
+        caption_append_effect(command->nodes, context->leader, effects[kind], out);
         break;
     case SYSTEM_COMMAND_NONE:
-        text_add(out, "This had no effect");
+        text_append(out, "This had no effect");
         break;
     default:
-        caption_add_effect(set_intersect(command->nodes, scene->live), scene->leader, effects[kind],
-                           out);
+        caption_append_effect(set_intersect(command->nodes, context->live), context->leader,
+                              effects[kind], out);
     }
 }
 
@@ -115,9 +115,9 @@ static void write_client(const struct system_setup *setup, struct writer *out) {
 
 void sandbox_write_setup(const struct finished_run *run, struct writer *out) {
     const struct system_setup *setup = system_setup(run->header);
-    writer_put(out, "system", setup->system);
+    writer_put(out, "system", setup->system_version);
     writer_put(out, "timeouts", setup->timeouts);
     if (setup->has_clients)
         write_client(setup, out);
-    configuration_write(run, out);
+    configuration_write_json(run, out);
 }

@@ -17,8 +17,8 @@ void sandbox_customize_phrases(struct report_phrases *phrases);
 /* Adds the system's version, the run's settings and the servers' settings. */
 void sandbox_add_settings(struct document *document, const struct run_record *record);
 /* Implements caption() of struct subject_report. */
-void sandbox_caption(const struct command *command, const struct command_context *scene,
-                     struct text *out);
+void sandbox_describe_command(const struct command *command, const struct command_context *context,
+                              struct text *out);
 /* Implements the shared part of record_event() of struct subject_report. */
 bool sandbox_record_event(const struct run_record *record, const struct event *event);
 /* Writes the JSON members "system", "timeouts" and "client", and the configuration. */

@@ -43,12 +43,12 @@
 /* ---- phrases ---- */
 
 static void describe_service(const struct trace_header *header, struct text *out) {
-    const struct node_set store = header_store(header);
+    const struct node_set store = header_store_nodes(header);
     const struct node_set instances = header_instances(header);
-    text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
-              set_count(instances), set_count(instances) == 1 ? "y" : "ies",
-              header->programs.command, short_names(instances).data);
-    text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
+    text_appendf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
+                 set_count(instances), set_count(instances) == 1 ? "y" : "ies",
+                 header->programs.command, short_names(instances).data);
+    text_appendf(out, " The store of their lock ran on %s.", short_names(store).data);
 }
 
 static void define_metrics(const char *definition[]) {
@@ -74,7 +74,7 @@ static void define_store_metrics(const char *definition[]) {
         "Their acknowledged writes that were missing later. This fails only with --max-lost.";
 }
 
-static const char *precision(const struct system_setup *setup) {
+static const char *precision_note(const struct system_setup *setup) {
     if (setup->works[0] != '\0')
         return "Work was measured, not belief: an instance works while it prints lines that match "
                "--works. The times are only as exact as these lines are frequent.";
@@ -116,14 +116,14 @@ static void customize_phrases(const struct trace_header *header, struct report_p
     struct text about = text_init(phrases->description, sizeof phrases->description);
     describe_service(header, &about);
     text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s",
-                header->programs.command, setup->system, setup_timeouts_text(setup));
+                header->programs.command, setup->system_version, setup_timeouts_text(setup));
 
     sandbox_customize_phrases(phrases);
     define_metrics(phrases->definition);
     define_store_metrics(phrases->store_definition);
     explain_settings(phrases->setting);
     phrases->omits_lost_writes = true;
-    phrases->precision = precision(setup);
+    phrases->precision = precision_note(setup);
     phrases->check[PROPERTY_SINGLE_LEADER] =
         "two instances do not work under the same lock for longer than --overlap";
 
@@ -141,7 +141,7 @@ static void customize_phrases(const struct trace_header *header, struct report_p
         "The service and its store must be installed. The test needs user namespaces, not root.";
     if (setup->store[0] == '\0') {
         phrases->irreproducible_reason = "A trace does not have the --store of this service.";
-        phrases->missing_option = (struct parsed_option){ "store", "STORE", .has_text = true };
+        phrases->missing_option = (struct parsed_option){ "store", "STORE", .has_value = true };
     }
 }
 
@@ -155,11 +155,11 @@ static void add_jobs(struct document *document, const struct summary *summary) {
         return;
 
     if (examples->repeat.times > 0) {
-        text_add(&text, "; ");
+        text_append(&text, "; ");
         job_repeat_describe(&examples->repeat, &text);
     }
     if (examples->skip.count > 0) {
-        text_add(&text, "; ");
+        text_append(&text, "; ");
         job_skip_describe(&examples->skip, &text);
     }
 
@@ -173,13 +173,13 @@ static void add_notes(struct document *document, const struct summary *summary,
         document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG,
                                "A single piece of work of one instance fell within the work of "
                                "another. Such an overlap has no length.");
-    document_add(document, BLOCK_NOTE, "%s", precision(system_setup(header)));
+    document_add(document, BLOCK_NOTE, "%s", precision_note(system_setup(header)));
 }
 
 /* ---- the timeline ---- */
 
 static void set_lane(struct run_record *record, int lane, int64_t from_us, enum lane_state state) {
-    timeline_set(&record->timeline, lane, (struct lane_interval){ from_us, state, 0 });
+    timeline_begin_interval(&record->timeline, lane, (struct lane_interval){ from_us, state, 0 });
 }
 
 /* Returns the lane state of a node that is not working. */
@@ -188,7 +188,7 @@ static enum lane_state state_without_work(const struct run_record *record, uint8
     const enum lane_state state = run_record_lane_state(record, node, now_us);
     if (state != LANE_FOLLOWER && state != LANE_LEADER && state != LANE_STALE_LEADER)
         return state;
-    if (!set_has(header_store(&record->header), node))
+    if (!set_has(header_store_nodes(&record->header), node))
         return LANE_STANDBY;
 
     const bool leads = text_equal(record->state.node[node].role_name, ROLE_NAME_STORE_LEADER);
@@ -216,7 +216,7 @@ static void update_lanes(struct run_record *record, int64_t now_us) {
     for (uint8_t node = 0; node < record->header.elect.nodes; node++) {
         const bool has_worked = shows_work(&record->timeline, node);
         if (set_has(working, node) && !has_worked)
-            set_lane(record, node, work_since_us(work, node, now_us), LANE_WORKS);
+            set_lane(record, node, work_interval_start_us(work, node, now_us), LANE_WORKS);
         if (set_has(working, node))
             continue;
 
@@ -253,30 +253,30 @@ static void describe_result(const struct finished_run *run, struct text *notes,
                             struct text *details) {
     const struct system_state *state = run->private_state;
     const struct work *work = &state->work;
-    const struct work_overlap worst = work_metrics(work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(work, run->end_us).longest_overlap;
     (void)details;
 
     if (run->store->counts_writes && run->store->downtime_us > 0)
         header_describe_client(run->header, notes);
-    text_add_char(notes, '\n');
+    text_append_char(notes, '\n');
     summary_describe_client_anomalies(run->store, "in the store, ", notes);
 
     if (worst.number > 0) {
         if (work->overlap_count > 1)
-            text_addf(notes, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
+            text_appendf(notes, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
         work_describe_overlap(work, &worst, notes);
-        text_add(notes,
-                 run->exit_code == EXIT_PASS ? ". To fail on that, give --overlap 0.\n" : ".\n");
+        text_append(notes,
+                    run->exit_code == EXIT_PASS ? ". To fail on that, give --overlap 0.\n" : ".\n");
     }
     if (work_needs_fencing(work, &worst))
-        text_add(notes, WORK_FENCING_ADVICE "\n");
+        text_append(notes, WORK_FENCING_ADVICE "\n");
 
     tokens_describe_late(&state->tokens, work, notes);
-    text_add(notes, state->tokens.late.number > 0 ? ".\n" : "");
+    text_append(notes, state->tokens.late.number > 0 ? ".\n" : "");
     service_report_describe_work(run, notes);
 }
 
-static void explain(const struct finished_run *run, struct text *out) {
+static void describe_caveats(const struct finished_run *run, struct text *out) {
     const struct system_state *state = run->private_state;
     jobs_describe_caveat(&state->jobs, &state->work, out);
 }
@@ -290,7 +290,7 @@ static void write_token_conflict(const char *key, const struct token_conflict *c
     writer_begin(out, key, '{');
     writer_put(out, "count", (int64_t)conflict->number);
     writer_put(out, "t_us", conflict->t_us);
-    writer_put(out, "lock", work->lock[conflict->lock].name);
+    writer_put(out, "lock", work->lock[conflict->lock_index].name);
     writer_put(out, "node", node_name(conflict->node));
     writer_put(out, "token", text_temp("%" PRIu64, conflict->token));
     writer_put(out, "earlier_node", node_name(conflict->earlier_node));
@@ -304,9 +304,9 @@ static void write_locks(const struct work *work, int64_t end_us, struct writer *
         const struct work_metrics metrics = work_metrics_of_lock(work, i, end_us);
         writer_begin(out, NULL, '{');
         writer_put(out, "name", work->lock[i].name);
-        writer_put(out, "idle_us", work_idle_us(work, i));
+        writer_put(out, "idle_us", work_idle_timeout_us(work, i));
         writer_put(out, "downtime_us", metrics.downtime_us);
-        writer_put(out, "split_brain_us", metrics.split_us);
+        writer_put(out, "split_brain_us", metrics.split_brain_us);
         writer_end(out);
     }
 
@@ -316,11 +316,11 @@ static void write_locks(const struct work *work, int64_t end_us, struct writer *
 void service_report_write_work(const struct finished_run *run, struct writer *out) {
     const struct system_state *state = run->private_state;
     const struct work *work = &state->work;
-    const struct work_overlap worst = work_metrics(work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(work, run->end_us).longest_overlap;
     writer_begin(out, "work", '{');
     writer_put(out, "measured", work->uses_begin_end ? "belief" : "work");
-    if (work->is_election && work->lock_count <= 1)
-        writer_put(out, "idle_us", work_idle_us(work, 0));
+    if (work->nodes_elect_leader && work->lock_count <= 1)
+        writer_put(out, "idle_us", work_idle_timeout_us(work, 0));
     else
         write_locks(work, run->end_us, out);
 
@@ -343,7 +343,7 @@ void service_report_write_work(const struct finished_run *run, struct writer *ou
 
 static void write_result(const struct finished_run *run, struct writer *out) {
     sandbox_write_setup(run, out);
-    quote_report_write(run, out);
+    quote_report_write_json(run, out);
     service_report_write_work(run, out);
 }
 
@@ -352,7 +352,7 @@ const struct subject_report service_report = {
     .add_notes = add_notes,
     .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,
-    .caption = sandbox_caption,
+    .caption = sandbox_describe_command,
     .lanes[LANE_WORKS] = { "leader", "█", "works", BAR_FULL },
     .lanes[LANE_STANDBY] = { "follower", "─", "does not work", BAR_LOW },
     .lanes[LANE_STORE] = { "hollow", "=", "store", BAR_LOW },
@@ -360,7 +360,7 @@ const struct subject_report service_report = {
     .update_lanes = update_lanes,
     .record_event = record_event,
     .describe_result = describe_result,
-    .explain = explain,
+    .explain = describe_caveats,
     .quote_logs = quote_report_describe,
     .write_result = write_result,
     .omits_role_outages = true,

@@ -52,29 +52,31 @@
 /* ---- phrases ---- */
 
 /* Appends the system's title and version without repeating its name. */
-static void name_system(const struct trace_header *header, struct text *out) {
+static void append_system_name(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const char *versions = setup->upgrade_version[0] == '\0'
-                               ? setup->system
-                               : text_temp("%s to %s", setup->system, setup->upgrade_version);
-    if (setup->system[0] == '\0')
-        text_addf(out, "%s", header->programs.command);
-    else if (text_starts_with(setup->system, setup->title))
-        text_addf(out, "%s", versions);
+    const char *versions =
+        setup->upgrade_version[0] == '\0'
+            ? setup->system_version
+            : text_temp("%s to %s", setup->system_version, setup->upgrade_version);
+    if (setup->system_version[0] == '\0')
+        text_appendf(out, "%s", header->programs.command);
+    else if (text_starts_with(setup->system_version, setup->title))
+        text_appendf(out, "%s", versions);
     else
-        text_addf(out, "%s (%s)", setup->title, versions);
+        text_appendf(out, "%s (%s)", setup->title, versions);
 }
 
 static void describe_load(const struct trace_header *header, struct text *out) {
     const uint8_t nodes = header->elect.nodes;
     const struct node_set with_client = header_client_nodes(header);
     if (system_setup(header)->has_clients)
-        text_addf(out, " A client on %s%s wrote up to ten times a second.",
-                  set_count(with_client) == nodes ? "each node" : "each of ",
-                  set_count(with_client) == nodes ? "" : short_names(with_client).data);
+        text_appendf(out, " A client on %s%s wrote up to ten times a second.",
+                     set_count(with_client) == nodes ? "each node" : "each of ",
+                     set_count(with_client) == nodes ? "" : short_names(with_client).data);
     if (system_setup(header)->has_external_client)
-        text_add(out, " Another client wrote from outside the cluster. In a partition, that client "
-                      "reaches the larger side.");
+        text_append(out,
+                    " Another client wrote from outside the cluster. In a partition, that client "
+                    "reaches the larger side.");
 }
 
 static void define_metrics(const struct trace_header *header, struct report_phrases *phrases) {
@@ -91,7 +93,7 @@ static void define_metrics(const struct trace_header *header, struct report_phra
                                          "succeeded. A write that was lost later counts as failed."
                                        : "The total time in which no write succeeded. A write that "
                                          "was lost later counts as failed.";
-    if (!programs_have_many_leaders(&header->programs))
+    if (!programs_are_multi_primary(&header->programs))
         definition[SUMMARY_SPLIT_BRAIN] =
             "The total time in which two leaders both acknowledged writes.";
     definition[SUMMARY_LOST_WRITES] =
@@ -135,7 +137,7 @@ static void explain_settings(const struct system_setup *setup, const char *meani
             ? "Long timeouts were shortened where possible, to make the test quick. With the "
               "default ones, the times and the losses can be much larger."
             : "The system ran with its default timeouts, unless an option changed them.";
-    if (setup->system[0] != '\0')
+    if (setup->system_version[0] != '\0')
         meaning[SETTING_PROGRAM] = "The test bench's name for its setup of this system, and after "
                                    "it any options that the tester gave.";
 }
@@ -167,11 +169,11 @@ static void customize_phrases(const struct trace_header *header, struct report_p
     const struct system_setup *setup = system_setup(header);
     struct text name = text_init(phrases->name, sizeof phrases->name);
     struct text about = text_init(phrases->description, sizeof phrases->description);
-    name_system(header, &name);
+    append_system_name(header, &name);
     phrases_describe_nodes(header, name.data, &about);
     describe_load(header, &about);
-    if (setup->system[0] != '\0')
-        text_addf(&name, ", %s", setup_timeouts_text(setup));
+    if (setup->system_version[0] != '\0')
+        text_appendf(&name, ", %s", setup_timeouts_text(setup));
 
     sandbox_customize_phrases(phrases);
     define_metrics(header, phrases);
@@ -183,8 +185,8 @@ static void customize_phrases(const struct trace_header *header, struct report_p
         "The system must be installed; for those that come with ringleader, `ringleader list "
         "systems` says how. The test needs user namespaces, not root.";
     const bool is_command_missing = setup->has_roles_by_work
-                                        ? setup->has_clients && setup->client[0] == '\0'
-                                        : setup->state[0] == '\0';
+                                        ? setup->has_clients && setup->client_command[0] == '\0'
+                                        : setup->state_command[0] == '\0';
     if (header_is_custom_system(header) && is_command_missing)
         phrases->irreproducible_reason =
             "A trace does not have the --state and --client commands of this service.";
@@ -199,7 +201,7 @@ static void describe_client_notes(const struct summary *summary, const struct tr
                                   struct text *out) {
     if (summary->downtime_us != SUMMARY_UNMEASURED)
         header_describe_client(header, out);
-    text_add_char(out, '\n');
+    text_append_char(out, '\n');
     summary_describe_client_anomalies(summary, "", out);
 }
 
@@ -265,7 +267,7 @@ static bool record_event(struct run_record *record, const struct event *event) {
     struct timeline *timeline = &record->timeline;
     if (kind == SYSTEM_EVENT_ACKNOWLEDGED || kind == SYSTEM_EVENT_LOST) {
         timeline->writes_per_s_max =
-            count_clients(&record->header) * (int)(US_PER_S / WRITE_EVERY_US);
+            count_clients(&record->header) * (int)(US_PER_S / WRITE_INTERVAL_US);
         timeline_add_writes(timeline, event->span_from_us,
                             time_min(event->span_until_us, event->t_us),
                             system_event(event)->write_count, kind == SYSTEM_EVENT_LOST);
@@ -283,12 +285,12 @@ static bool record_event(struct run_record *record, const struct event *event) {
 static void describe_clients(const struct summary *summary, bool with_details, struct text *out) {
     if (with_details || client_summary(summary)->has_external_client) {
         summary_describe_clients(summary, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 
     if (with_details || client_summary(summary)->stale_reads > 0) {
         summary_describe_stale(summary, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 }
 
@@ -299,16 +301,16 @@ static void describe_result(const struct finished_run *run, struct text *notes,
     describe_client_notes(run->summary, run->header, notes);
     if (run->exit_code == EXIT_PASS && state->has_clients && !writes->stores_nothing) {
         health_describe_method(&state->health, notes);
-        text_add_char(notes, '\n');
+        text_append_char(notes, '\n');
     }
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(writes->read_separately, node))
             continue;
 
-        text_add(notes, "read separately, ");
+        text_append(notes, "read separately, ");
         writes_describe_missing(node, &writes->node[node].missing, notes);
-        text_add_char(notes, '\n');
+        text_append_char(notes, '\n');
     }
 
     if (run->summary->counts_writes)
@@ -317,43 +319,43 @@ static void describe_result(const struct finished_run *run, struct text *notes,
 
     if (state->has_work) {
         service_report_describe_work(run, notes);
-        text_add_char(notes, '\n');
+        text_append_char(notes, '\n');
         jobs_describe_caveat(&state->jobs, &state->work, notes);
     }
 
     if (details != NULL && writes->acknowledged > 0) {
-        text_add(details, "writes: ");
+        text_append(details, "writes: ");
         writes_describe(writes, details);
     }
 }
 
-static void explain(const struct finished_run *run, struct text *out) {
+static void describe_findings(const struct finished_run *run, struct text *out) {
     const struct system_state *state = run->private_state;
     app_report_describe(run, out);
 
-    const struct work_overlap worst = work_metrics(&state->work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(&state->work, run->end_us).longest_overlap;
     if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {
         work_describe_overlap(&state->work, &worst, out);
-        text_add(out, run->exit_code == EXIT_PASS ? ", which --overlap allows\n" : "\n");
+        text_append(out, run->exit_code == EXIT_PASS ? ", which --overlap allows\n" : "\n");
     }
 
     tokens_describe_wrong(&state->tokens, &state->work, out);
-    text_add(out, state->tokens.wrong.number > 0 ? "\n" : "");
+    text_append(out, state->tokens.wrong.number > 0 ? "\n" : "");
     tokens_describe_late(&state->tokens, &state->work, out);
-    text_add(out, state->tokens.late.number > 0 ? "\n" : "");
+    text_append(out, state->tokens.late.number > 0 ? "\n" : "");
 }
 
 static const char *advice_for_overlap(const struct work_overlap *overlap) {
     static const char *const of_kind[] = {
-        [OVERLAP_OF_LOCK] = "",
-        [OVERLAP_FROM_START] = "make sure that the nodes find each other ($PEERS, --names), and "
-                               "that only the leader prints such lines",
+        [OVERLAP_UNCLASSIFIED] = "",
+        [OVERLAP_SINCE_STARTUP] = "make sure that the nodes find each other ($PEERS, --names), and "
+                                  "that only the leader prints such lines",
         [OVERLAP_NEW_IN_MINORITY] = "let a node work only while it is in contact with a majority",
         [OVERLAP_OLD_IN_MINORITY] = "let a node work only while a majority replies to it, and stop "
                                     "before the others elect a new leader",
         [OVERLAP_TWO_MAJORITIES] =
             "let a leader need the votes of a majority, and each node vote for only one at a time",
-        [OVERLAP_LINKED] = "",
+        [OVERLAP_NO_PARTITION] = "",
     };
 
     if (!overlap->after_pause)
@@ -369,7 +371,7 @@ static const char *choose_advice(const struct finished_run *run, enum property v
         return setup->advice[ADVICE_LOST_WRITES];
 
     const struct system_state *state = run->private_state;
-    const struct work_overlap worst = work_metrics(&state->work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(&state->work, run->end_us).longest_overlap;
     if (violated == PROPERTY_SINGLE_LEADER)
         return worst.number > 0 ? advice_for_overlap(&worst) : setup->advice[ADVICE_SPLIT_BRAIN];
 
@@ -382,7 +384,7 @@ static void describe_advice(const struct finished_run *run, enum property violat
     const char *on_restart = system_setup(run->header)->advice[ADVICE_LOST_ON_RESTART];
     const size_t old_length = out->length;
 
-    if (violated == PROPERTY_DURABILITY && run->summary->failovers == 0)
+    if (violated == PROPERTY_DURABILITY && run->summary->failover_count == 0)
         server_settings_filter_advice(&state->settings, on_restart, out);
     if (out->length == old_length)
         server_settings_filter_advice(&state->settings, choose_advice(run, violated), out);
@@ -392,7 +394,7 @@ static void write_result(const struct finished_run *run, struct writer *out) {
     const struct system_state *state = run->private_state;
     app_report_write(run, out);
     sandbox_write_setup(run, out);
-    quote_report_write(run, out);
+    quote_report_write_json(run, out);
     if (state->has_work)
         service_report_write_work(run, out);
     if (!system_setup(run->header)->has_clients)
@@ -407,7 +409,7 @@ static void write_result(const struct finished_run *run, struct writer *out) {
     writer_put(out, "outage_us", metrics.longest_gap_us);
     writer_put(out, "outage_from_us", metrics.longest_gap_from_us);
     writer_put(out, "two_writers_us", metrics.split_brain_us);
-    writer_missing_writes(out, writes);
+    client_summary_write_missing_writes(out, writes);
     writer_end(out);
 }
 
@@ -416,11 +418,11 @@ const struct subject_report system_report = {
     .add_notes = add_notes,
     .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,
-    .caption = sandbox_caption,
+    .caption = sandbox_describe_command,
     .record_event = record_event,
     .describe_result = describe_result,
-    .explain = explain,
+    .explain = describe_findings,
     .quote_logs = quote_report_describe,
-    .add_advice = describe_advice,
+    .append_advice = describe_advice,
     .write_result = write_result,
 };

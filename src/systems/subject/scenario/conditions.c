@@ -76,14 +76,15 @@ static void explain_fencing(const struct condition_query *query,
     const uint8_t first = set_first(fenced);
 
     if (set_is_empty(data->fence_targets))
-        text_add(out, "its selector matches no node");
+        text_append(out, "its selector matches no node");
     else if (system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED) &&
              first != NODE_NONE)
-        text_addf(out, "%s has fenced %s",
-                  node_name(system_state(query->state)->node[first].fenced_by), node_name(first));
+        text_appendf(out, "%s has fenced %s",
+                     node_name(system_state(query->state)->node[first].fenced_by),
+                     node_name(first));
     else
-        text_addf(out, "no new fencing of %s",
-                  short_names(set_minus(data->fence_targets, fenced)).data);
+        text_appendf(out, "no new fencing of %s",
+                     short_names(set_minus(data->fence_targets, fenced)).data);
 }
 
 static void fencing_decided(const struct condition_query *query, struct condition_watch *watch) {
@@ -114,7 +115,7 @@ static bool prepare_search(const struct condition_query *query, struct condition
     struct system_command *search = system_command(out);
     text_copy(search->search_text, sizeof search->search_text, query->condition->text);
     if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_LOG))
-        search->search_span = SEARCH_SO_FAR;
+        search->search_span = SEARCH_SINCE_START;
     if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_NEW_LOG))
         search->search_span = SEARCH_SINCE_COMMAND;
 
@@ -152,11 +153,11 @@ static void explain_search(const struct condition_query *query, const struct con
     const uint64_t number = system_watch(watch)->search_number;
 
     if (number == 0)
-        text_add(out, "its selector matches no node");
+        text_append(out, "its selector matches no node");
     else if (search->number > number)
-        text_add(out, "another search has ended this one");
+        text_append(out, "another search has ended this one");
     else if (search->number < number)
-        text_add(out, "there was no time to search");
+        text_append(out, "there was no time to search");
     else
         log_search_describe(search, out);
 }
@@ -195,13 +196,13 @@ static void explain_action(const struct condition_query *query, const struct con
     const struct node_set running = set_minus(call->nodes, call->ended);
 
     if (set_is_empty(call->nodes))
-        text_add(out, "no action has been called");
+        text_append(out, "no action has been called");
     else if (!set_is_empty(running))
-        text_addf(out, "it still runs on %s", short_names(running).data);
+        text_appendf(out, "it still runs on %s", short_names(running).data);
     else if (expects_failure(query) && !set_is_empty(call->succeeded))
-        text_addf(out, "it has succeeded on %s", short_names(call->succeeded).data);
+        text_appendf(out, "it has succeeded on %s", short_names(call->succeeded).data);
     else
-        text_add(out, call->result_text);
+        text_append(out, call->result_text);
 }
 
 static const struct condition_evaluator action_evaluator = {
@@ -234,7 +235,7 @@ static const struct condition_evaluator job_evaluator = { .holds = has_job_begun
 static struct node_set unhealthy_nodes(const struct condition_query *query,
                                        const struct condition_watch *watch) {
     return system_condition_is(query->condition, SYSTEM_CONDITION_STEADY)
-               ? steady_unhealthy(query->state, watch->started_us, query->now_us)
+               ? steady_unhealthy_nodes(query->state, watch->started_us, query->now_us)
                : SET_EMPTY;
 }
 
@@ -255,8 +256,8 @@ static int64_t poll_streak(const struct condition_query *query, struct condition
     streak_update(streak, query->state, now_us);
 
     const int64_t until_us =
-        time_plus(streak->first_us, steady_window_us(query->state, WORK_OVERLAP_US));
-    return streak_reaches(streak, query->state, until_us, now_us) && !awaits_app(query)
+        time_plus(streak->first_us, steady_window_us(query->state, WORK_DEFAULT_OVERLAP_US));
+    return streak_has_lasted_until(streak, query->state, until_us, now_us) && !awaits_app(query)
                ? now_us
                : TIME_NEVER;
 }
@@ -264,15 +265,15 @@ static int64_t poll_streak(const struct condition_query *query, struct condition
 static void explain_streak(const struct condition_query *query, const struct condition_watch *watch,
                            struct text *out) {
     const struct node_set unhealthy = unhealthy_nodes(query, watch);
-    text_add(out, "; ");
+    text_append(out, "; ");
     if (!set_is_empty(unhealthy))
         steady_describe_unhealthy(query->state, unhealthy, query->now_us, out);
     else if (system_watch(watch)->streak.first_us == TIME_NEVER)
-        text_add(out, steady_unserved_text(query->state));
+        text_append(out, steady_unserved_text(query->state));
     else if (awaits_app(query))
-        text_add(out, "your application has not recovered");
+        text_append(out, "your application has not recovered");
     else
-        text_add(out, "it has not held for long enough");
+        text_append(out, "it has not held for long enough");
 }
 
 static const struct condition_evaluator streak_evaluator = { .poll = poll_streak,
@@ -451,7 +452,8 @@ const char *system_condition_unsupported_reason(const struct condition *conditio
         return setup->groups.has_token ? NULL
                                        : "this property is checked only with a group `token`";
     if (condition_property(condition) == PROPERTY_STORE_DURABILITY)
-        return header_limits_losses(run) ? NULL : "this property is checked only with `max-lost`";
+        return header_checks_lost_writes(run) ? NULL
+                                              : "this property is checked only with `max-lost`";
 
     const bool needs_limit = condition_property(condition) == PROPERTY_FRESH_READS;
     if ((evaluator == &stale_reads_evaluator || needs_limit) && setup->has_clients) {

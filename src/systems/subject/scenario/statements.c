@@ -30,7 +30,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
-#define FOR_SYSTEMS "this is for real systems (ringleader help systems)"
+#define NEEDS_REAL_SYSTEM "this is for real systems (ringleader help systems)"
 #define NO_NODE_PROTOCOL                                                                           \
     "a real system does not use the node protocol; try `shutdown`, or `ringleader exec`"
 #define CANNOT_HOLD                                                                                \
@@ -45,18 +45,18 @@ static const char *title_of(const struct system_setup *setup) {
 static bool check_action(const struct system_setup *setup, const char *action,
                          struct statement_error *error) {
     const char *system = title_of(setup);
-    const struct action_names offered = action_names(setup->actions);
+    const struct action_names offered = action_list_split(setup->actions);
     const char *names[ACTIONS_MAX];
     if (action_is_listed(setup->actions, action))
         return true;
 
     struct text available = text_local(STATEMENT_MESSAGE_BYTES);
-    text_add(&available,
-             offered.count > 0 ? "its adapter offers " : "it needs an adapter with `# actions:`");
+    text_append(&available, offered.count > 0 ? "its adapter offers "
+                                              : "it needs an adapter with `# actions:`");
     for (int i = 0; i < offered.count; i++) {
         names[i] = offered.name[i];
-        text_add_separator(&available, i, offered.count, " and ");
-        text_addf(&available, "`%s`", names[i]);
+        text_append_separator(&available, i, offered.count, " and ");
+        text_appendf(&available, "`%s`", names[i]);
     }
 
     if (text_equal(action, VERB_RESIGN))
@@ -80,7 +80,7 @@ static bool check_component(const struct system_setup *setup, const struct comma
     const char *alternative = command_info[command_kills_component(command)   ? COMMAND_CRASH
                                            : command_stops_component(command) ? COMMAND_SHUTDOWN
                                                                               : COMMAND_PAUSE]
-                                  .word;
+                                  .keyword;
     if (setup->component[command_component(command)][0] != '\0')
         return true;
 
@@ -98,7 +98,7 @@ static bool check_component(const struct system_setup *setup, const struct comma
 static bool check_target(const struct statement *self, const struct system_setup *setup,
                          struct statement_error *error) {
     const char *action = command_action(&self->command);
-    const bool is_required = action_is_listed(setup->required_target, action);
+    const bool is_required = action_is_listed(setup->required_target_actions, action);
     if (!command_has_target(&self->command, &self->selectors))
         return !is_required ||
                statement_fail(
@@ -112,7 +112,7 @@ static bool check_target(const struct statement *self, const struct system_setup
         return statement_fail(error, 1, "a node cannot be its own target; call `%s` on another one",
                               action);
 
-    return is_required || action_is_listed(setup->optional_target, action) ||
+    return is_required || action_is_listed(setup->optional_target_actions, action) ||
            statement_fail(error, 1,
                           "`%s` of %s takes no target: its adapter does not list it under `# "
                           "optional-target:`",
@@ -126,11 +126,11 @@ static void complete_action(struct completions *completion, const struct trace_h
                             const char *text, size_t cursor) {
     struct reader in;
     reader_init(&in, text, completion->start, NODES_MAX);
-    if (!reader_word(&in, system_commands[SYSTEM_COMMAND_CALL].word) || reader_has_word(&in))
+    if (!reader_word(&in, system_commands[SYSTEM_COMMAND_CALL].keyword) || reader_has_word(&in))
         return;
 
     struct action_names *names = PRIVATE_DATA(struct action_names, completion);
-    *names = action_names(system_setup(run)->actions);
+    *names = action_list_split(system_setup(run)->actions);
     for (int i = 0; i < names->count; i++)
         completion_offer(completion, names->name[i], text, cursor);
 }
@@ -155,7 +155,7 @@ static const char *unsupported_reason(const struct statement *statement,
         return "the clocks of a real system run at this machine's rate; `clock` makes one jump";
     if (command->kind == COMMAND_DISK && command->is_full && sizeof(void *) < sizeof(uint64_t))
         return "a full disk needs a 64-bit machine";
-    if (command_changes_rules(command) && system_command(command)->filter.with_external &&
+    if (command_changes_firewall(command) && system_command(command)->filter.with_external &&
         !setup->has_external_client)
         return "this run has no external client (ringleader help faults)";
     if (command_is_deferred(command))
@@ -164,8 +164,9 @@ static const char *unsupported_reason(const struct statement *statement,
     return system_condition_unsupported_reason(&statement->condition, run);
 }
 
-static bool system_supports(const struct statement *statement, const struct trace_header *run,
-                            struct statement_error *error) {
+static bool validate_system_statement(const struct statement *statement,
+                                      const struct trace_header *run,
+                                      struct statement_error *error) {
     const struct command *command = &statement->command;
     const struct system_setup *setup = system_setup(run);
 
@@ -184,7 +185,7 @@ static bool system_supports(const struct statement *statement, const struct trac
 static bool may_select_instance(const struct statement *statement, const struct trace_header *run) {
     const struct node_set named = set_union(statement->command.nodes, statement->command.target);
     return selectors_in_use(&statement->selectors, ~(unsigned)SELECTORS_STORE) ||
-           !set_is_empty(set_minus(named, header_store(run)));
+           !set_is_empty(set_minus(named, header_store_nodes(run)));
 }
 
 /* Returns true if the command requires a system that can fail over. */
@@ -194,10 +195,11 @@ static bool needs_replicas(const struct command *command) {
     return command_action(command) != NULL && text_equal(command_action(command), VERB_RESIGN);
 }
 
-static bool service_supports(const struct statement *statement, const struct trace_header *run,
-                             struct statement_error *error) {
+static bool validate_service_statement(const struct statement *statement,
+                                       const struct trace_header *run,
+                                       struct statement_error *error) {
     const struct command *command = &statement->command;
-    const uint8_t store_nodes = system_setup(run)->store_nodes;
+    const uint8_t store_nodes = system_setup(run)->store_node_count;
     const bool needs_adapter =
         command_targets_component(command) || command_action(command) != NULL;
 
@@ -205,20 +207,20 @@ static bool service_supports(const struct statement *statement, const struct tra
         return statement_fail(error, 1,
                               "an instance of a service has no actions, manager or server; name a "
                               "node of its store (%s), or `store leader`",
-                              short_names(header_store(run)).data);
+                              short_names(header_store_nodes(run)).data);
     if (store_nodes == 1 && needs_replicas(command))
         return statement_fail(
             error, 1, "a store of one node has no switchover and no manager; see --store-nodes");
     if (system_condition_is(&statement->condition, SYSTEM_CONDITION_NO_STALE_READS))
         return statement_fail(error, 1, "the clients of a store do not look for stale reads");
 
-    return system_supports(statement, run, error);
+    return validate_system_statement(statement, run, error);
 }
 
 /* ---- scenario requirements ---- */
 
 static bool needs_operator(const struct system_setup *setup, const char *fault) {
-    return action_for_fault(setup->procedures, fault).data[0] != '\0';
+    return action_for_fault(setup->post_fault_actions, fault).data[0] != '\0';
 }
 
 static bool has_equal_voters(const struct trace_header *run) {
@@ -238,7 +240,7 @@ static const char *unmet_reason(enum requirement requirement, const struct trace
         const char *reason;
     } obstacles[] = {
         { REQUIRES_NODE_PROTOCOL, true, "real servers do not use it, and have their own timing" },
-        { REQUIRES_ONE_LEADER, programs_have_many_leaders(&run->programs),
+        { REQUIRES_ONE_LEADER, programs_are_multi_primary(&run->programs),
           "several members of this system lead at the same time" },
         { REQUIRES_QUORUM, !is_service && setup->quorum == SYSTEM_QUORUM_NONE,
           "this system gives each side of a partition a leader" },
@@ -289,7 +291,7 @@ static bool is_response(const struct command *command, const struct event *event
     if (command->kind == COMMAND_REVIVE)
         return event->kind == EVENT_START || system_event_kind(event) == SYSTEM_EVENT_MANAGER;
     if (command_targets_component(command))
-        return action_component(event) == command_component(command) &&
+        return action_event_component(event) == command_component(command) &&
                payload->component_change != COMPONENT_STARTED &&
                payload->component_change != COMPONENT_RESUMED;
 
@@ -306,9 +308,9 @@ static bool request_comparison(const struct state *state, struct command *out) {
 
 static const struct condition_health member_health = {
     .request = request_comparison,
-    .unhealthy = health_unhealthy,
+    .unhealthy = health_unhealthy_nodes,
     .describe = health_describe,
-    .broken = health_broken,
+    .broken = health_broken_nodes,
 };
 
 const struct subject_scenario system_scenario = {
@@ -317,8 +319,8 @@ const struct subject_scenario system_scenario = {
         [FEATURE_CLOCK] = { .is_supported = true },
         [FEATURE_DISK] = { .is_supported = true },
         [FEATURE_STORE] = { .is_supported = true },
-        [FEATURE_SHUTDOWN] = { true, FOR_SYSTEMS },
-        [FEATURE_VOLUME] = { true, FOR_SYSTEMS },
+        [FEATURE_SHUTDOWN] = { true, NEEDS_REAL_SYSTEM },
+        [FEATURE_VOLUME] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; plain `unplug` works for all nodes" },
         [FEATURE_SUCCESSOR] = { true, "only a real system accepts a named successor" },
         [FEATURE_KINDS] = { true, KINDS_NEED_SYSTEM },
@@ -328,8 +330,8 @@ const struct subject_scenario system_scenario = {
     },
     .conditions = system_conditions,
     .faults = sandbox_faults,
-    .unsupported_message = FOR_SYSTEMS,
-    .validate = system_supports,
+    .unsupported_message = NEEDS_REAL_SYSTEM,
+    .validate = validate_system_statement,
     .unmet_reason = unmet_reason,
     .complete = complete_action,
     .responding_nodes = responding_nodes,
@@ -355,8 +357,8 @@ const struct subject_scenario service_scenario = {
     },
     .conditions = system_conditions,
     .faults = sandbox_faults,
-    .unsupported_message = FOR_SYSTEMS,
-    .validate = service_supports,
+    .unsupported_message = NEEDS_REAL_SYSTEM,
+    .validate = validate_service_statement,
     .unmet_reason = unmet_reason,
     .complete = complete_action,
     .responding_nodes = responding_nodes,

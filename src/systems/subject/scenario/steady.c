@@ -19,9 +19,9 @@
 
 /* ---- availability ---- */
 
-struct node_set steady_reachable(const struct state *state) {
+struct node_set steady_reachable_nodes(const struct state *state) {
     const struct node_set voters =
-        system_state(state)->has_store ? system_state(state)->nodes : state_voters(state);
+        system_state(state)->has_store ? system_state(state)->system_nodes : state_voters(state);
     const struct node_set running = state_running(state);
     struct node_set found = SET_EMPTY;
     int max_votes = 0;
@@ -41,7 +41,7 @@ struct node_set steady_reachable(const struct state *state) {
 /* Returns the most recently served client on the majority side; all zero if there is none. */
 static struct client_writes latest_internal_client(const struct state *state) {
     const struct client_writes *client = system_state(state)->writes.client;
-    const struct node_set reachable = steady_reachable(state);
+    const struct node_set reachable = steady_reachable_nodes(state);
     struct client_writes latest = { 0 };
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -52,19 +52,20 @@ static struct client_writes latest_internal_client(const struct state *state) {
     return latest;
 }
 
-static int64_t longest_idle_us(const struct work *work) {
+static int64_t longest_idle_timeout_us(const struct work *work) {
     int64_t max_us = 0;
     for (uint8_t lock = 0; lock < work->lock_count; lock++)
-        max_us = time_max(max_us, work_idle_us(work, lock));
+        max_us = time_max(max_us, work_idle_timeout_us(work, lock));
     return max_us;
 }
 
 /* Returns the latest time at or after which these nodes have worked under every lock. */
 static int64_t last_work_us(const struct work *work, struct node_set nodes, int64_t now_us) {
-    int64_t all_us = work->lock_count > 0 ? now_us : TIME_PAST;
+    int64_t all_us = work->lock_count > 0 ? now_us : TIME_DISTANT_PAST;
 
     for (const struct work_lock *lock = work->lock; lock < work->lock + work->lock_count; lock++) {
-        int64_t last_us = set_is_empty(set_intersect(lock->open, nodes)) ? TIME_PAST : now_us;
+        int64_t last_us =
+            set_is_empty(set_intersect(lock->open, nodes)) ? TIME_DISTANT_PAST : now_us;
         for (uint8_t node = 0; node < NODES_MAX; node++) {
             const struct work_interval *interval = &lock->interval[node];
             if (set_has(nodes, node))
@@ -97,8 +98,8 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
     if (state_store_is_unavailable(state)) {
         *self = streak_begin(now_us); /* work without a store is not protected by a lock */
     } else if (state_is_measured_by_work(state)) {
-        extend_streak(self, last_work_us(&system->work, steady_reachable(state), now_us),
-                      time_max(longest_idle_us(&system->work), MAX_GAP_US));
+        extend_streak(self, last_work_us(&system->work, steady_reachable_nodes(state), now_us),
+                      time_max(longest_idle_timeout_us(&system->work), MAX_GAP_US));
     } else if (system->has_clients) {
         /* A slow client may take as long for its next write as for the last. */
         const struct client_writes client = system->writes.has_external_client
@@ -112,7 +113,7 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
         if (self->first_us == client.last_us)
             self->first_us = time_max(client.streak_start_us, self->from_us);
     } else if (!set_is_empty(
-                   set_intersect(state_leaders(state, now_us), steady_reachable(state)))) {
+                   set_intersect(state_leaders(state, now_us), steady_reachable_nodes(state)))) {
         extend_streak(self, now_us, WRITES_GAP_US);
     }
 
@@ -120,28 +121,28 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
         self->first_us = TIME_NEVER;
 }
 
-bool streak_reaches(const struct streak *self, const struct state *state, int64_t until_us,
-                    int64_t now_us) {
+bool streak_has_lasted_until(const struct streak *self, const struct state *state, int64_t until_us,
+                             int64_t now_us) {
     /* A job covers its whole period, even if it begins a little early. */
     const int64_t slack_us = system_state(state)->work.every_us / 2;
     return self->first_us != TIME_NEVER && now_us >= until_us &&
            self->last_us + slack_us >= until_us;
 }
 
-int64_t steady_whole_periods_us(const struct state *state, int64_t us) {
+int64_t steady_round_to_periods_us(const struct state *state, int64_t us) {
     const int64_t period_us = time_max(system_state(state)->work.every_us, 1);
     return (us + period_us - 1) / period_us * period_us;
 }
 
 int64_t steady_window_us(const struct state *state, int64_t overlap_us) {
     const struct work *work = &system_state(state)->work;
-    int64_t lines_us = 2 * longest_idle_us(work);
+    int64_t lines_us = 2 * longest_idle_timeout_us(work);
     if (work_is_scheduled(work))
-        lines_us = time_min(longest_idle_us(work), JOB_START_SKEW_US);
-    else if (work_has_breaks(work, 0))
-        lines_us = longest_idle_us(work) / 2; /* until the next job */
+        lines_us = time_min(longest_idle_timeout_us(work), JOB_START_SKEW_US);
+    else if (work_lock_is_intermittent(work, 0))
+        lines_us = longest_idle_timeout_us(work) / 2; /* until the next job */
 
-    return steady_whole_periods_us(
+    return steady_round_to_periods_us(
         state, time_max(MIN_WINDOW_US, overlap_us + lines_us + OVERLAP_MARGIN_US));
 }
 
@@ -169,7 +170,7 @@ static const char *worker_problem(const struct state *state, uint8_t node, int64
         return "does not run";
     if (role[0] == '\0' || text_equal(role, ROLE_NAME_STARTING))
         return "is still starting";
-    if (set_has(work_split_at(work, now_us), node))
+    if (set_has(work_split_brain_nodes(work, now_us), node))
         return "is not the only one that works";
     return work->instance[node].store_wait_since_us != TIME_NEVER
                ? "waits for a reply from the store"
@@ -196,9 +197,9 @@ static struct node_set crashing_instances(const struct state *state, int64_t fro
     return has_stable_standby ? restarting : SET_EMPTY;
 }
 
-struct node_set steady_unhealthy(const struct state *state, int64_t from_us, int64_t now_us) {
+struct node_set steady_unhealthy_nodes(const struct state *state, int64_t from_us, int64_t now_us) {
     if (!system_state(state)->has_roles_by_work)
-        return health_unready(state, set_all(state->elect.nodes), now_us);
+        return health_unready_nodes(state, set_all(state->elect.nodes), now_us);
 
     struct node_set found = crashing_instances(state, from_us, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -215,10 +216,11 @@ void steady_describe_unhealthy(const struct state *state, struct node_set nodes,
         if (!set_has(nodes, node))
             continue;
 
-        text_add(out, node == set_first(nodes) ? "" : "; ");
+        text_append(out, node == set_first(nodes) ? "" : "; ");
         if (system_state(state)->has_roles_by_work) {
             const char *problem = worker_problem(state, node, now_us);
-            text_addf(out, "%s %s", node_name(node), problem != NULL ? problem : "keeps exiting");
+            text_appendf(out, "%s %s", node_name(node),
+                         problem != NULL ? problem : "keeps exiting");
         } else {
             health_describe(state, node, now_us, out);
         }

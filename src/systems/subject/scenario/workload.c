@@ -26,7 +26,7 @@
 
 static bool applies_to_client(const struct state *state,
                               const struct write_requirement *requirement, uint8_t client) {
-    const struct node_set with_client = system_state(state)->with_client;
+    const struct node_set with_client = system_state(state)->client_nodes;
     if (!set_is_empty(requirement->nodes))
         return set_has(set_intersect(requirement->nodes, with_client), client);
     return system_state(state)->writes.has_external_client ? client == CLIENT_EXTERNAL
@@ -45,7 +45,7 @@ static int64_t streak_start_us(const struct client_writes *client,
 static bool meets_requirement(const struct client_writes *client,
                               const struct write_requirement *requirement) {
     return client->last_requested_us >= requirement->from_us &&
-           client->reported_us <= requirement->deadline_us &&
+           client->batch_start_us <= requirement->deadline_us &&
            client->last_us >= streak_start_us(client, requirement) + requirement->duration_us;
 }
 
@@ -82,12 +82,12 @@ static bool has_no_writes(const struct state *state, const struct write_requirem
             continue;
 
         if (reason != NULL)
-            text_addf(reason, "; %s was served", client_name(client).data);
+            text_appendf(reason, "; %s was served", client_name(client).data);
         return false;
     }
 
     if (!has_client && reason != NULL)
-        text_addf(reason, "; no client runs on %s", short_names(requirement->nodes).data);
+        text_appendf(reason, "; no client runs on %s", short_names(requirement->nodes).data);
     return has_client;
 }
 
@@ -113,31 +113,31 @@ static bool writes_have_paused(const struct state *state,
 }
 
 /* Appends "; ..." for the clients that do not meet the requirement. */
-static void add_unserved(const struct state *state, const struct write_requirement *requirement,
-                         struct text *out) {
+static void append_unserved(const struct state *state, const struct write_requirement *requirement,
+                            struct text *out) {
     if (set_is_empty(requirement->nodes) && !system_state(state)->writes.has_external_client) {
-        text_addf(out, "; the last write was acknowledged at %s",
-                  short_seconds(system_state(state)->writes.last_us).data);
+        text_appendf(out, "; the last write was acknowledged at %s",
+                     short_seconds(system_state(state)->writes.last_us).data);
         return;
     }
 
-    const struct node_set with_client = system_state(state)->with_client;
+    const struct node_set with_client = system_state(state)->client_nodes;
     if (!set_is_empty(requirement->nodes) &&
         set_is_empty(set_intersect(requirement->nodes, with_client)))
-        text_addf(out, "; no client runs on %s", short_names(requirement->nodes).data);
+        text_appendf(out, "; no client runs on %s", short_names(requirement->nodes).data);
 
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         const struct client_writes *writes = &system_state(state)->writes.client[client];
         if (!applies_to_client(state, requirement, client) || requirement->is_met[client])
             continue;
 
-        text_addf(out, "; %s ", client_name(client).data);
+        text_appendf(out, "; %s ", client_name(client).data);
         if (writes->last_us == 0)
-            text_add(out, "was never served");
+            text_append(out, "was never served");
         else if (streak_start_us(writes, requirement) != requirement->from_us)
-            text_addf(out, "had to wait until %s", short_seconds(writes->streak_start_us).data);
+            text_appendf(out, "had to wait until %s", short_seconds(writes->streak_start_us).data);
         else
-            text_addf(out, "was last served at %s", short_seconds(writes->last_us).data);
+            text_appendf(out, "was last served at %s", short_seconds(writes->last_us).data);
     }
 }
 
@@ -184,7 +184,7 @@ static void explain_writes(const struct condition_query *query, const struct con
     if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_WRITES))
         (void)has_no_writes(query->state, &system_watch(watch)->requirement, out);
     else
-        add_unserved(query->state, &system_watch(watch)->requirement, out);
+        append_unserved(query->state, &system_watch(watch)->requirement, out);
 }
 
 static enum condition_forecast writes_forecast(const struct condition_query *query,
@@ -193,7 +193,7 @@ static enum condition_forecast writes_forecast(const struct condition_query *que
     const struct state *state = query->state;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(requirement->nodes, node) && !requirement->is_met[node] &&
-            (health_client_is_starved(state, node) || set_has(health_exited(state), node)))
+            (health_client_is_starved(state, node) || set_has(health_exited_nodes(state), node)))
             return FORECAST_FAILING;
     }
 
@@ -221,12 +221,12 @@ static bool prepare_read(const struct condition_query *query, struct condition_w
 
 /* Returns true if the clients have read back their writes since the watch began. */
 static bool is_read_back(const struct condition_query *query, const struct condition_watch *watch) {
-    return system_state(query->state)->writes.checked_us >= watch->started_us;
+    return system_state(query->state)->writes.read_back_until_us >= watch->started_us;
 }
 
 static void explain_read(const struct condition_query *query, const struct condition_watch *watch,
                          struct text *out) {
-    text_add(out, is_read_back(query, watch) ? "; " : "; not read back: ");
+    text_append(out, is_read_back(query, watch) ? "; " : "; not read back: ");
     writes_describe(&system_state(query->state)->writes, out);
 }
 
@@ -268,9 +268,9 @@ static void explain_stale_reads(const struct condition_query *query,
     if (!is_read_back(query, watch)) {
         explain_read(query, watch, out);
     } else if (stale->lookups == 0) {
-        text_add(out, "; no `lookup` got a reply");
+        text_append(out, "; no `lookup` got a reply");
     } else {
-        text_add(out, "; ");
+        text_append(out, "; ");
         stale_describe(stale->count, &stale->longest, out);
     }
 }
@@ -303,7 +303,7 @@ static bool clients_have_caught_up(const struct condition_query *query,
 static const struct condition_meter clients_meter = {
     .request = request_read,
     .has_caught_up = clients_have_caught_up,
-    .longest_outage = state_write_outage,
+    .longest_outage = state_longest_write_outage,
     .explain = explain_read,
 };
 

@@ -47,7 +47,7 @@ bool adapter_file_next_value(const char **at, const char *key, struct text *out)
 
     const char *value = line + strlen(begin);
     *at = value + strcspn(value, "\r\n");
-    text_add_n(out, value, (size_t)(*at - value));
+    text_append_n(out, value, (size_t)(*at - value));
     return true;
 }
 
@@ -81,7 +81,7 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
         const char *word = at + strlen("\n# ");
         const size_t length = strcspn(word, ": \n");
         struct text typed = text_local(40);
-        text_add_n(&typed, word, length);
+        text_append_n(&typed, word, length);
 
         const char *suggestion = text_closest_match(typed.data, keys, COUNT_OF(keys));
         if (word[length] == ':' && suggestion != NULL &&
@@ -152,7 +152,7 @@ bool adapter_file_find(const char *command, struct adapter_file *out) {
             if (*out->options == '\'')
                 quoted = !quoted;
             else
-                text_add_char(&path, *out->options);
+                text_append_char(&path, *out->options);
         }
 
         if (is_adapter(out))
@@ -163,21 +163,21 @@ bool adapter_file_find(const char *command, struct adapter_file *out) {
     return false;
 }
 
-void adapter_file_add_path(const struct adapter_file *file, struct text *out) {
+void adapter_file_append_path(const struct adapter_file *file, struct text *out) {
     const struct metadata_value install = adapter_file_value(file, "install");
     const char *dir = strstr(install.data, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
     if (dir != NULL)
         dir += strlen(" -p ");
     if (dir != NULL && home != NULL) {
         if (dir[0] == '~')
-            text_add(out, home);
+            text_append(out, home);
         dir += dir[0] == '~';
-        text_add_n(out, dir, strcspn(dir, " "));
-        text_add(out, "/bin:");
+        text_append_n(out, dir, strcspn(dir, " "));
+        text_append(out, "/bin:");
     }
 
-    text_add(out, path != NULL ? path : "/usr/bin:/bin");
-    text_add(out, ":/usr/sbin:/sbin");
+    text_append(out, path != NULL ? path : "/usr/bin:/bin");
+    text_append(out, ":/usr/sbin:/sbin");
 }
 
 /* ---- running verbs ---- */
@@ -198,26 +198,26 @@ static enum err unpack_package(struct err_info *info) {
         struct text path = text_local(PATH_MAX);
         struct builtin file = *row;
         file.name = text_temp(PYTHON_DIR "/%s", row->name);
-        err = programs_unpack(&file, "", &path, info);
+        err = programs_extract_file(&file, "", &path, info);
     }
 
     return err;
 }
 
 /* Appends the part of the command before the verb. */
-static void add_program(const struct adapter_file *file, struct text *out) {
+static void append_program(const struct adapter_file *file, struct text *out) {
     const struct metadata_value interpreter = adapter_file_value(file, "interpreter");
     const bool has_interpreter = file->is_class && interpreter.data[0] != '\0';
     if (file->builtin == NULL && !has_interpreter) {
-        text_add_n(out, file->command, (size_t)(file->options - file->command));
+        text_append_n(out, file->command, (size_t)(file->options - file->command));
         return;
     }
 
-    text_add_posix_quoted(out, has_interpreter ? interpreter.data : "python3");
-    text_add_char(out, ' ');
-    text_add_posix_quoted(out, file->builtin != NULL ? package_dir() : file->path);
+    text_append_posix_quoted(out, has_interpreter ? interpreter.data : "python3");
+    text_append_char(out, ' ');
+    text_append_posix_quoted(out, file->builtin != NULL ? package_dir() : file->path);
     if (file->builtin != NULL)
-        text_addf(out, "/" PYTHON_DIR "/run.py %s", file->builtin->name);
+        text_appendf(out, "/" PYTHON_DIR "/run.py %s", file->builtin->name);
 }
 
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
@@ -225,18 +225,18 @@ enum err adapter_file_format_command(const struct adapter_file *file, const char
     struct text text = text_init(out, PROGRAM_COMMAND_BYTES);
     const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
     if (file->is_class) {
-        text_add(&text, "PYTHONPATH=");
-        text_add_posix_quoted(&text, package_dir());
-        text_add(&text, "/" PYTHON_DIR "${PYTHONPATH:+:$PYTHONPATH} ");
+        text_append(&text, "PYTHONPATH=");
+        text_append_posix_quoted(&text, package_dir());
+        text_append(&text, "/" PYTHON_DIR "${PYTHONPATH:+:$PYTHONPATH} ");
     }
 
-    text_add(&text, "exec ");
-    add_program(file, &text);
-    text_addf(&text, " %s", verb);
+    text_append(&text, "exec ");
+    append_program(file, &text);
+    text_appendf(&text, " %s", verb);
 
     /* Pass on the options that follow the adapter's name.  A script's `version` takes none. */
     if (file->is_class || !text_equal(verb, "version"))
-        scoped_options_add_common(file->options, &text);
+        scoped_options_append_common(file->options, &text);
     if (err == ERR_NONE && text.truncated)
         return err_describe(info, ERR_USAGE, "the command is too long, with $TMPDIR in it");
     return err;
@@ -259,12 +259,13 @@ static bool read_output(struct process *process, struct buffer *out) {
         size_t length;
         status = process_read_line(process, &line, &length);
         if (status == PROCESS_LINE)
-            process->no_memory |= !buffer_add(out, "\n", 1) || !buffer_add(out, line, length);
+            process->is_out_of_memory |=
+                !buffer_add(out, "\n", 1) || !buffer_add(out, line, length);
         if (status == PROCESS_NO_DATA)
             (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
-    process->no_memory |= !buffer_add(out, "\n", sizeof "\n");
+    process->is_out_of_memory |= !buffer_add(out, "\n", sizeof "\n");
     return status == PROCESS_EXITED;
 }
 
@@ -274,38 +275,39 @@ static enum err await_verb(struct process *process, const char *key, struct verb
     struct text reason = text_init(out->reason, sizeof out->reason);
     struct buffer output = { 0 };
     const bool has_ended = read_output(process, &output);
-    out->status = process_shell_status(process->status);
+    out->status = process_shell_status(process->wait_status);
 
     if (!has_ended) {
-        text_addf(&reason, "it has not ended within %s",
-                  short_seconds(VERB_TIMEOUT_NS / 1000).data);
+        text_appendf(&reason, "it has not ended within %s",
+                     short_seconds(VERB_TIMEOUT_NS / 1000).data);
     } else if (out->status != 0) {
-        process_stderr_tail(process, &reason);
-    } else if (!process->no_memory) {
-        out->lines = text_cache_add(key, output.data);
-        process->no_memory = out->lines == NULL;
+        process_append_error_line(process, &reason);
+    } else if (!process->is_out_of_memory) {
+        out->lines = text_cache_append(key, output.data);
+        process->is_out_of_memory = out->lines == NULL;
     }
 
     free(output.data);
-    return process->no_memory ? err_describe(info, ERR_NO_MEMORY, "out of memory") : ERR_NONE;
+    return process->is_out_of_memory ? err_describe(info, ERR_NO_MEMORY, "out of memory")
+                                     : ERR_NONE;
 }
 
 /* Appends a shell command that exports the verb's environment variables, except PATH. */
-static void add_exports(const struct adapter_file *file, struct text *out) {
+static void append_exports(const struct adapter_file *file, struct text *out) {
     const bool has_files = file->config_files[0] != '\0';
     const char *names = has_files && file->first_node == 0 ? file->programs->names : "";
     const uint8_t end = (uint8_t)time_min(
         time_max(file->first_node + SYSTEM_NODES, node_names_list_length(names)), NODES_MAX);
 
     /* Python cannot write its __pycache__ from a sandbox, so it must do that now. */
-    text_addf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s FIRST_NODE=%s NODES='",
-              file->has_short_timeouts ? "short" : "default", node_name(file->first_node));
-    node_names_add(names, set_minus(set_all(end), set_all(file->first_node)), " ", out);
-    text_add(out, "' CONFIG_FILES=");
-    text_add_posix_quoted(out, file->config_files);
-    text_add(out, " CONFIG_ARGUMENTS=");
-    text_add_posix_quoted(out, has_files ? programs_setup(file->programs)->config_paths : "");
-    text_add(out, "; ");
+    text_appendf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s FIRST_NODE=%s NODES='",
+                 file->has_short_timeouts ? "short" : "default", node_name(file->first_node));
+    node_names_append(names, set_minus(set_all(end), set_all(file->first_node)), " ", out);
+    text_append(out, "' CONFIG_FILES=");
+    text_append_posix_quoted(out, file->config_files);
+    text_append(out, " CONFIG_ARGUMENTS=");
+    text_append_posix_quoted(out, has_files ? programs_setup(file->programs)->config_paths : "");
+    text_append(out, "; ");
 }
 
 /* Runs a verb outside the sandboxes, or returns the cached result of the same call.  `more_options`
@@ -320,9 +322,9 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
         return err;
 
     struct text command = text_local(2 * PROGRAM_COMMAND_BYTES + 2 * PROGRAM_BYTES);
-    add_exports(file, &command);
-    text_add(&command, call);
-    text_add(&command, more_options);
+    append_exports(file, &command);
+    text_append(&command, call);
+    text_append(&command, more_options);
     if (command.truncated)
         return err_describe(info, ERR_USAGE, "--config: there are too many files");
 
@@ -332,10 +334,10 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
 
     char variables[SYSTEM_PATH_BYTES + 1] = "";
     struct text path = text_init(variables, SYSTEM_PATH_BYTES);
-    text_add(&path, "PATH=");
-    adapter_file_add_path(file, &path);
+    text_append(&path, "PATH=");
+    adapter_file_append_path(file, &path);
 
-    struct process process = { .in = -1, .out = -1, .variables = variables };
+    struct process process = { .stdin_fd = -1, .stdout_fd = -1, .extra_env = variables };
     struct wait_handle waiting =
         waiting_begin(text_temp("the adapter's reply to `%s`", verb), VERB_TIMEOUT_NS / 1000);
     err = process_start(&process, &programs_launcher, command.data, info);
@@ -350,7 +352,7 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
 static enum err run_class_verb(const struct adapter_file *file, const char *verb,
                                const char **lines, struct err_info *info) {
     const char *name = file->builtin != NULL ? file->builtin->name : file->path;
-    if (file->builtin != NULL && !programs_on_path("python3"))
+    if (file->builtin != NULL && !programs_is_on_path("python3"))
         return err_describe(info, ERR_USAGE, "`%s` needs python3, which is not installed", name);
 
     struct verb_result result;
@@ -367,8 +369,8 @@ static enum err run_class_verb(const struct adapter_file *file, const char *verb
     return ERR_NONE;
 }
 
-enum err adapter_file_verb_output(const struct builtin *builtin, const char *verb, const char **out,
-                                  struct err_info *info) {
+enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char *verb,
+                                       const char **out, struct err_info *info) {
     struct adapter_file file;
     adapter_file_from_builtin(builtin, builtin->name, &file);
     const enum err err = run_class_verb(&file, verb, out, info);
@@ -392,7 +394,7 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
 static enum err load_script(struct adapter_file *file, struct err_info *info) {
     char text[SCRIPT_METADATA_BYTES];
     read_beginning(file->path, text, sizeof text);
-    const char *metadata = text_cache_add(text, text);
+    const char *metadata = text_cache_append(text, text);
     if (metadata == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
@@ -411,7 +413,7 @@ static enum err register_secrets(const struct adapter_file *file, struct err_inf
     }
 }
 
-enum err adapter_file_load(struct adapter_file *file, const struct programs *programs,
+enum err adapter_file_load(struct adapter_file *file, const struct program_config *programs,
                            uint8_t first_node, struct err_info *info) {
     const struct system_setup *setup = programs_setup(programs);
     file->programs = programs;
@@ -444,7 +446,7 @@ enum err adapter_file_load(struct adapter_file *file, const struct programs *pro
 
 /* Returns true if this last line of stderr is an exception that a missing package cannot explain.
  * An outdated Python causes these too. */
-static bool is_python_bug(const char *line) {
+static bool is_python_exception(const char *line) {
     static const char *const names[] = { "SyntaxError:", "IndentationError:", "NameError:",
                                          "AttributeError:", "TypeError:" };
     for (size_t i = 0; i < COUNT_OF(names); i++) {
@@ -474,11 +476,11 @@ static void read_advice(const struct adapter_file *file, struct system_setup *se
 }
 
 static void read_configuration(const struct adapter_file *file, struct system_setup *setup) {
-    static const char *const keys[CHANGE_KINDS] = { "replaced", "left-out" };
+    static const char *const keys[CHANGE_KIND_COUNT] = { "replaced", "left-out" };
     setup->reports_settings = text_equal(adapter_file_value(file, "settings").data, "yes");
-    setup->changes = (struct config_changes){ .unlisted = 0 };
+    setup->changes = (struct config_changes){ .omitted_count = 0 };
 
-    for (enum change_kind kind = 0; kind < CHANGE_KINDS; kind++) {
+    for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++) {
         struct text change = text_local(3 * CHANGE_FIELD_BYTES);
         for (const char *at = file->metadata; adapter_file_next_value(&at, keys[kind], &change);) {
             config_changes_add(&setup->changes, kind, change.data);
@@ -503,7 +505,7 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
                                 install = adapter_file_value(file, "install");
     if (file->is_class && result.status == EXIT_USAGE)
         return err_describe(info, ERR_USAGE, "%s: %s", title.data, result.reason);
-    if (file->builtin != NULL && result.status != 0 && !is_python_bug(result.reason))
+    if (file->builtin != NULL && result.status != 0 && !is_python_exception(result.reason))
         return err_describe(
             info, ERR_USAGE, "%s is not installed%s: %s", title.data,
             strstr(file->options, "programs=") != NULL ? text_temp(" (%.150s)", result.reason) : "",
@@ -517,10 +519,10 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
 /* Appends a node's version to setup->system unless it is already there.  A second line is the
  * version of `upgrade-to`. */
 static void add_version(const char *lines, struct system_setup *setup) {
-    const size_t length = strcspn(lines, "\n"), known = strlen(setup->system);
+    const size_t length = strcspn(lines, "\n"), known = strlen(setup->system_version);
     const char *version = text_temp("%.*s", (int)length, lines);
-    if (strstr(text_temp("%s and ", setup->system), text_temp("%s and ", version)) == NULL)
-        text_format(setup->system + known, sizeof setup->system - known, "%s%s",
+    if (strstr(text_temp("%s and ", setup->system_version), text_temp("%s and ", version)) == NULL)
+        text_format(setup->system_version + known, sizeof setup->system_version - known, "%s%s",
                     known > 0 ? " and " : "", version);
 
     const char *second = lines + length + strspn(lines + length, "\n");
@@ -530,13 +532,13 @@ static void add_version(const char *lines, struct system_setup *setup) {
 }
 
 enum err adapter_file_query_version(const struct adapter_file *file, struct node_set nodes,
-                                    struct programs *programs, struct err_info *info) {
+                                    struct program_config *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
-    setup->system[0] = setup->upgrade_version[0] = '\0';
+    setup->system_version[0] = setup->upgrade_version[0] = '\0';
 
     while (!set_is_empty(nodes)) {
         struct text node_options = text_local(PROGRAM_BYTES);
-        scoped_options_add_for_node(file->options, set_pop(&nodes), &node_options);
+        scoped_options_append_for_node(file->options, set_pop(&nodes), &node_options);
         if (strstr(node_options.data, "upgrade-to=") != NULL)
             return err_describe(info, ERR_USAGE, "the option upgrade-to is for all nodes");
 
@@ -559,14 +561,15 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
 }
 
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install) {
-    struct programs programs = { 0 };
+    struct program_config programs = { 0 };
     struct err_info info;
     const bool is_installed =
         adapter_file_load(file, &programs, 0, &info) == ERR_NONE &&
         adapter_file_query_version(file, set_of(0), &programs, &info) == ERR_NONE;
 
-    text_add(version, is_installed ? programs_setup(&programs)->system : "not installed");
-    text_add(install, adapter_file_value(file, "install").data);
+    text_append(version,
+                is_installed ? programs_setup(&programs)->system_version : "not installed");
+    text_append(install, adapter_file_value(file, "install").data);
 }
 
 enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,

@@ -24,7 +24,7 @@ struct adapter_file {
     bool is_class;           /* implemented as a class of the Python package */
     bool has_short_timeouts; /* short timeouts are requested */
     char config_files[CONFIG_FILES_BYTES]; /* the value of CONFIG_FILES */
-    const struct programs *programs;       /* borrowed by adapter_file_load(); NULL before that */
+    const struct program_config *programs; /* borrowed by adapter_file_load(); NULL before that */
     uint8_t first_node; /* the system's first node; earlier nodes are service instances */
     const struct builtin *builtin; /* NULL for a user's adapter */
     char path[PATH_MAX];           /* of a user's adapter */
@@ -46,7 +46,7 @@ void adapter_file_from_builtin(const struct builtin *builtin, const char *comman
 /* Loads the metadata for the timeouts and --config files of `programs`.  Call after one of the two
  * functions above, and before any below.  Returns ERR_USAGE if the adapter rejects its options or
  * the configuration, or an error of programs_open(). */
-enum err adapter_file_load(struct adapter_file *file, const struct programs *programs,
+enum err adapter_file_load(struct adapter_file *file, const struct program_config *programs,
                            uint8_t first_node, struct err_info *info);
 
 /* Returns the VALUE of the first metadata line "# KEY: VALUE", or "". */
@@ -66,19 +66,19 @@ enum err adapter_file_apply_default(const struct adapter_file *file, enum settin
 /* Appends the PATH for the adapter's commands.  If the `install` line names a directory (-p DIR),
  * its bin comes first, so that no environment has to be activated.  The sbin directories come last.
  */
-void adapter_file_add_path(const struct adapter_file *file, struct text *out);
+void adapter_file_append_path(const struct adapter_file *file, struct text *out);
 /* Formats the shell command "PYTHONPATH=... exec FILE VERB OPTIONS".  programs_launcher must be
- * open.  Returns the errors of programs_unpack(). */
+ * open.  Returns the errors of programs_extract_file(). */
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
                                      char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
 /* Sets *out (never freed) to the output of a built-in class for the verb `help` or `new`. */
-enum err adapter_file_verb_output(const struct builtin *builtin, const char *verb, const char **out,
-                                  struct err_info *info);
+enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char *verb,
+                                       const char **out, struct err_info *info);
 /* Runs the verb `version` for `nodes`, and fills in `system`, `upgrade_version`, `title`, `changes`
  * and `advice` of the setup in *programs.  Returns ERR_USAGE if the system is not installed or the
  * adapter rejects its options. */
 enum err adapter_file_query_version(const struct adapter_file *file, struct node_set nodes,
-                                    struct programs *programs, struct err_info *info);
+                                    struct program_config *programs, struct err_info *info);
 /* Loads the adapter, and appends the system's version (or "not installed") and its install
  * command. */
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install);

@@ -37,12 +37,12 @@ static enum err read_names(const struct adapter_file *file, const char *key, cha
 
     for (int count = 0; reader_has_word(&in); count++) {
         char name[ACTION_NAME_BYTES];
-        if (!command_read_action(&in, name)) {
+        if (!command_read_action_name(&in, name)) {
             (void)reader_fail(&in);
             return reject(file, key, in.error.message, info);
         }
 
-        text_addf(&out, "%s%s", count > 0 ? " " : "", name);
+        text_appendf(&out, "%s%s", count > 0 ? " " : "", name);
         if (count == ACTIONS_MAX || out.truncated)
             return reject(file, key, "there are too many names", info);
     }
@@ -50,9 +50,10 @@ static enum err read_names(const struct adapter_file *file, const char *key, cha
     return ERR_NONE;
 }
 
-static enum err read_steps(const struct adapter_file *file, char *list, struct err_info *info) {
+static enum err read_startup_steps(const struct adapter_file *file, char *list,
+                                   struct err_info *info) {
     const enum err err = read_names(file, "once", list, info);
-    const struct action_names names = action_names(list);
+    const struct action_names names = action_list_split(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(VERBS_ONCE, names.name[i]))
             return reject(file, "once",
@@ -66,7 +67,7 @@ static enum err read_steps(const struct adapter_file *file, char *list, struct e
 static enum err read_action_subset(const struct adapter_file *file, const char *key,
                                    const char *actions, char *list, struct err_info *info) {
     const enum err err = read_names(file, key, list, info);
-    const struct action_names names = action_names(list);
+    const struct action_names names = action_list_split(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(actions, names.name[i]))
             return reject(file, key, text_temp("`# actions:` does not list `%s`", names.name[i]),
@@ -76,23 +77,24 @@ static enum err read_action_subset(const struct adapter_file *file, const char *
     return err;
 }
 
-static enum err read_targets(const struct adapter_file *file, struct programs *programs,
+static enum err read_targets(const struct adapter_file *file, struct program_config *programs,
                              struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
-    enum err err =
-        read_action_subset(file, "optional-target", setup->actions, setup->optional_target, info);
+    enum err err = read_action_subset(file, "optional-target", setup->actions,
+                                      setup->optional_target_actions, info);
     if (err == ERR_NONE)
-        err = read_action_subset(file, "required-target", setup->actions, setup->required_target,
-                                 info);
-    if (err == ERR_NONE && action_is_listed(setup->required_target, VERB_RESIGN))
+        err = read_action_subset(file, "required-target", setup->actions,
+                                 setup->required_target_actions, info);
+    if (err == ERR_NONE && action_is_listed(setup->required_target_actions, VERB_RESIGN))
         return reject(file, "required-target",
                       "`survey` and the dashboard call `resign` without a target", info);
     return err;
 }
 
 static bool is_surveyed(const char *fault) {
-    for (const struct fault_template *form = sandbox_faults; form->name != NULL; form++) {
-        if (form->survey != NULL && text_equal(form->name, fault))
+    for (const struct fault_template *fault_template = sandbox_faults; fault_template->name != NULL;
+         fault_template++) {
+        if (fault_template->survey != NULL && text_equal(fault_template->name, fault))
             return true;
     }
 
@@ -104,7 +106,7 @@ static enum err read_procedures(const struct adapter_file *file, const char *key
                                 const struct system_setup *setup, char *list,
                                 struct err_info *info) {
     struct text out = text_init(list, ACTION_LIST_BYTES);
-    text_add(&out, adapter_file_value(file, key).data);
+    text_append(&out, adapter_file_value(file, key).data);
     if (out.truncated)
         return reject(file, key, "the line is too long", info);
 
@@ -114,7 +116,7 @@ static enum err read_procedures(const struct adapter_file *file, const char *key
         if (!is_surveyed(fault.data))
             return reject(file, key, text_temp("`survey` has no fault `%s`", fault.data), info);
         if (!action_is_listed(setup->actions, action.data) ||
-            action_is_listed(setup->required_target, action.data))
+            action_is_listed(setup->required_target_actions, action.data))
             return reject(
                 file, key,
                 text_temp("expected %s=ACTION, with an action that needs no target", fault.data),
@@ -127,7 +129,7 @@ static enum err read_procedures(const struct adapter_file *file, const char *key
 
 /* Reads the text that identifies a component's processes. */
 static enum err read_component(const struct adapter_file *file, enum component component,
-                               struct programs *programs, struct err_info *info) {
+                               struct program_config *programs, struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, component_name(component));
     const char *text = value.data + strspn(value.data, " \t");
     size_t length = strlen(text);
@@ -136,28 +138,28 @@ static enum err read_component(const struct adapter_file *file, enum component c
 
     struct text out = text_init(programs_setup(programs)->component[component],
                                 sizeof programs_setup(programs)->component[component]);
-    text_add_n(&out, text, length);
+    text_append_n(&out, text, length);
     return out.truncated ? reject(file, component_name(component), "the text is too long", info)
                          : ERR_NONE;
 }
 
-enum err adapter_verbs_read(const struct adapter_file *file, struct programs *programs,
+enum err adapter_verbs_read(const struct adapter_file *file, struct program_config *programs,
                             struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
     char once[ACTION_LIST_BYTES];
-    enum err err = read_steps(file, once, info);
+    enum err err = read_startup_steps(file, once, info);
     if (err == ERR_NONE)
         err = read_names(file, "actions", setup->actions, info);
     if (err == ERR_NONE)
         err = read_targets(file, programs, info);
     if (err == ERR_NONE)
-        err = read_procedures(file, "preparations", setup, setup->preparations, info);
+        err = read_procedures(file, "preparations", setup, setup->pre_fault_actions, info);
     if (err == ERR_NONE)
-        err = read_procedures(file, "procedures", setup, setup->procedures, info);
+        err = read_procedures(file, "procedures", setup, setup->post_fault_actions, info);
     if (err != ERR_NONE)
         return err;
 
-    const struct action_names names = action_names(setup->actions);
+    const struct action_names names = action_list_split(setup->actions);
     for (int i = 0; i < names.count; i++) {
         if (action_is_listed(reserved_verbs, names.name[i]))
             return reject(file, "actions",
@@ -192,7 +194,7 @@ static enum err read_stop_signal(const struct adapter_file *file, int *number,
 enum err adapter_verbs_configure(const struct adapter_file *file, struct system_config *config,
                                  struct err_info *info) {
     char once[ACTION_LIST_BYTES];
-    enum err err = read_steps(file, once, info);
+    enum err err = read_startup_steps(file, once, info);
     if (err == ERR_NONE)
         err = read_stop_signal(file, &config->server_stop_signal, info);
     if (err != ERR_NONE)

@@ -11,7 +11,7 @@
 
 /* Validates these lines, and sets `actions` and `component` of the setup in *programs.  Returns
  * ERR_USAGE for an invalid line. */
-enum err adapter_verbs_read(const struct adapter_file *file, struct programs *programs,
+enum err adapter_verbs_read(const struct adapter_file *file, struct program_config *programs,
                             struct err_info *info);
 
 /* Sets the members of *config that depend on these lines.  Returns the errors of

@@ -48,8 +48,8 @@ static const char *read_text(const char *path, char *text) {
 /* Sets *out to the file's contents, cached at the first call. */
 static enum err read_once(const char *path, const char **out, struct err_info *info) {
     struct text key = text_local(2 * PROGRAM_BYTES);
-    text_add(&key, "--config ");
-    text_add(&key, path);
+    text_append(&key, "--config ");
+    text_append(&key, path);
     *out = text_cache_find(key.data);
     if (*out != NULL)
         return ERR_NONE;
@@ -57,7 +57,7 @@ static enum err read_once(const char *path, const char **out, struct err_info *i
     char *text = calloc(CONFIG_BYTES_MAX + 1, 1);
     const char *problem = text != NULL ? read_text(path, text) : NULL;
     if (text != NULL && problem == NULL)
-        *out = text_cache_add(key.data, text);
+        *out = text_cache_append(key.data, text);
     free(text);
 
     if (problem != NULL)
@@ -70,15 +70,15 @@ static enum err copy_file(const char *path, int number, struct text *out, struct
     const char *slash = strrchr(path, '/');
     struct builtin file = { .name = text_temp("config/%d/%s", number,
                                               slash != NULL ? slash + 1 : path) };
-    enum err err = read_once(path, &file.bytes, info);
+    enum err err = read_once(path, &file.contents, info);
     if (err != ERR_NONE)
         return err;
 
     struct text copy = text_local(PATH_MAX);
-    file.length = strlen(file.bytes);
-    err = programs_unpack(&file, "", &copy, info);
-    text_add(out, number > 1 ? "\n" : "");
-    text_add(out, copy.data);
+    file.length = strlen(file.contents);
+    err = programs_extract_file(&file, "", &copy, info);
+    text_append(out, number > 1 ? "\n" : "");
+    text_append(out, copy.data);
     return out->truncated ? err_describe(info, ERR_USAGE, "--config: there are too many files")
                           : err;
 }
@@ -95,8 +95,8 @@ enum err config_files_copy(const char *paths, const char *home, struct text *out
 
         /* A shell does not expand the tilde after a scope. */
         const bool is_in_home = has_scope && home != NULL && text_starts_with(line, "~/");
-        text_add(&path, is_in_home ? home : "");
-        text_add_n(&path, line + is_in_home, length - is_in_home);
+        text_append(&path, is_in_home ? home : "");
+        text_append_n(&path, line + is_in_home, length - is_in_home);
         err = copy_file(path.data, number, out, info);
     }
 

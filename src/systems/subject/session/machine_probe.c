@@ -80,7 +80,7 @@ static enum err run_probe(enum probe probe, struct err_info *info) {
     const struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
     struct system_config config = { .ports = "" };
     text_copy(config.command[JOB_START], sizeof config.command[JOB_START], probes[probe].script);
-    const struct probe_options options = { .disk_us = probes[probe].disk_us,
+    const struct probe_options options = { .disk_delay_us = probes[probe].disk_us,
                                            .timeout_ns = PROBE_NS };
     has_passed[probe] =
         probe_run_command(&header, &config, &options, &programs_launcher) != PROBE_FAILS;

@@ -88,9 +88,9 @@ static enum err open_dir(const char *path, struct trace_header *header, struct e
 enum err saved_logs_open(struct log_dir logs, const char *run, struct trace_header *header,
                          struct err_info *info) {
     struct text path = text_local(PATH_MAX);
-    text_add(&path, logs.path);
+    text_append(&path, logs.path);
     if (run != NULL)
-        output_trace_name("/%", run, &path);
+        output_expand_trace_path("/%", run, &path);
 
     const enum err err = check_dir(logs, path.data, info);
     return err != ERR_NONE ? err : open_dir(path.data, header, info);

@@ -40,12 +40,12 @@
 
 static bool has_pattern_of_nodes(const struct settings *settings) {
     const bool has_pattern =
-        (settings->specified & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
-    return has_pattern && (settings->specified & SETTINGS_OF_APPS) == 0;
+        (settings->specified_mask & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
+    return has_pattern && (settings->specified_mask & SETTINGS_OF_APPS) == 0;
 }
 
 static bool system_matches(const struct settings *settings) {
-    REQUIRE(setting_row(SETTING_CUSTOM) == system_settings.rows); /* see settings.h */
+    REQUIRE(setting_info_of(SETTING_CUSTOM) == system_settings.entries); /* see settings.h */
 
     if (has_pattern_of_nodes(settings))
         return true;
@@ -104,7 +104,7 @@ static const char *similar_survey(const struct run_draft *draft) {
 static void suggest_survey(const struct run_draft *draft) {
     const struct scenario *scenario = draft->scenario;
     if (scenario == NULL ||
-        (!scenario->is_built_in && catalog_scenario(draft->diagnostics->source) == NULL))
+        (!scenario->is_built_in && catalog_find_scenario(draft->diagnostics->source) == NULL))
         return;
 
     const struct builtin *system = system_find(draft->settings.programs.command);
@@ -120,7 +120,7 @@ static void check_machine(const struct run_draft *draft) {
     const struct settings *settings = &draft->settings;
     const struct scenario *scenario = draft->scenario;
     struct diagnostics *diagnostics = draft->diagnostics;
-    if (diagnostics->exit != EXIT_PASS) {
+    if (diagnostics->exit_code != EXIT_PASS) {
         suggest_survey(draft);
         return; /* skip the slow probes */
     }
@@ -140,12 +140,12 @@ static void check_machine(const struct run_draft *draft) {
 }
 
 /* Fills in the settings derived from the scenario and from the defaults of the system or store. */
-static void complete_shared(struct run_draft *draft) {
+static void apply_shared_defaults(struct run_draft *draft) {
     struct system_setup *setup = system_setup(&draft->settings);
     setup->counts_impacts = true;
     setup->movable_clocks |= steps_clock(draft->scenario);
 
-    timers_of_system(setup->failover_us, &draft->settings.timers);
+    timers_from_failover(setup->failover_us, &draft->settings.timers);
 
     const bool wants_short = settings_have(draft->options, SETTING_TIMEOUTS) &&
                              text_equal(system_setup(draft->options)->timeouts, "short");
@@ -154,8 +154,8 @@ static void complete_shared(struct run_draft *draft) {
                         "this system has no short timeouts, so it runs with its default ones");
 }
 
-static void complete_system(struct run_draft *draft) {
-    enum setting culprit = SETTING_PROGRAM;
+static void apply_defaults(struct run_draft *draft) {
+    enum setting bad_setting = SETTING_PROGRAM;
     struct err_info info;
 
     /* A lease in a built-in scenario applies only to the built-in election. */
@@ -163,19 +163,19 @@ static void complete_system(struct run_draft *draft) {
     const bool is_built_in = draft->scenario != NULL && draft->scenario->is_built_in;
     setup->lease_us = (is_built_in ? draft->options : &draft->settings)->timers.lease_us;
 
-    enum err err = systems_complete(&draft->settings, &culprit, &info);
-    if (err == ERR_NONE && setup->moves_first_leader &&
+    enum err err = systems_apply_defaults(&draft->settings, &bad_setting, &info);
+    if (err == ERR_NONE && setup->switches_over_first &&
         !action_is_listed(setup->actions, VERB_RESIGN)) {
-        culprit = SETTING_SWITCHOVER_FIRST;
+        bad_setting = SETTING_SWITCHOVER_FIRST;
         err = err_describe(&info, ERR_USAGE,
                            "`switchover-first` needs a system with the action `resign`");
     }
 
     if (err == ERR_NONE)
-        complete_shared(draft);
+        apply_shared_defaults(draft);
     else
-        diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[culprit], 1,
-                        info.text);
+        diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[bad_setting],
+                        1, info.text);
 
     /* The scenario itself requested the simulator. */
     if (draft->settings.engine == ENGINE_SIM && draft->settings.line[SETTING_ENGINE] > 0)
@@ -199,27 +199,28 @@ static void describe_app_problem(const struct app *app, int64_t now_us, struct p
     const struct app_evidence *seen = &app->evidence;
     struct text text = text_init(out->problem, sizeof out->problem);
     struct text connection = text_local(32);
-    app_connections_add_brief(&seen->connections, &connection);
+    app_connections_append_brief(&seen->connections, &connection);
 
-    int64_t left_us = app->limit_us - app->lag_us;
+    int64_t left_us = app->recovery_limit_us - app->lag_us;
     if (app->max_downtime_us > 0)
         left_us = time_min(left_us, app->max_downtime_us - app->last.length_us);
 
-    const bool is_behind = app->lag_us >= APP_BEHIND_US && app_cluster_serves(app, now_us);
+    const bool is_behind = app->lag_us >= APP_BEHIND_US && app_cluster_is_available(app, now_us);
     if (is_behind && left_us >= US_PER_S && app->condition != APP_RECOVERING)
-        text_addf(&text, "; %lld s left", (long long)(left_us / US_PER_S));
+        text_appendf(&text, "; %lld s left", (long long)(left_us / US_PER_S));
     if (seen->error[0] != '\0')
-        text_addf(&text, seen->is_of_request ? "; requests fail with %s" : "; the app prints `%s`",
-                  seen->error);
+        text_appendf(&text,
+                     seen->is_from_request ? "; requests fail with %s" : "; the app prints `%s`",
+                     seen->error);
     else if (connection.length > 0)
-        text_addf(&text, "; the app %s", connection.data);
+        text_appendf(&text, "; the app %s", connection.data);
 
     out->is_urgent = is_behind && app_is_down(app) && seen->error[0] != '\0';
 }
 
-static void find_unfinished(const struct state *state, struct pending_work *out) {
+static void find_pending_work(const struct state *state, struct pending_work *out) {
     const struct writes *writes = &system_state(state)->writes;
-    out->busy = state_nodes_with_action(state);
+    out->busy_nodes = state_nodes_with_action(state);
     out->busy_description = "the end of the action";
     if (!system_state(state)->has_store)
         out->member_check = &system_commands[SYSTEM_COMMAND_CHECK_MEMBERS];
@@ -228,9 +229,10 @@ static void find_unfinished(const struct state *state, struct pending_work *out)
     if (app->has_outage)
         describe_app_problem(app, state->now_us, out);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
-        out->result = "your application's open jobs to end (--set job-timeout)";
-    else if (app_deadline_us(app, 0) != TIME_PAST && app_cluster_serves(app, state->now_us))
-        out->result = "your application to recover";
+        out->result_description = "your application's open jobs to end (--set job-timeout)";
+    else if (app_deadline_us(app, 0) != TIME_DISTANT_PAST &&
+             app_cluster_is_available(app, state->now_us))
+        out->result_description = "your application to recover";
     if (!system_state(state)->has_clients)
         return;
 
@@ -239,8 +241,8 @@ static void find_unfinished(const struct state *state, struct pending_work *out)
     out->last_command = &system_commands[SYSTEM_COMMAND_READ];
     out->submitted_us = writes->read_requested_us;
     out->needs_leader = !system_state(state)->has_store;
-    if (!writes_read_back(writes))
-        out->result = "the clients to read their writes back";
+    if (!writes_read_back_is_done(writes))
+        out->result_description = "the clients to read their writes back";
 }
 
 /* ---- built-in systems ---- */
@@ -264,14 +266,14 @@ static const struct catalog_alias aliases[] = {
     { "mysqld", "mysql", .is_server = true },
     { "corosync", "pacemaker", .is_server = true },
     { "repmgrd", "repmgr", .is_server = true },
-    { .word = NULL },
+    { .alias = NULL },
 };
 
-static enum err help(const char *name, const char **out, struct err_info *info) {
-    const struct builtin *found = builtin_row(systems, name, strlen(name));
+static enum err find_help_text(const char *name, const char **out, struct err_info *info) {
+    const struct builtin *found = builtin_lookup(systems, name, strlen(name));
     if (found == NULL)
-        found = builtin_row(stores, name, strlen(name));
-    return found != NULL ? adapter_file_verb_output(found, "help", out, info) : ERR_NONE;
+        found = builtin_lookup(stores, name, strlen(name));
+    return found != NULL ? adapter_file_run_builtin_verb(found, "help", out, info) : ERR_NONE;
 }
 
 static const struct catalog catalog = {
@@ -279,37 +281,37 @@ static const struct catalog catalog = {
     .scenarios = system_scenarios,
     .aliases = aliases,
     /* Each system's adapter has its own commands and time limits. */
-    .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS |
-                     SETTINGS_OF_WORK | SETTINGS_OF_SHAPE | SETTING_BIT(STATE) |
-                     SETTING_BIT(CLIENT) | SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) |
-                     SETTING_BIT(VOTERS) | SETTING_BIT(CONFIG),
+    .uninherited_settings = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS |
+                            SETTINGS_OF_WORK | SETTINGS_OF_TOPOLOGY | SETTING_BIT(STATE) |
+                            SETTING_BIT(CLIENT) | SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) |
+                            SETTING_BIT(VOTERS) | SETTING_BIT(CONFIG),
     /* Only some of our options are reserved, because systems use the same names: Redis --quorum,
      * NATS --trace. */
     .reserved_options =
         " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
         "--config --engine --seed --time --app --works --request ",
-    .help = help,
+    .help = find_help_text,
 };
 
 /* ---- subject tables ---- */
 
 const struct subject_session system_session = {
     .matches = system_matches,
-    .apply_defaults = complete_system,
+    .apply_defaults = apply_defaults,
     .check_machine = check_machine,
     .dry_run = dry_run,
     .start = systems_open,
-    .find_pending_work = find_unfinished,
+    .find_pending_work = find_pending_work,
     .catalog = &catalog,
     .open_logs = saved_logs_open,
 };
 
 const struct subject_session service_session = {
     .matches = service_matches,
-    .apply_defaults = complete_system,
+    .apply_defaults = apply_defaults,
     .check_machine = check_machine,
     .dry_run = dry_run,
     .start = systems_open,
-    .find_pending_work = find_unfinished,
+    .find_pending_work = find_pending_work,
     .open_logs = saved_logs_open,
 };

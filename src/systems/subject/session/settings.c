@@ -22,8 +22,8 @@
 
 /* Parses the rest of the line, such as `D=witness E=proxy`. */
 static bool read_kinds(struct reader *in, struct settings *settings) {
-    struct kinds *out = &settings->programs.kinds;
-    *out = (struct kinds){ { SET_EMPTY } };
+    struct declared_kinds *out = &settings->programs.kinds;
+    *out = (struct declared_kinds){ { SET_EMPTY } };
 
     do {
         struct reader ahead = *in;
@@ -35,7 +35,7 @@ static bool read_kinds(struct reader *in, struct settings *settings) {
         const uint8_t node = (uint8_t)(word[0] - 'A');
         const enum kind kind = kind_by_name(word + 2, length - 2);
         if (kind == KIND_COUNT)
-            return reader_failf(in, "unknown kind `%.*s`: expected member, " KINDS_LISTED,
+            return reader_failf(in, "unknown kind `%.*s`: expected member, " KIND_NAMES_TEXT,
                                 (int)(length - 2 < 40 ? length - 2 : 40), word + 2);
         if (set_has(kinds_declared(out), node))
             return reader_failf(in, "`%c` is named twice", word[0]);
@@ -57,7 +57,7 @@ static bool read_max_lost(struct reader *in, struct settings *out) {
 }
 
 static void print_max_lost(const struct settings *settings, struct text *out) {
-    text_addf(out, " %lld", (long long)system_setup(settings)->max_lost.count);
+    text_appendf(out, " %lld", (long long)system_setup(settings)->max_lost.count);
 }
 
 static bool read_max_lost_jobs(struct reader *in, struct settings *out) {
@@ -65,7 +65,7 @@ static bool read_max_lost_jobs(struct reader *in, struct settings *out) {
 }
 
 static void print_max_lost_jobs(const struct settings *settings, struct text *out) {
-    text_addf(out, " %lld", (long long)system_setup(settings)->max_lost_jobs);
+    text_appendf(out, " %lld", (long long)system_setup(settings)->max_lost_jobs);
 }
 
 static bool read_max_duplicate_jobs(struct reader *in, struct settings *out) {
@@ -74,7 +74,7 @@ static bool read_max_duplicate_jobs(struct reader *in, struct settings *out) {
 }
 
 static void print_max_duplicate_jobs(const struct settings *settings, struct text *out) {
-    text_addf(out, " %lld", (long long)system_setup(settings)->max_duplicate_jobs);
+    text_appendf(out, " %lld", (long long)system_setup(settings)->max_duplicate_jobs);
 }
 
 static bool read_store_nodes(struct reader *in, struct settings *out) {
@@ -82,12 +82,12 @@ static bool read_store_nodes(struct reader *in, struct settings *out) {
     if (!reader_int(in, "a number from 1 to 8", 1, NODES_MAX - NODES_MIN, &number))
         return false;
 
-    system_setup(out)->store_nodes = (uint8_t)number;
+    system_setup(out)->store_node_count = (uint8_t)number;
     return true;
 }
 
 static void print_store_nodes(const struct settings *settings, struct text *out) {
-    text_addf(out, " %u", system_setup(settings)->store_nodes);
+    text_appendf(out, " %u", system_setup(settings)->store_node_count);
 }
 
 static const char *const yes_or_no[] = { "yes", "no", NULL };
@@ -108,12 +108,12 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 static const struct setting_info rows[] = {
     [ROW(STATE)] = { "state", "COMMAND",
                      "a command that prints a node's role; PROGRAM then starts your own system",
-                     VALUE_COMMAND, SETUP_MEMBER(state), .is_option = true,
+                     VALUE_COMMAND, SETUP_MEMBER(state_command), .is_option = true,
                      .heading = HEADING_SYSTEM },
     [ROW(CLIENT)] = { "client", "COMMAND",
                       "a command that writes to a real system and reads back, run on each node; or "
                       "none",
-                      VALUE_COMMAND, SETUP_MEMBER(client), .is_option = true,
+                      VALUE_COMMAND, SETUP_MEMBER(client_command), .is_option = true,
                       .heading = HEADING_SYSTEM },
     [ROW(EXTERNAL_CLIENT)] = { "outside-client", "yes|no",
                                "also run the client outside the cluster, and report its downtime",
@@ -139,7 +139,7 @@ static const struct setting_info rows[] = {
                               VALUE_FLAG, SETUP_MEMBER(movable_clocks), .heading = HEADING_SYSTEM },
     [ROW(SWITCHOVER_FIRST)] = { "switchover-first", "",
                                 "if the first node leads, do a switchover before the clients begin",
-                                VALUE_FLAG, SETUP_MEMBER(moves_first_leader),
+                                VALUE_FLAG, SETUP_MEMBER(switches_over_first),
                                 .heading = HEADING_SYSTEM },
     [ROW(MAX_LOST)] = { "max-lost", "N", "fail if more acknowledged writes are lost", VALUE_OTHER,
                         SETUP_MEMBER(max_lost), .is_option = true, .heading = HEADING_SYSTEM,
@@ -153,7 +153,7 @@ static const struct setting_info rows[] = {
                      .unsupported_message = KINDS_NEED_SYSTEM },
     [ROW(LEADERS)] = { "leaders", "HOW",
                        "`one`, or `many` for a real system with several primaries", VALUE_CHOICE,
-                       SETTING_MEMBER(programs.leaders), .heading = HEADING_SYSTEM,
+                       SETTING_MEMBER(programs.leader_mode), .heading = HEADING_SYSTEM,
                        .choices = one_or_many },
     [ROW(MAX_STALE)] = { "max-stale", "DUR",
                          "fail if a client has stale reads for longer than this", VALUE_LIMIT,
@@ -168,7 +168,7 @@ static const struct setting_info rows[] = {
                          "a store is chosen on the command line: ringleader ... --store STORE" },
     [ROW(STORE_NODES)] = { "store-nodes", "N",
                            "number of the store's nodes; -n counts the instances of the service",
-                           VALUE_OTHER, SETUP_MEMBER(store_nodes), .is_option = true,
+                           VALUE_OTHER, SETUP_MEMBER(store_node_count), .is_option = true,
                            .heading = HEADING_SERVICE, .read = read_store_nodes,
                            .print = print_store_nodes },
     [ROW(WORKS)] = { "works", "REGEX",
@@ -186,7 +186,7 @@ static const struct setting_info rows[] = {
                     .unsupported_message = PATTERN_IN_FILE },
     [ROW(IDLE)] = { "idle", "DUR",
                     "an instance or application without work for this long has stopped",
-                    VALUE_TIMER, SETUP_MEMBER(idle_us), .heading = HEADING_SERVICE },
+                    VALUE_TIMER, SETUP_MEMBER(idle_timeout_us), .heading = HEADING_SERVICE },
     [ROW(CONFIG)] = { "config", "FILE", "a configuration file, or B:FILE for one node (repeatable)",
                       VALUE_PATHS, SETUP_MEMBER(config_paths), .is_option = true,
                       .heading = HEADING_SYSTEM,
@@ -198,7 +198,7 @@ static const struct setting_info rows[] = {
                    .unsupported_message = APP_IN_FILE, .property = "application" },
     [ROW(REQUEST)] = { "request", "COMMAND",
                        "a command that succeeds if your application is served", VALUE_COMMAND,
-                       SETUP_MEMBER(request), .is_option = true, .heading = HEADING_APP,
+                       SETUP_MEMBER(request_command), .is_option = true, .heading = HEADING_APP,
                        .unsupported_message = APP_IN_FILE },
     [ROW(EVERY)] = { "every", "DUR",
                      "the period of a scheduled job; with a group `job`, each period must have one",
@@ -219,59 +219,62 @@ static const struct setting_info rows[] = {
 
 /* ---- defaults ---- */
 
-static void add_wait_timeout_default(struct text *out) {
+static void append_wait_timeout_default(struct text *out) {
     const struct trace_header typical = { .subject = &subject_system,
                                           .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
-    text_addf(out, ": %s where `failover` is %s; it grows with that",
-              short_duration(header_wait_timeout_us(&typical)).data,
-              short_duration(SYSTEM_FAILOVER_US).data);
+    text_appendf(out, ": %s where `failover` is %s; it grows with that",
+                 short_duration(header_wait_timeout_us(&typical)).data,
+                 short_duration(SYSTEM_FAILOVER_US).data);
 }
 
 /* Also covers the defaults of services. */
-static void add_default(enum setting setting, bool is_replaced, struct text *out) {
+static void append_default(enum setting setting, bool is_replaced, struct text *out) {
     switch ((int)setting) {
     case SETTING_NODES:
-        text_addf(out, "%s for a real system mostly %d", out->length > 0 ? ";" : ":", SYSTEM_NODES);
+        text_appendf(out, "%s for a real system mostly %d", out->length > 0 ? ";" : ":",
+                     SYSTEM_NODES);
         break;
     case SETTING_ENGINE:
         if (is_replaced)
-            text_addf(out, "; for a real system %s", engine_name(ENGINE_THREADS));
+            text_appendf(out, "; for a real system %s", engine_name(ENGINE_THREADS));
         break;
     case SETTING_OVERLAP:
-        text_addf(out,
-                  "; for a real system as its adapter says, or else %s if it has no client; two "
-                  "instances of a service may overlap for %s, and 0 fails on any overlap",
-                  short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
+        text_appendf(out,
+                     "; for a real system as its adapter says, or else %s if it has no client; two "
+                     "instances of a service may overlap for %s, and 0 fails on any overlap",
+                     short_duration(SYSTEM_OVERLAP_US).data,
+                     short_duration(WORK_DEFAULT_OVERLAP_US).data);
         break;
     case SETTING_FAILOVER:
-        text_addf(out, ": as its adapter says, or else %s; for a service --lease and twice --every",
-                  short_duration(SYSTEM_FAILOVER_US).data);
+        text_appendf(out,
+                     ": as its adapter says, or else %s; for a service --lease and twice --every",
+                     short_duration(SYSTEM_FAILOVER_US).data);
         break;
     case SETTING_LEASE:
-        text_addf(out, "; for a service %s", short_duration(SERVICE_LEASE_US).data);
+        text_appendf(out, "; for a service %s", short_duration(SERVICE_LEASE_US).data);
         break;
     case SETTING_STORE_NODES:
-        text_add(out, ": one server, or as many as a system needs");
+        text_append(out, ": one server, or as many as a system needs");
         break;
     case SETTING_IDLE:
-        text_add(out, ": learned from the gaps between its first lines");
+        text_append(out, ": learned from the gaps between its first lines");
         break;
     case SETTING_WAIT_TIMEOUT:
-        add_wait_timeout_default(out);
+        append_wait_timeout_default(out);
         break;
     case SETTING_TIMEOUTS:
         /* The only other value is itself called "default". */
-        text_add(out, ": those of the real system");
+        text_append(out, ": those of the real system");
         break;
     case SETTING_MAX_LOST:
-        text_add(out, " 0; a store has no limit");
+        text_append(out, " 0; a store has no limit");
         break;
     case SETTING_MAX_LOST_JOBS:
     case SETTING_MAX_DUPLICATE_JOBS:
-        text_add(out, " 0");
+        text_append(out, " 0");
         break;
     case SETTING_JOB_TIMEOUT:
-        text_addf(out, " %s", short_duration(JOB_TIMEOUT_US).data);
+        text_appendf(out, " %s", short_duration(JOB_TIMEOUT_US).data);
         break;
     default:
         break;
@@ -283,34 +286,34 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
 /* Recovers the user's settings from a header: `nodes` counts only the instances, and the header's
  * timers are only scenario units. */
 static void restore_service_settings(struct settings *settings) {
-    settings->nodes -= system_setup(settings)->store_nodes;
+    settings->nodes -= system_setup(settings)->store_node_count;
     settings->timers.lease_us = system_setup(settings)->lease_us;
 }
 
 /* A trace omits the application's command.  Without the command, the patterns would apply to the
  * nodes, so clear them. */
-static void leave_out_unknown_app(struct settings *settings) {
+static void clear_unknown_app_settings(struct settings *settings) {
     struct system_setup *setup = system_setup(settings);
     if (setup->has_app && setup_count_app_commands(setup) == 0) {
         setup->works[0] = setup->begins[0] = setup->ends[0] = '\0';
-        setup->idle_us = setup->job_timeout_us = 0;
+        setup->idle_timeout_us = setup->job_timeout_us = 0;
         setup->max_lost_jobs = setup->max_duplicate_jobs = 0;
     }
 }
 
 const struct subject_settings system_settings = {
-    .rows = rows,
+    .entries = rows,
     .excluded = SETTINGS_OF_SERVICES,
     .usage = "real systems: -- NAME, or --state COMMAND -- START (ringleader help systems)",
-    .add_default = add_default,
-    .adjust_from_header = leave_out_unknown_app,
+    .append_default = append_default,
+    .adjust_from_header = clear_unknown_app_settings,
 };
 
 const struct subject_settings service_settings = {
-    .rows = rows,
+    .entries = rows,
     .excluded = SETTING_BIT(STATE) | SETTING_BIT(EXTERNAL_CLIENT) | SETTING_BIT(LOOKUP) |
                 SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
-                SETTINGS_OF_SHAPE | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS,
+                SETTINGS_OF_TOPOLOGY | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS,
     .included = SETTING_BIT(LEASE),
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",

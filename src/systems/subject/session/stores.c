@@ -28,11 +28,12 @@ enum { COMMON_STORES = COUNT_OF(stores_common) - 1 };
 
 /* ---- store lookup ---- */
 
-static void add_common_stores(struct text *out) {
+static void append_common_stores(struct text *out) {
     for (size_t i = 0; i < COMMON_STORES; i++)
-        text_addf(out, "%s, ", stores_common[i]);
-    text_add(out, "any of `ringleader list systems`, or an adapter file. For a program that elects "
-                  "over its own sockets, leave --store out");
+        text_appendf(out, "%s, ", stores_common[i]);
+    text_append(out,
+                "any of `ringleader list systems`, or an adapter file. For a program that elects "
+                "over its own sockets, leave --store out");
 }
 
 /* Returns the built-in adapter with this name or alias, or NULL. */
@@ -50,35 +51,35 @@ static const struct builtin *find_builtin(const char *word) {
 
 enum err stores_find(const char *command, struct adapter_file *out, struct err_info *info) {
     struct text word = text_local(64);
-    text_add_n(&word, command, strcspn(command, " "));
+    text_append_n(&word, command, strcspn(command, " "));
 
     if (find_builtin(word.data) != NULL) {
         adapter_file_from_builtin(find_builtin(word.data), command, out);
         return ERR_NONE;
     }
     if (adapter_file_find(command, out))
-        return programs_find(command, info);
+        return programs_check_command(command, info);
 
     struct text text = text_init(info->text, sizeof info->text);
     const char *suggestion = text_closest_match(word.data, stores_common, COMMON_STORES);
     if (strstr(word.data, "://") != NULL)
-        text_add(&text, "--store takes no address, since ringleader starts a store of its own");
+        text_append(&text, "--store takes no address, since ringleader starts a store of its own");
     else if (strchr(word.data, '/') != NULL)
-        text_addf(&text, "--store: %s is not a file with a line `# system:`", word.data);
+        text_appendf(&text, "--store: %s is not a file with a line `# system:`", word.data);
     else
-        text_addf(&text, "--store: unknown store `%s`", word.data);
+        text_appendf(&text, "--store: unknown store `%s`", word.data);
 
     if (suggestion != NULL)
-        text_addf(&text, "; did you mean `%s`?", suggestion);
-    text_add(&text, suggestion != NULL ? " There are " : ". There are ");
-    add_common_stores(&text);
+        text_appendf(&text, "; did you mean `%s`?", suggestion);
+    text_append(&text, suggestion != NULL ? " There are " : ". There are ");
+    append_common_stores(&text);
     return ERR_USAGE;
 }
 
 /* ---- node count ---- */
 
 /* Returns true if a list such as "1 3 5" or "1+" includes `count`. */
-static bool allows(const char *list, long count) {
+static bool list_includes(const char *list, long count) {
     for (char *end = NULL; *list != '\0'; list = end + strspn(end, "+ ")) {
         const long allowed = strtol(list, &end, 10);
         if (end == list)
@@ -90,8 +91,8 @@ static bool allows(const char *list, long count) {
     return false;
 }
 
-static enum err count_store_nodes(const struct adapter_file *file, struct programs *programs,
-                                  struct err_info *info) {
+static enum err choose_store_node_count(const struct adapter_file *file,
+                                        struct program_config *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
     const struct metadata_value title = adapter_file_value(file, "system");
     const struct metadata_value minimum = adapter_file_value(file, "nodes");
@@ -109,19 +110,19 @@ static enum err count_store_nodes(const struct adapter_file *file, struct progra
     if (default_count < 1 || default_count > NODES_MAX - NODES_MIN)
         return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%.40s`",
                             title.data, NODES_MAX - NODES_MIN, list.data);
-    if (setup->store_nodes == 0)
-        setup->store_nodes =
-            setup->assignment.nodes > 0 ? setup->assignment.nodes : (uint8_t)default_count;
-    if (allows(list.data, setup->store_nodes))
+    if (setup->store_node_count == 0)
+        setup->store_node_count = setup->assignment.node_count > 0 ? setup->assignment.node_count
+                                                                   : (uint8_t)default_count;
+    if (list_includes(list.data, setup->store_node_count))
         return ERR_NONE;
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
     struct text text = text_init(info->text, sizeof info->text);
-    text_addf(&text, "--store-nodes %u: the number of this store's nodes must be ",
-              setup->store_nodes);
+    text_appendf(&text, "--store-nodes %u: the number of this store's nodes must be ",
+                 setup->store_node_count);
     for (const char *at = list.data; *at != '\0'; at++)
-        text_add(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%.1s", at));
-    text_add(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
+        text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%.1s", at));
+    text_append(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
     return ERR_USAGE;
 }
 
@@ -147,12 +148,12 @@ enum err stores_check_patterns(struct system_setup *setup, struct err_info *info
 }
 
 enum err stores_check_options(struct settings *settings, struct err_info *info) {
-    const struct programs *programs = &settings->programs;
+    const struct program_config *programs = &settings->programs;
 
     if (programs_setup(programs)->store[0] == '\0') {
         struct text text = text_init(info->text, sizeof info->text);
-        text_add(&text, "specify where the service takes its lock, with --store: ");
-        add_common_stores(&text);
+        text_append(&text, "specify where the service takes its lock, with --store: ");
+        append_common_stores(&text);
         return ERR_USAGE;
     }
 
@@ -168,7 +169,7 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
 /* Expands --names into a list for the instances, so that the store nodes keep their letters. */
 static void name_only_instances(struct settings *settings) {
     struct text list = text_local(NODE_NAMES_BYTES);
-    node_names_add(settings->programs.names, set_all(settings->nodes), ",", &list);
+    node_names_append(settings->programs.names, set_all(settings->nodes), ",", &list);
     text_copy(settings->programs.names, sizeof settings->programs.names, list.data);
 }
 
@@ -184,18 +185,18 @@ enum err stores_add_nodes(const struct adapter_file *file, struct settings *sett
     struct system_setup *setup = system_setup(settings);
     settings->nodes = stores_count_instances(settings);
 
-    const enum err err = count_store_nodes(file, &settings->programs, info);
+    const enum err err = choose_store_node_count(file, &settings->programs, info);
     if (err != ERR_NONE)
         return err;
-    if (settings->nodes + setup->store_nodes > NODES_MAX)
-        return err_describe(info, ERR_USAGE,
-                            "%u instances and the store's %u node%s are more than %d nodes: -n %d",
-                            settings->nodes, setup->store_nodes, plural(setup->store_nodes),
-                            NODES_MAX, NODES_MAX - setup->store_nodes);
+    if (settings->nodes + setup->store_node_count > NODES_MAX)
+        return err_describe(
+            info, ERR_USAGE, "%u instances and the store's %u node%s are more than %d nodes: -n %d",
+            settings->nodes, setup->store_node_count, plural(setup->store_node_count), NODES_MAX,
+            NODES_MAX - setup->store_node_count);
 
     if (settings->programs.names[0] != '\0')
         name_only_instances(settings);
-    settings->nodes += setup->store_nodes;
+    settings->nodes += setup->store_node_count;
     return ERR_NONE;
 }
 
@@ -206,5 +207,5 @@ void stores_describe(const char *name, struct text *version, struct text *instal
     struct adapter_file file;
     adapter_file_from_builtin(find_builtin(name), name, &file);
     adapter_file_describe(&file, version, install);
-    system_access_add_names(&file, variables);
+    system_access_append_names(&file, variables);
 }

@@ -16,7 +16,7 @@ static size_t variable_length(const char *at) {
     return length;
 }
 
-static bool has_name_of(const char *list, const char *variable) {
+static bool list_defines(const char *list, const char *variable) {
     for (const char *at = list; *at != '\0'; at += variable_length(at) + 1) {
         if (strncmp(at, variable, strcspn(variable, "=") + 1) == 0)
             return true;
@@ -26,7 +26,7 @@ static bool has_name_of(const char *list, const char *variable) {
 }
 
 /* Appends the variables of all "# KEY: ..." lines, skipping names already in the list. */
-static void add_variables(const struct adapter_file *file, const char *key, struct text *list) {
+static void append_variables(const struct adapter_file *file, const char *key, struct text *list) {
     const char *metadata = file->metadata;
     while (!list->truncated) {
         struct text line = text_local(SYSTEM_VARIABLES_BYTES);
@@ -36,9 +36,9 @@ static void add_variables(const struct adapter_file *file, const char *key, stru
         list->truncated |= line.truncated;
         const char *at = line.data + strspn(line.data, " ");
         while (variable_length(at) > 0 && !list->truncated) {
-            if (!has_name_of(list->data, at)) {
-                text_add_n(list, at, variable_length(at));
-                text_add_char(list, ' ');
+            if (!list_defines(list->data, at)) {
+                text_append_n(list, at, variable_length(at));
+                text_append_char(list, ' ');
             }
 
             at += variable_length(at);
@@ -55,10 +55,10 @@ enum err system_access_configure(const struct adapter_file *file, const struct t
 
     /* The first definition of a name wins.  Behind a proxy, prefer the single-host definition. */
     if (!set_is_empty(header->programs.kinds.declared[KIND_PROXY]))
-        add_variables(file, "variables", &list);
-    if (system_setup(header)->store_nodes != 1)
-        add_variables(file, "cluster-variables", &list);
-    add_variables(file, "variables", &list);
+        append_variables(file, "variables", &list);
+    if (system_setup(header)->store_node_count != 1)
+        append_variables(file, "cluster-variables", &list);
+    append_variables(file, "variables", &list);
 
     if (list.truncated)
         return err_describe(info, ERR_USAGE, "the system's variables are longer than %d bytes",
@@ -66,10 +66,10 @@ enum err system_access_configure(const struct adapter_file *file, const struct t
     return ERR_NONE;
 }
 
-void system_access_add_names(const struct adapter_file *file, struct text *out) {
+void system_access_append_names(const struct adapter_file *file, struct text *out) {
     struct text list = text_local(SYSTEM_VARIABLES_BYTES);
-    add_variables(file, "variables", &list);
+    append_variables(file, "variables", &list);
 
     for (const char *at = list.data; at < list.data + list.length; at += variable_length(at) + 1)
-        text_addf(out, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
+        text_appendf(out, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
 }

@@ -13,4 +13,4 @@
 enum err system_access_configure(const struct adapter_file *file, const struct trace_header *header,
                                  struct system_config *out, struct err_info *info);
 /* Appends the names in "# variables:", separated by spaces. */
-void system_access_add_names(const struct adapter_file *file, struct text *out);
+void system_access_append_names(const struct adapter_file *file, struct text *out);

@@ -26,7 +26,7 @@
 #include "systems/node/member.h"
 #include "systems/node/probe.h"
 #include "systems/node/scoped_options.h"
-#include "systems/subject/session/cluster_shape.h"
+#include "systems/subject/session/topology.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/session/system_access.h"
 #include "systems/subject/session/adapter_file.h"
@@ -46,10 +46,10 @@
 
 #define PROBE_TIMEOUT_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
 
-bool systems_match(const struct programs *programs) {
+bool systems_match(const struct program_config *programs) {
     struct adapter_file file;
     return programs_are_service(programs) || programs_print_work(programs) ||
-           (programs->command[0] != '\0' && (programs_setup(programs)->state[0] != '\0' ||
+           (programs->command[0] != '\0' && (programs_setup(programs)->state_command[0] != '\0' ||
                                              adapter_file_find(programs->command, &file)));
 }
 
@@ -59,8 +59,9 @@ void systems_describe(const char *name, struct text *version, struct text *insta
     adapter_file_describe(&file, version, install);
 }
 
-enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info) {
-    return adapter_file_verb_output(system, "new", out, info);
+enum err systems_generate_subclass(const struct builtin *system, const char **out,
+                                   struct err_info *info) {
+    return adapter_file_run_builtin_verb(system, "new", out, info);
 }
 
 /* Returns a partial header for settings that are still being completed. */
@@ -72,14 +73,14 @@ static struct trace_header header_of(const struct settings *settings) {
 }
 
 /* Finds and loads the adapter of the system or store.  If there is none, the metadata is empty. */
-static enum err load_adapter(const struct programs *programs, uint8_t first_node,
+static enum err load_adapter(const struct program_config *programs, uint8_t first_node,
                              struct adapter_file *out, struct err_info *info) {
     const bool is_service = programs_are_service(programs);
     (void)adapter_file_find(programs->command, out);
 
     enum err err = programs_reject_untrusted(programs->command, info);
     if (err == ERR_NONE && (is_service || out->builtin == NULL))
-        err = programs_find(programs->command, info);
+        err = programs_check_command(programs->command, info);
     if (err == ERR_NONE && is_service)
         err = stores_find(programs_setup(programs)->store, out, info);
     return err == ERR_NONE ? adapter_file_load(out, programs, first_node, info) : err;
@@ -89,7 +90,7 @@ static enum err load_adapter(const struct programs *programs, uint8_t first_node
 
 /* Returns true if the source of the user's adapter appears to handle `write` or `read`.  This
  * heuristic only avoids running it. */
-static bool names_client_verbs(const struct adapter_file *file) {
+static bool mentions_client_verbs(const struct adapter_file *file) {
     static const char *const markers[] = { "\"write\"", "'write'", " write)", "def write(",
                                            "\"read\"",  "'read'",  " read)",  "def read(" };
     char line[1024];
@@ -121,15 +122,15 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
 
     /* An error message may include the verb, so strip the verbs before comparing. */
     struct text script = text_init(config.command[JOB_START], sizeof config.command[JOB_START]);
-    text_add(&script, "answer() { { (");
-    text_add(&script, call);
-    text_add(&script,
-             "\n) 2>&1; echo $?; } | sed 's/nosuchverb//g; s/write//g; s/read//g' | cksum; }\n"
-             "usual=$(answer nosuchverb)\n"
-             "[ \"$(answer write)\" = \"$usual\" ] && [ \"$(answer read)\" = \"$usual\" ]");
+    text_append(&script, "answer() { { (");
+    text_append(&script, call);
+    text_append(&script,
+                "\n) 2>&1; echo $?; } | sed 's/nosuchverb//g; s/write//g; s/read//g' | cksum; }\n"
+                "usual=$(answer nosuchverb)\n"
+                "[ \"$(answer write)\" = \"$usual\" ] && [ \"$(answer read)\" = \"$usual\" ]");
 
     struct text path = text_init(config.path, sizeof config.path);
-    adapter_file_add_path(file, &path);
+    adapter_file_append_path(file, &path);
     const struct trace_header header = header_of(settings);
 
     struct wait_handle waiting =
@@ -145,14 +146,14 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
 /* Returns true if a client will write to the system.  In order of precedence: --client, the "#
  * client:" line, and whether the adapter implements the client verbs. */
 static bool has_client(const struct adapter_file *file, const struct settings *settings) {
-    const char *user_command = system_setup(settings)->client;
+    const char *user_command = system_setup(settings)->client_command;
     const struct metadata_value declared_client = adapter_file_value(file, "client");
     if (user_command[0] != '\0' || file->metadata[0] == '\0')
         return user_command[0] != '\0' && !text_equal(user_command, "none");
     if (declared_client.data[0] != '\0')
         return !text_equal(declared_client.data, "none");
 
-    return file->is_class || names_client_verbs(file) || !ignores_client_verbs(file, settings);
+    return file->is_class || mentions_client_verbs(file) || !ignores_client_verbs(file, settings);
 }
 
 /* Sets *out to the value of a yes/no client setting: the user's choice, or else the metadata line
@@ -161,14 +162,14 @@ static bool has_client(const struct adapter_file *file, const struct settings *s
 static enum err choose_client_option(const struct adapter_file *file,
                                      const struct settings *settings, enum setting setting,
                                      bool *out, struct err_info *info) {
-    const bool is_adapter_client = system_setup(settings)->client[0] == '\0';
-    struct settings declared = { .specified = 0 };
+    const bool is_adapter_client = system_setup(settings)->client_command[0] == '\0';
+    struct settings declared = { .specified_mask = 0 };
     const enum err err = adapter_file_apply_default(file, setting, false, &declared, info);
     if (err != ERR_NONE)
         return err;
 
     const bool is_specified = settings_have(settings, setting);
-    const struct programs *chosen = is_specified ? &settings->programs : &declared.programs;
+    const struct program_config *chosen = is_specified ? &settings->programs : &declared.programs;
     const bool adapter_decides = is_adapter_client || (setting == SETTING_EXTERNAL_CLIENT &&
                                                        system_setup(settings)->has_custom_client);
     *out = (is_specified || adapter_decides) &&
@@ -195,7 +196,7 @@ static enum err read_duration(const struct adapter_file *file, const char *key, 
 
 static enum err identify_client(const struct adapter_file *file, struct system_setup *setup,
                                 struct err_info *info) {
-    setup->has_custom_client = setup->has_clients && setup->client[0] != '\0';
+    setup->has_custom_client = setup->has_clients && setup->client_command[0] != '\0';
     if (!setup->has_clients || setup->has_custom_client)
         return ERR_NONE;
 
@@ -246,7 +247,7 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
 /* Validates the application options, and sets has_app. */
 static enum err choose_app(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
-    const bool has_request = setup->request[0] != '\0';
+    const bool has_request = setup->request_command[0] != '\0';
     const bool has_lines = setup->works[0] != '\0' || setup->ends[0] != '\0';
     setup->app_count = setup_count_app_commands(setup);
     setup->has_app = setup->app_count > 0;
@@ -256,7 +257,7 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
         return err_describe(info, ERR_USAGE,
                             "--every is the period of a service's jobs, so it needs --works or "
                             "--begins, and no --app");
-    if (!setup->has_app && (has_request || setup->idle_us > 0))
+    if (!setup->has_app && (has_request || setup->idle_timeout_us > 0))
         return err_describe(info, ERR_USAGE, "%s needs your application: give --app COMMAND",
                             has_request ? "--request" : "`idle`");
     if (!setup->has_app)
@@ -298,10 +299,10 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
                             "this system's adapter reports the leader, so a pattern is for your "
                             "application: give --app COMMAND (ringleader help applications)");
 
-    setup->has_roles_by_work = setup->state[0] == '\0';
+    setup->has_roles_by_work = setup->state_command[0] == '\0';
     const enum err err = stores_check_patterns(setup, info);
-    if (err == ERR_NONE && setup->groups.has_job && setup->client[0] != '\0' &&
-        !text_equal(setup->client, "none"))
+    if (err == ERR_NONE && setup->groups.has_job && setup->client_command[0] != '\0' &&
+        !text_equal(setup->client_command, "none"))
         return err_describe(
             info, ERR_USAGE,
             "a run counts either jobs or writes: leave out --client, or the group `job`");
@@ -337,9 +338,9 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
     if (err == ERR_NONE)
         err = check_host_names(settings->programs.names, info);
     if (err == ERR_NONE)
-        err = programs_find(setup->state, info);
-    if (err == ERR_NONE && !text_equal(setup->client, "none"))
-        err = programs_find(setup->client, info);
+        err = programs_check_command(setup->state_command, info);
+    if (err == ERR_NONE && !text_equal(setup->client_command, "none"))
+        err = programs_check_command(setup->client_command, info);
     return err;
 }
 
@@ -401,9 +402,9 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
     const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
 
-    enum err err = read_duration(file, "failover-retry", &setup->retry_us, info);
+    enum err err = read_duration(file, "failover-retry", &setup->failover_backoff_us, info);
     if (err == ERR_NONE)
-        err = read_cost(file, &setup->node_cost, info);
+        err = read_cost(file, &setup->node_resources, info);
     system_setup(declared)->failover_us = SYSTEM_FAILOVER_US;
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = adapter_file_apply_default(file, defaults[i], has_default_timeouts, declared, info);
@@ -416,18 +417,18 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
 }
 
 /* Fills in the settings that the user omitted from the adapter's defaults in `declared`. */
-static void apply_defaults(struct programs *programs, struct programs declared) {
+static void apply_defaults(struct program_config *programs, struct program_config declared) {
     struct system_setup *setup = programs_setup(programs);
     int64_t failover_us = programs_setup(&declared)->failover_us;
-    const bool counts_declared = !programs_are_service(programs) || setup->store_nodes > 1;
+    const bool counts_declared = !programs_are_service(programs) || setup->store_node_count > 1;
     setup->declared_failover_us = counts_declared && setup->failover_us == 0 ? failover_us : 0;
 
     if (programs_are_service(programs)) {
         /* A store of several nodes adds its own failover to that of the service. */
         failover_us = (setup->lease_us > 0 ? setup->lease_us : SERVICE_LEASE_US) +
-                      (setup->store_nodes > 1 ? failover_us : 0);
-        setup->retry_us = setup->store_nodes > 1 ? setup->retry_us : 0;
-        setup->store_has_many_leaders = programs_have_many_leaders(&declared);
+                      (setup->store_node_count > 1 ? failover_us : 0);
+        setup->failover_backoff_us = setup->store_node_count > 1 ? setup->failover_backoff_us : 0;
+        setup->store_is_multi_primary = programs_are_multi_primary(&declared);
     } else if (set_is_empty(programs->voters)) {
         programs->voters = declared.voters;
     }
@@ -438,7 +439,7 @@ static void apply_defaults(struct programs *programs, struct programs declared) 
     setup->failover_us = time_max(setup->failover_us, setup->lease_us);
     if (programs->overlap_us == 0)
         programs->overlap_us =
-            programs_print_work(programs) ? WORK_OVERLAP_US : declared.overlap_us;
+            programs_print_work(programs) ? WORK_DEFAULT_OVERLAP_US : declared.overlap_us;
 
     /* With clients there is no default overlap; 0 means unlimited. */
     if (programs->overlap_us == 0 && !setup->has_clients)
@@ -455,15 +456,16 @@ static enum err check_adapter(const struct adapter_file *file, struct settings *
     if (err == ERR_NONE && file->is_class)
         err = scoped_options_check_duplicates(file->options, info);
     if (err == ERR_NONE)
-        err = cluster_shape_assign_files(file, &header, settings, info);
+        err = topology_assign_files(file, &header, settings, info);
 
     const struct node_set servers = set_minus(nodes, header.programs.kinds.declared[KIND_PROXY]);
     return err == ERR_NONE ? adapter_file_query_version(file, servers, &settings->programs, info)
                            : err;
 }
 
-enum err systems_complete(struct settings *settings, enum setting *culprit, struct err_info *info) {
-    struct programs *programs = &settings->programs;
+enum err systems_apply_defaults(struct settings *settings, enum setting *bad_setting,
+                                struct err_info *info) {
+    struct program_config *programs = &settings->programs;
     struct settings declared = { 0 };
     struct adapter_file file;
     enum err err = check_commands(settings, info);
@@ -475,19 +477,19 @@ enum err systems_complete(struct settings *settings, enum setting *culprit, stru
         return err;
 
     adapter_file_warn_misspelled_keys(&file);
-    programs->has_volatile_terms =
+    programs->has_nonmonotonic_terms =
         text_equal(adapter_file_value(&file, "durable-terms").data, "no");
     err = adapter_verbs_read(&file, programs, info);
     if (err == ERR_NONE)
         err = read_election(&file, system_setup(settings), info);
     if (err == ERR_NONE)
-        err = cluster_shape_read_listed(&file, system_setup(settings), info);
+        err = topology_read_config_counts(&file, system_setup(settings), info);
     if (err == ERR_NONE)
         err = read_defaults(&file, system_setup(settings), &declared, info);
     if (err == ERR_NONE)
         err = programs_are_service(programs)
                   ? stores_add_nodes(&file, settings, info)
-                  : cluster_shape_complete(&file, settings, culprit, info);
+                  : topology_apply_defaults(&file, settings, bad_setting, info);
     if (err == ERR_NONE && file.metadata[0] != '\0')
         err = check_adapter(&file, settings, info);
     if (err == ERR_NONE)
@@ -496,10 +498,10 @@ enum err systems_complete(struct settings *settings, enum setting *culprit, stru
         return err;
 
     struct system_setup *setup = programs_setup(programs);
-    const bool is_stated = programs_are_service(programs)
-                               ? setup->lease_us > 0
-                               : adapter_file_value(&file, "failover").data[0] != '\0';
-    setup->is_failover_assumed = setup->failover_us == 0 && !is_stated;
+    const bool is_declared = programs_are_service(programs)
+                                 ? setup->lease_us > 0
+                                 : adapter_file_value(&file, "failover").data[0] != '\0';
+    setup->is_failover_assumed = setup->failover_us == 0 && !is_declared;
     apply_defaults(programs, declared.programs);
     return ERR_NONE;
 }
@@ -536,7 +538,7 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
 
     struct system_config config = { .needs_root = adapter_verbs_need_root(&file) };
     struct text path = text_init(config.path, sizeof config.path);
-    adapter_file_add_path(&file, &path);
+    adapter_file_append_path(&file, &path);
     text_copy(config.options, sizeof config.options, file.options);
     text_copy(config.config_files, sizeof config.config_files, file.config_files);
     config.assigns_config_files = file.is_class;
@@ -559,7 +561,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
     static const char *const verbs[JOB_COUNT] = { "start", "state",  "write",
                                                   "read",  "lookup", "replica" };
-    const struct programs *programs = &header->programs;
+    const struct program_config *programs = &header->programs;
     const struct system_setup *setup = programs_setup(programs);
     struct system_config config = { .ports = "" };
     struct text path = text_init(config.path, sizeof config.path);
@@ -574,13 +576,13 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     /* The user's command for each job; "" leaves the job to the adapter.  Without an adapter, the
      * node command itself starts a member. */
     const char *user_command[JOB_COUNT] = { file.metadata[0] != '\0' ? "" : programs->command,
-                                            setup->state,
-                                            setup->client,
-                                            setup->client,
-                                            setup->client,
+                                            setup->state_command,
+                                            setup->client_command,
+                                            setup->client_command,
+                                            setup->client_command,
                                             "" };
 
-    adapter_file_add_path(&file, &path);
+    adapter_file_append_path(&file, &path);
     err = system_access_configure(&file, header, &config, info);
     text_copy(config.name, sizeof config.name, file.builtin != NULL ? file.builtin->name : "");
 

@@ -44,7 +44,7 @@ const char *text_cache_find(const char *key) {
     return cached;
 }
 
-const char *text_cache_add(const char *key, const char *text) {
+const char *text_cache_append(const char *key, const char *text) {
     ENSURE(pthread_mutex_lock(&lock) == 0);
     const char *cached = find_locked(key);
     if (cached == NULL)

@@ -5,4 +5,4 @@
 const char *text_cache_find(const char *key);
 /* Stores a copy of `text` unless `key` already exists, and returns the cached text.  Returns NULL
  * if out of memory. */
-const char *text_cache_add(const char *key, const char *text);
+const char *text_cache_append(const char *key, const char *text);

@@ -10,11 +10,11 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
 
-struct action_names action_names(const char *list) {
+struct action_names action_list_split(const char *list) {
     struct action_names names = { 0 };
     for (const char *at = list; *at != '\0' && names.count < ACTIONS_MAX; at += strspn(at, " ")) {
         struct text name = text_init(names.name[names.count++], ACTION_NAME_BYTES);
-        text_add_n(&name, at, strcspn(at, " "));
+        text_append_n(&name, at, strcspn(at, " "));
         at += strcspn(at, " ");
     }
 
@@ -22,7 +22,7 @@ struct action_names action_names(const char *list) {
 }
 
 bool action_is_listed(const char *list, const char *name) {
-    const struct action_names names = action_names(list);
+    const struct action_names names = action_list_split(list);
     for (int i = 0; i < names.count; i++) {
         if (text_equal(names.name[i], name))
             return true;
@@ -52,7 +52,7 @@ const char *command_action(const struct command *command) {
 
 bool action_has_failed(const struct event *event) {
     const struct system_event *payload = system_event(event);
-    if (action_component(event) != COMPONENT_COUNT)
+    if (action_event_component(event) != COMPONENT_COUNT)
         return payload->component_change == COMPONENT_NOT_KILLED ||
                payload->component_change == COMPONENT_NOT_PAUSED ||
                payload->component_change == COMPONENT_NOT_STOPPED ||
@@ -75,10 +75,10 @@ static void describe_action(const struct event *event, struct text *out) {
     };
 
     const struct system_event *payload = system_event(event);
-    text_addf(out, "`%s` on %s %s", event->custom_name, node_name(event->node),
-              stages[payload->action_stage]);
+    text_appendf(out, "`%s` on %s %s", event->custom_name, node_name(event->node),
+                 stages[payload->action_stage]);
     if (payload->action_stage == ACTION_FAILED)
-        text_addf(out, " with status %u", payload->action_status);
+        text_appendf(out, " with status %u", payload->action_status);
 }
 
 static void describe_component(const struct event *event, struct text *out) {
@@ -95,12 +95,12 @@ static void describe_component(const struct event *event, struct text *out) {
     };
 
     const struct system_event *payload = system_event(event);
-    text_addf(out, "%s's %s %s", node_name(event->node), component_name(action_component(event)),
-              changes[payload->component_change]);
+    text_appendf(out, "%s's %s %s", node_name(event->node),
+                 component_name(action_event_component(event)), changes[payload->component_change]);
     if (payload->process_count > 1)
-        text_addf(out, " (%u processes)", payload->process_count);
+        text_appendf(out, " (%u processes)", payload->process_count);
     if (payload->component_change == COMPONENT_EXITED)
-        text_addf(out, " with status %u", payload->action_status);
+        text_appendf(out, " with status %u", payload->action_status);
 }
 
 void action_describe_event(const struct event *event, struct text *out) {
@@ -110,10 +110,10 @@ void action_describe_event(const struct event *event, struct text *out) {
         describe_component(event, out);
 
     if (event->custom_text[0] != '\0')
-        text_addf(out, ": %s", event->custom_text);
+        text_appendf(out, ": %s", event->custom_text);
 }
 
-void last_call_event(struct last_call *self, const struct event *event) {
+void last_call_handle_event(struct last_call *self, const struct event *event) {
     const struct system_event *payload = system_event(event);
     if (event->kind == EVENT_COMMAND && command_action(&event->command) != NULL)
         *self = (struct last_call){ .nodes = event->command.nodes };

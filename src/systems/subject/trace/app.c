@@ -26,15 +26,15 @@
  * scores less. */
 enum { NEAR_POINTS = 4, CATCHING_UP_POINTS = 1, RECOVERED_POINTS = APP_WINDOWS * NEAR_POINTS };
 
-static int64_t limit_us(const struct trace_header *header) {
+static int64_t recovery_limit_us(const struct trace_header *header) {
     if (header->programs.recover_us > 0)
         return header->programs.recover_us;
     if (system_setup(header)->configured_wait_timeout_us > 0)
         return system_setup(header)->configured_wait_timeout_us;
-    return time_max(header_wait_timeout_us(header), APP_LIMIT_US);
+    return time_max(header_wait_timeout_us(header), APP_DEFAULT_LIMIT_US);
 }
 
-void app_begin(struct state *state, const struct trace_header *header) {
+void app_init(struct state *state, const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     if (!setup->has_app)
         return;
@@ -42,14 +42,14 @@ void app_begin(struct state *state, const struct trace_header *header) {
     system_state(state)->app = (struct app){
         .is_present = true,
         .has_jobs = setup->groups.has_job,
-        .processes = setup->app_count,
-        .limit_us = limit_us(header),
+        .process_count = setup->app_count,
+        .recovery_limit_us = recovery_limit_us(header),
         .max_downtime_us = header->max_downtime_us,
-        .baseline.idle_us = setup->idle_us,
+        .baseline.idle_timeout_us = setup->idle_timeout_us,
         .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
     };
     /* Otherwise `wait app settled` would time out before the application's deadline. */
-    state->wait_timeout_us = time_max(state->wait_timeout_us, limit_us(header));
+    state->wait_timeout_us = time_max(state->wait_timeout_us, recovery_limit_us(header));
 }
 
 /* ---- the cluster ---- */
@@ -67,10 +67,10 @@ static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
 /* Returns the clients' longest outage since from_us, including any part before from_us.  It can
  * start much earlier than the application's outage, because lost writes count as failed. */
 static struct outage full_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {
-    struct outage outage = state_write_outage(state, from_us, now_us);
+    struct outage outage = state_longest_write_outage(state, from_us, now_us);
     while (from_us > 0 && outage.length_us > 0 && outage.from_us == from_us) {
         from_us = time_max(from_us - outage.length_us, 0);
-        outage = state_write_outage(state, from_us, now_us);
+        outage = state_longest_write_outage(state, from_us, now_us);
     }
 
     return outage;
@@ -100,7 +100,7 @@ static bool may_be_degraded(const struct app *self, const struct state *state) {
 static void restart_observation(struct app *self, int64_t from_us) {
     self->window = (struct app_window){ 0 };
     self->good_points = 0;
-    self->observed_us = from_us;
+    self->observed_since_us = from_us;
     if (self->condition == APP_RECOVERED)
         self->condition = APP_RECOVERING;
 }
@@ -120,7 +120,7 @@ static void track_cluster(struct app *self, const struct state *state, const str
     if (is_command && !has_fault(state))
         self->leaders_before_fault = self->leaders;
     if (is_command)
-        self->faulted_us = event->t_us;
+        self->last_fault_us = event->t_us;
 
     /* A rejoining node can also disrupt service.  Role changes during a fault are ignored, because
      * a partitioned node may change roles forever. */
@@ -128,7 +128,7 @@ static void track_cluster(struct app *self, const struct state *state, const str
         return;
 
     restart_observation(self, event->t_us);
-    self->jobs.stage = APP_JOBS_DUE;
+    self->jobs.stage = APP_JOBS_NEED_RECOVERY;
     if (self->condition == APP_RECOVERING && !app_outage_fails(self, &self->last))
         self->has_outage = false; /* further downtime has another cause */
 }
@@ -148,15 +148,16 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
         self->outage_count++;
     }
     if (from_us > counted_us || self->span_count == 0)
-        self->recent[++self->span_count % APP_SPANS_MAX].from_us = from_us;
+        self->recent_downtime[++self->span_count % APP_SPANS_MAX].from_us = from_us;
 
-    self->recent[self->span_count % APP_SPANS_MAX].until_us = self->last.until_us = until_us;
+    self->recent_downtime[self->span_count % APP_SPANS_MAX].until_us = self->last.until_us =
+        until_us;
     self->last.length_us += until_us - from_us;
     self->downtime_us = time_plus(self->downtime_us, until_us - from_us);
 
     restart_observation(self, until_us);
     if (self->jobs.stage != APP_JOBS_AWAITED)
-        self->jobs.stage = APP_JOBS_DUE;
+        self->jobs.stage = APP_JOBS_NEED_RECOVERY;
 }
 
 /* Updates the other members of the outage after its downtime has grown. */
@@ -166,7 +167,8 @@ static void update_outage(struct app *self, const struct state *state, enum app_
     last->totals = self->totals;
     last->totals.until_us = last->until_us;
     last->lag_us = self->lag_us;
-    last->is_overdue |= last->lag_us >= self->limit_us && app_cluster_serves(self, state->now_us);
+    last->is_overdue |=
+        last->lag_us >= self->recovery_limit_us && app_cluster_is_available(self, state->now_us);
     last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
 
     /* Keep the last error seen, because it disappears just before the outage ends. */
@@ -184,8 +186,8 @@ static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
     for (uint8_t source = 0; source < APP_SOURCES; source++) {
         const int64_t since_us =
             is_overdue ? self->served_us - app_baseline_max_silence_us(&self->baseline, source)
-                       : self->observed_us;
-        if (self->baseline.source[source].count > 0 && self->worked_us[source] < since_us)
+                       : self->observed_since_us;
+        if (self->baseline.source[source].count > 0 && self->source_served_us[source] < since_us)
             return source;
     }
 
@@ -199,11 +201,11 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
     struct app_outage *last = &self->last;
 
     add_downtime(self, time_min(due_us, until_us), until_us);
-    last->gaps += self->condition != APP_STOPPED;
+    last->gap_count += self->condition != APP_STOPPED;
     self->condition = APP_STOPPED;
 
-    if (last->gaps > 1 || last->symptom != APP_SYMPTOM_STOPPED)
-        last->gap_us = time_max(last->gap_us, gap_us);
+    if (last->gap_count > 1 || last->symptom != APP_SYMPTOM_STOPPED)
+        last->longest_gap_us = time_max(last->longest_gap_us, gap_us);
 
     /* Prefer a silent process or failed requests over a gap that covers only part of the outage. */
     enum app_symptom symptom = APP_SYMPTOM_GAPS;
@@ -223,12 +225,12 @@ static void set_recovered(struct app *self) {
     self->condition = APP_RECOVERED;
     self->has_outage = false;
     self->bad_count = 0;
-    self->bad = (struct app_window){ 0 };
+    self->bad_windows = (struct app_window){ 0 };
 }
 
 static void on_good_window(struct app *self, int points) {
     self->bad_count = 0;
-    self->bad = (struct app_window){ 0 };
+    self->bad_windows = (struct app_window){ 0 };
     if (self->good_points < RECOVERED_POINTS)
         self->good_points += points;
 
@@ -240,25 +242,25 @@ static void on_good_window(struct app *self, int points) {
 
 static void on_bad_window(struct app *self, const struct state *state, enum app_symptom symptom,
                           uint8_t silent_source) {
-    app_window_join(&self->bad, &self->window);
+    app_window_merge(&self->bad_windows, &self->window);
     self->good_points = 0;
     if (++self->bad_count < APP_WINDOWS)
         return;
 
-    if (self->faulted_us == 0 && symptom == APP_SYMPTOM_SLOW) {
+    if (self->last_fault_us == 0 && symptom == APP_SYMPTOM_SLOW) {
         self->condition = APP_UNSTEADY;
         return;
     }
 
-    const struct app_window bad = self->bad;
+    const struct app_window bad = self->bad_windows;
     const bool is_new = !self->has_outage;
     add_downtime(self, bad.from_us, bad.until_us);
-    if (is_new && app_cluster_serves(self, state->now_us))
+    if (is_new && app_cluster_is_available(self, state->now_us))
         self->lag_us = self->last.length_us;
     if (self->bad_count == APP_WINDOWS)
         self->totals = bad;
 
-    self->bad = (struct app_window){ 0 };
+    self->bad_windows = (struct app_window){ 0 };
     self->condition = APP_DEGRADED;
     self->last.silent_source = silent_source;
     update_outage(self, state, symptom);
@@ -291,13 +293,13 @@ static void on_served(struct app *self, const struct state *state, int64_t serve
 
     if (self->condition == APP_STOPPED) {
         self->condition = self->bad_count >= APP_WINDOWS ? APP_DEGRADED : APP_RECOVERING;
-        if (self->last.gaps == 1 && self->condition == APP_RECOVERING)
+        if (self->last.gap_count == 1 && self->condition == APP_RECOVERING)
             self->totals = (struct app_window){ .from_us = served_us };
     }
 
     self->window.until_us = served_us;
     if (may_be_degraded(self, state)) {
-        if (served_us > time_plus(self->faulted_us, IN_FLIGHT_US))
+        if (served_us > time_plus(self->last_fault_us, IN_FLIGHT_US))
             set_recovered(self);
     } else if (self->window.from_us > 0) {
         if (served_us - self->window.from_us < app_baseline_window_us(&self->baseline))
@@ -312,21 +314,21 @@ static void on_status(struct app *self, const struct state *state, const struct 
     const struct app_connections *snapshot = &app_status(event)->connections;
     struct app_connection_history *history = &self->evidence.connections;
     const struct node_set leaders =
-        state->has_many_leaders || state->availability.failovers.leader == NODE_NONE
+        state->is_multi_primary || state->availability.failovers.leader == NODE_NONE
             ? self->past_leaders
             : set_of(state->availability.failovers.leader);
     const struct app_cluster_view cluster = { set_minus(self->past_leaders, leaders),
-                                              app_cluster_serves(self, event->t_us) };
+                                              app_cluster_is_available(self, event->t_us) };
 
     /* Keep the history during bad windows, which become an outage only once there are several. */
     if (!self->has_outage && self->bad_count == 0)
         *history = (struct app_connection_history){ 0 };
-    app_connections_add(history, snapshot, cluster, event->t_us);
+    app_connections_add_snapshot(history, snapshot, cluster, event->t_us);
     text_copy(history->intermediary, sizeof history->intermediary, event->custom_name);
     app_connections_note_close(&self->last.evidence.connections, snapshot, event->t_us);
     app_connections_note_close(&self->worst.evidence.connections, snapshot, event->t_us);
 
-    self->evidence.is_of_request = system_event(event)->is_of_request;
+    self->evidence.is_from_request = system_event(event)->is_from_request;
     text_copy(self->evidence.error, sizeof self->evidence.error, app_status(event)->error);
 }
 
@@ -334,7 +336,7 @@ static void on_ready(struct app *self) {
     self->condition = app_baseline_is_complete(&self->baseline) ? APP_RECOVERED : APP_NO_BASELINE;
 }
 
-void app_fold(struct state *state, const struct event *event) {
+void app_handle_event(struct state *state, const struct event *event) {
     struct app *self = &system_state(state)->app;
     const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *payload = system_event(event);
@@ -342,16 +344,16 @@ void app_fold(struct state *state, const struct event *event) {
         return;
 
     track_cluster(self, state, event);
-    app_window_count(&self->window, event);
-    app_window_count(&self->totals, event);
+    app_window_count_event(&self->window, event);
+    app_window_count_event(&self->totals, event);
     if (self->condition == APP_STARTING)
-        app_baseline_event(&self->baseline, event);
+        app_baseline_handle_event(&self->baseline, event);
 
     /* Never go back before time that is already counted. */
     const int64_t t_us = time_max(time_min(payload->printed_us, event->t_us),
                                   time_max(self->served_us, self->last.until_us));
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_JOB)
-        self->worked_us[payload->app_source] = t_us;
+        self->source_served_us[payload->app_source] = t_us;
 
     if (event->kind == EVENT_READY && self->condition == APP_STARTING) {
         on_ready(self);
@@ -364,13 +366,13 @@ void app_fold(struct state *state, const struct event *event) {
         if (app_is_checked(self) && is_gap(self, t_us))
             extend_gap(self, state, t_us);
     } else if (kind == SYSTEM_EVENT_APP_EXIT) {
-        self->exits++;
+        self->exit_count++;
         self->exit_status = payload->exit_status;
         self->exit_source = payload->app_source;
         text_copy(self->exit_line, sizeof self->exit_line, event->custom_text);
     }
 
-    app_jobs_event(&self->jobs, event, self->condition == APP_RECOVERED);
+    app_jobs_handle_event(&self->jobs, event, self->condition == APP_RECOVERED);
 }
 
 /* ---- queries ---- */
@@ -382,7 +384,8 @@ struct app_summary app_measure(const struct state *state) {
         return (struct app_summary){ .is_measured = false };
 
     int64_t waited_us = 0;
-    for (const struct app_span *span = self->recent; span < self->recent + APP_SPANS_MAX; span++)
+    for (const struct app_span *span = self->recent_downtime;
+         span < self->recent_downtime + APP_SPANS_MAX; span++)
         waited_us =
             time_plus(waited_us, busy_waited_us(&state->busy, span->from_us, span->until_us));
 
@@ -400,14 +403,14 @@ struct app_summary app_measure(const struct state *state) {
         .lost_jobs = is_lost_known ? self->jobs.lost : SUMMARY_UNMEASURED,
         .duplicate_jobs = system->jobs.repeated,
 
-        .worst_us = worst->length_us,
-        .missed_limit_us = worst->is_overdue ? self->limit_us : 0,
+        .worst_outage_us = worst->length_us,
+        .missed_limit_us = worst->is_overdue ? self->recovery_limit_us : 0,
         .symptom = worst->symptom,
         .silent_source = worst->silent_source,
         .before = { app_window_throughput(&before), app_window_error_rate(&before),
                     self->baseline.all.longest_gap_us },
         .after = { app_window_throughput(&worst->totals), app_window_error_rate(&worst->totals),
-                   worst->gap_us },
+                   worst->longest_gap_us },
     };
 }
 
@@ -424,14 +427,15 @@ bool app_has_failed(const struct app *self) {
 
 int64_t app_deadline_us(const struct app *self, int64_t from_us) {
     if (!app_is_checked(self) || self->condition == APP_RECOVERED || app_has_failed(self))
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     /* This deadline is reached only if the windows keep alternating around the tolerance. */
     const int64_t evidence_us = RECOVERED_POINTS * app_baseline_window_us(&self->baseline);
-    return time_plus(time_plus(from_us, self->limit_us), time_max(evidence_us, APP_LIMIT_US));
+    return time_plus(time_plus(from_us, self->recovery_limit_us),
+                     time_max(evidence_us, APP_DEFAULT_LIMIT_US));
 }
 
-bool app_cluster_serves(const struct app *self, int64_t now_us) {
+bool app_cluster_is_available(const struct app *self, int64_t now_us) {
     return now_us - self->cluster_served_us <= CLUSTER_GAP_US;
 }
 
@@ -439,19 +443,20 @@ bool app_has_settled(const struct app *self, int64_t from_us, int64_t now_us) {
     /* Once the cluster has recovered, a gap of a few seconds must not end the wait for the
      * application. */
     const bool is_lagging = self->has_outage && self->lag_us > CLUSTER_GAP_US;
-    const int64_t max_gap_us = CLUSTER_GAP_US + (is_lagging ? self->limit_us / 10 : 0);
+    const int64_t max_gap_us = CLUSTER_GAP_US + (is_lagging ? self->recovery_limit_us / 10 : 0);
 
     return now_us >= app_deadline_us(self, from_us) ||
            now_us - self->cluster_served_us > max_gap_us;
 }
 
 struct app_span app_last_span(const struct app *self) {
-    return self->recent[self->span_count % APP_SPANS_MAX];
+    return self->recent_downtime[self->span_count % APP_SPANS_MAX];
 }
 
 bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us) {
     for (int i = 0; i < APP_SPANS_MAX; i++) {
-        if (self->recent[i].from_us < until_us && self->recent[i].until_us > from_us)
+        if (self->recent_downtime[i].from_us < until_us &&
+            self->recent_downtime[i].until_us > from_us)
             return true;
     }
 
@@ -460,27 +465,27 @@ bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us) {
 
 /* ---- formatting ---- */
 
-struct short_text app_source_name(uint8_t processes, uint8_t source) {
+struct short_text app_source_name(uint8_t process_count, uint8_t source) {
     static const char *const ordinals[APP_PROCESSES_MAX] = {
         "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"
     };
     if (source >= APP_REQUESTS)
         return short_format("--request");
-    return processes == 1 ? short_format("your application")
-                          : short_format("the %s --app", ordinals[source]);
+    return process_count == 1 ? short_format("your application")
+                              : short_format("the %s --app", ordinals[source]);
 }
 
 static void describe_status(const struct event *event, struct text *out) {
     const struct system_event *payload = system_event(event);
     const char *error = app_status(event)->error;
-    text_add(out, "your application is monitored");
+    text_append(out, "your application is monitored");
     if (!set_is_empty(app_status(event)->connections.blocked))
-        text_addf(out, "; it waits on %s",
-                  short_names(app_status(event)->connections.blocked).data);
+        text_appendf(out, "; it waits on %s",
+                     short_names(app_status(event)->connections.blocked).data);
     if (error[0] != '\0')
-        text_addf(out, "; %s: %s",
-                  payload->is_of_request ? "the request keeps failing" : "it keeps printing",
-                  error);
+        text_appendf(out, "; %s: %s",
+                     payload->is_from_request ? "the request keeps failing" : "it keeps printing",
+                     error);
 }
 
 void app_describe_event(const struct event *event, struct text *out) {
@@ -491,20 +496,20 @@ void app_describe_event(const struct event *event, struct text *out) {
         return;
     }
 
-    text_add(out, payload->app_source == 0
-                      ? "your application"
-                      : app_source_name(APP_PROCESSES_MAX, payload->app_source).data);
+    text_append(out, payload->app_source == 0
+                         ? "your application"
+                         : app_source_name(APP_PROCESSES_MAX, payload->app_source).data);
     if (kind == SYSTEM_EVENT_APP_JOB)
-        text_addf(out, " %s the job `%s`%s", payload->work_kind == WORK_BEGINS ? "begins" : "ends",
-                  work_line(event)->job,
-                  payload->job_status > (payload->work_kind == WORK_BEGINS ? JOB_NEW : JOB_BEGUN)
-                      ? " again"
-                      : "");
+        text_appendf(out, " %s the job `%s`%s",
+                     payload->work_kind == WORK_BEGINS ? "begins" : "ends", work_line(event)->job,
+                     payload->job_status > (payload->work_kind == WORK_BEGINS ? JOB_NEW : JOB_BEGUN)
+                         ? " again"
+                         : "");
     else if (kind == SYSTEM_EVENT_APP_EXIT)
-        text_addf(out, " has exited with status %u, and is started again%s%s",
-                  (unsigned)payload->exit_status, event->custom_text[0] != '\0' ? ": " : "",
-                  event->custom_text);
+        text_appendf(out, " has exited with status %u, and is started again%s%s",
+                     (unsigned)payload->exit_status, event->custom_text[0] != '\0' ? ": " : "",
+                     event->custom_text);
     else
-        text_addf(out, " %s %s time%s", kind == SYSTEM_EVENT_APP_SERVED ? "succeeded" : "failed",
-                  short_count(payload->app_count).data, plural(payload->app_count));
+        text_appendf(out, " %s %s time%s", kind == SYSTEM_EVENT_APP_SERVED ? "succeeded" : "failed",
+                     short_count(payload->app_count).data, plural(payload->app_count));
 }

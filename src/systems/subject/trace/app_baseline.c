@@ -23,7 +23,7 @@ enum {
 
 /* ---- windows ---- */
 
-void app_window_count(struct app_window *self, const struct event *event) {
+void app_window_count_event(struct app_window *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *payload = system_event(event);
     if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_ERROR)
@@ -37,7 +37,7 @@ void app_window_count(struct app_window *self, const struct event *event) {
         self->failed_requests += payload->app_count;
 }
 
-void app_window_join(struct app_window *self, const struct app_window *later) {
+void app_window_merge(struct app_window *self, const struct app_window *later) {
     if (self->until_us == 0)
         self->from_us = later->from_us;
     self->until_us = later->until_us;
@@ -83,10 +83,10 @@ static void add_success(struct app_baseline *self, int64_t t_us) {
     self->current = (struct app_window){ .from_us = self->all.last_us };
 }
 
-void app_baseline_event(struct app_baseline *self, const struct event *event) {
+void app_baseline_handle_event(struct app_baseline *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *payload = system_event(event);
-    app_window_count(&self->current, event);
+    app_window_count_event(&self->current, event);
     if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_JOB)
         return;
 
@@ -103,7 +103,7 @@ void app_baseline_event(struct app_baseline *self, const struct event *event) {
         add_success(self, t_us);
 }
 
-uint8_t app_baseline_sparse_source(const struct app_baseline *self) {
+uint8_t app_baseline_find_sparse_source(const struct app_baseline *self) {
     uint8_t source = 0;
     while (source < APP_SOURCES &&
            (self->source[source].count == 0 || self->source[source].count >= SOURCE_SAMPLES))
@@ -114,7 +114,7 @@ uint8_t app_baseline_sparse_source(const struct app_baseline *self) {
 struct app_window app_baseline_total(const struct app_baseline *self) {
     struct app_window total = { 0 };
     for (int i = 0; i < APP_WINDOWS; i++)
-        app_window_join(&total, &self->window[i]);
+        app_window_merge(&total, &self->window[i]);
     return total;
 }
 
@@ -143,7 +143,7 @@ bool app_baseline_is_complete(const struct app_baseline *self) {
     return self->window_count >= APP_WINDOWS && !is_warming_up(self) &&
            total.until_us - total.from_us >= (APP_WINDOWS - 1) * app_baseline_window_us(self) &&
            (double)total.successes >= RANDOM_SAMPLES * randomness(self) &&
-           app_baseline_sparse_source(self) == APP_SOURCES;
+           app_baseline_find_sparse_source(self) == APP_SOURCES;
 }
 
 /* ---- limits ---- */
@@ -159,8 +159,8 @@ static int64_t random_gaps_us(const struct app_baseline *self, int gaps) {
 }
 
 int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
-    if (self->idle_us > 0)
-        return self->idle_us;
+    if (self->idle_timeout_us > 0)
+        return self->idle_timeout_us;
 
     /* For regular output this is less than two gaps, so that one missed line is detected. */
     const int64_t seen_us = 2 * self->all.longest_gap_us - app_baseline_mean_gap_us(self) / 2;
@@ -174,7 +174,7 @@ int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t sou
 int64_t app_baseline_window_us(const struct app_baseline *self) {
     const int64_t gap_us = self->all.longest_gap_us;
     const int64_t sampling_us = time_min(random_gaps_us(self, WINDOW_SAMPLES), SAMPLING_US);
-    return time_max(time_max(MIN_WINDOW_US, self->idle_us),
+    return time_max(time_max(MIN_WINDOW_US, self->idle_timeout_us),
                     time_max(2 * gap_us + gap_us / 2, sampling_us));
 }
 

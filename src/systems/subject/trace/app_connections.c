@@ -34,27 +34,27 @@ static struct node_set nodes_with(enum connection_symptom symptom,
     return SET_EMPTY;
 }
 
-void app_connections_add(struct app_connection_history *self,
-                         const struct app_connections *snapshot, struct app_cluster_view cluster,
-                         int64_t now_us) {
+void app_connections_add_snapshot(struct app_connection_history *self,
+                                  const struct app_connections *snapshot,
+                                  struct app_cluster_view cluster, int64_t now_us) {
     if (self->first_us == 0)
         self->first_us = self->last_us = now_us;
 
-    const int64_t step_us = cluster.serves ? now_us - self->last_us : 0;
+    const int64_t step_us = cluster.is_available ? now_us - self->last_us : 0;
     const int64_t blocked_us = snapshot->blocked_ms * US_PER_MS;
     self->last_us = now_us;
-    self->served_us += step_us;
-    self->current = 0;
+    self->available_us += step_us;
+    self->current_symptoms = 0;
     self->has_one_address = snapshot->has_one_address;
 
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
         struct app_finding *finding = &self->finding[symptom];
         const struct node_set nodes = nodes_with(symptom, snapshot, cluster.old_primaries);
         const bool is_blocked = symptom == CONNECTION_BLOCKED;
-        if (set_is_empty(nodes) || (!is_blocked && !cluster.serves))
+        if (set_is_empty(nodes) || (!is_blocked && !cluster.is_available))
             continue;
 
-        self->current |= (uint8_t)(1 << symptom);
+        self->current_symptoms |= (uint8_t)(1 << symptom);
         if (is_blocked && blocked_us < finding->duration_us && set_has(nodes, finding->node))
             continue;
 
@@ -66,7 +66,7 @@ void app_connections_add(struct app_connection_history *self,
         finding->duration_us = is_blocked ? blocked_us : finding->duration_us + step_us;
     }
 
-    if ((self->current &
+    if ((self->current_symptoms &
          (1 << CONNECTION_IN_USE | 1 << CONNECTION_RETRIES | 1 << CONNECTION_ALSO_RETRIES)) != 0)
         self->wrong_node_us += step_us;
     if (set_has(snapshot->open, self->finding[CONNECTION_IDLE].node))
@@ -81,23 +81,23 @@ void app_connections_note_close(struct app_connection_history *self,
         self->idle_closed_us = now_us;
 }
 
-bool app_connections_dominates(const struct app_connection_history *self,
-                               enum connection_symptom symptom) {
+bool app_connections_symptom_dominates(const struct app_connection_history *self,
+                                       enum connection_symptom symptom) {
     const int64_t duration_us = self->finding[symptom].duration_us;
     const int64_t total_us =
-        symptom == CONNECTION_BLOCKED ? self->last_us - self->first_us : self->served_us;
+        symptom == CONNECTION_BLOCKED ? self->last_us - self->first_us : self->available_us;
     const bool shares = (symptom == CONNECTION_IN_USE || symptom == CONNECTION_RETRIES) &&
                         duration_us >= self->wrong_node_us / 5;
     return duration_us >= NOTABLE_US &&
            (shares ? self->wrong_node_us : duration_us) >= total_us / 2;
 }
 
-enum connection_symptom app_connections_symptom(const struct app_connection_history *self) {
+enum connection_symptom app_connections_main_symptom(const struct app_connection_history *self) {
     enum connection_symptom longest = CONNECTION_NONE;
     int64_t longest_us = NOTABLE_US - 1;
 
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
-        if (app_connections_dominates(self, symptom))
+        if (app_connections_symptom_dominates(self, symptom))
             return symptom;
         if (self->finding[symptom].duration_us > longest_us) {
             longest = symptom;
@@ -108,11 +108,11 @@ enum connection_symptom app_connections_symptom(const struct app_connection_hist
     return longest;
 }
 
-bool app_connections_are_notable(const struct app_connection_history *self) {
-    return app_connections_symptom(self) != CONNECTION_NONE;
+bool app_connections_have_symptom(const struct app_connection_history *self) {
+    return app_connections_main_symptom(self) != CONNECTION_NONE;
 }
 
-void app_connections_add_brief(const struct app_connection_history *self, struct text *out) {
+void app_connections_append_brief(const struct app_connection_history *self, struct text *out) {
     static const char *const phrases[CONNECTION_NONE] = {
         [CONNECTION_PROXY_KEEPS] = "is proxied to", [CONNECTION_BLOCKED] = "waits on",
         [CONNECTION_IN_USE] = "still uses",         [CONNECTION_RETRIES] = "retries",
@@ -120,9 +120,9 @@ void app_connections_add_brief(const struct app_connection_history *self, struct
     };
 
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
-        if ((self->current >> symptom & 1) != 0 &&
+        if ((self->current_symptoms >> symptom & 1) != 0 &&
             self->finding[symptom].duration_us >= NOTABLE_US) {
-            text_addf(out, "%s %s", phrases[symptom], node_name(self->finding[symptom].node));
+            text_appendf(out, "%s %s", phrases[symptom], node_name(self->finding[symptom].node));
             return;
         }
     }

@@ -24,7 +24,7 @@ static void measure_clients(struct summary *self, const struct state *state, int
     struct client_summary *clients = client_summary(self);
     const struct writes *writes = &system_state(state)->writes;
     const struct stale_reads *stale = &system_state(state)->stale;
-    const struct node_set with_client = system_state(state)->with_client;
+    const struct node_set with_client = system_state(state)->client_nodes;
 
     for (uint8_t client = 0; client < CLIENTS_MAX && writes->client_span_count > 0; client++) {
         if (set_has(with_client, client) ||
@@ -47,9 +47,9 @@ static void measure_writes(struct summary *self, const struct state *state, int6
 
     const struct write_metrics metrics = writes_metrics(writes, 0, now_us);
     self->downtime_us = metrics.downtime_us;
-    self->longest_outage = state_write_outage(state, 0, now_us);
+    self->longest_outage = state_longest_write_outage(state, 0, now_us);
     self->split_brain_us = metrics.split_brain_us;
-    self->split_nodes = metrics.split_nodes;
+    self->split_brain_nodes = metrics.split_brain_nodes;
 
     const bool are_checked = writes_are_checked(writes) && !writes->stores_nothing;
     if (writes->lost > 0 || are_checked)
@@ -71,7 +71,7 @@ static void measure(struct summary *self, const struct state *state, int64_t now
 
     struct client_summary *clients = client_summary(self);
     clients->has_external_client = system->writes.has_external_client;
-    clients->restarts = system->writes.client_restarts;
+    clients->client_restarts = system->writes.client_restarts;
     clients->slow_writes = system->writes.slow_writes;
     clients->stale_reads = SUMMARY_UNMEASURED;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
@@ -82,23 +82,23 @@ static void measure(struct summary *self, const struct state *state, int64_t now
 
     /* Two working leaders are a split brain, even if only one of them accepts writes. */
     const struct work_metrics work = work_metrics(&system->work, now_us);
-    if (!system->has_store && work.split_us > time_max(self->split_brain_us, 0)) {
-        self->split_brain_us = work.split_us;
-        self->split_nodes = work.worst.nodes;
+    if (!system->has_store && work.split_brain_us > time_max(self->split_brain_us, 0)) {
+        self->split_brain_us = work.split_brain_us;
+        self->split_brain_nodes = work.longest_overlap.nodes;
     }
 
     /* It is unknown whether a blocked port separated the primaries. */
-    if (self->has_many_leaders && system->was_firewalled && self->split_brain_us == 0)
+    if (self->is_multi_primary && system->had_firewall_rule && self->split_brain_us == 0)
         self->split_brain_us = SUMMARY_UNMEASURED;
 }
 
 static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
-    const struct availability *now = state_system_leaders(state);
+    const struct availability *now = state_system_availability(state);
     if (!now->has_conflict)
         return SET_EMPTY;
 
     /* now->since_us is when these nodes began to claim the leadership together. */
-    return writes_metrics(&system_state(state)->writes, now->since_us, now_us).split_nodes;
+    return writes_metrics(&system_state(state)->writes, now->since_us, now_us).split_brain_nodes;
 }
 
 /* ---- intervals ---- */
@@ -127,7 +127,8 @@ static void update_intervals(struct summary_intervals *self, const struct state 
     PRIVATE_DATA_FITS(struct writes, struct summary_intervals);
     struct writes *before = PRIVATE_DATA(struct writes, self);
     if (before->acknowledged > 0)
-        writes_report_past_intervals(before, system_state(state)->writes.past.until_us, &listener);
+        writes_report_evicted_intervals(before, system_state(state)->writes.evicted.until_us,
+                                        &listener);
     *before = system_state(state)->writes;
 }
 
@@ -153,11 +154,11 @@ void summary_describe_clients(const struct summary *self, struct text *out) {
         if (clients->client_downtime_us[client] == SUMMARY_UNMEASURED)
             continue;
 
-        text_addf(out, "%s%s", before, summary_time(clients->client_downtime_us[client]).data);
+        text_appendf(out, "%s%s", before, summary_time(clients->client_downtime_us[client]).data);
         if (client == CLIENT_EXTERNAL)
-            text_add(out, " outside the cluster");
+            text_append(out, " outside the cluster");
         else
-            text_addf(out, " on %s", node_name(client));
+            text_appendf(out, " on %s", node_name(client));
         before = ", ";
     }
 }
@@ -169,24 +170,24 @@ void summary_describe_client_anomalies(const struct summary *self, const char *p
         return;
 
     if (self->repeated_writes > 0) {
-        text_add(out, prefix);
+        text_append(out, prefix);
         writes_describe_repeated((uint64_t)self->repeated_writes, out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 
-    if (clients->restarts > 0)
-        text_addf(out, "%s%s client%s exited and had to be started again\n", prefix,
-                  short_count(clients->restarts).data, plural(clients->restarts));
+    if (clients->client_restarts > 0)
+        text_appendf(out, "%s%s client%s exited and had to be started again\n", prefix,
+                     short_count(clients->client_restarts).data, plural(clients->client_restarts));
     if (clients->slow_writes > 0)
-        text_addf(out, "%s%s write%s kept a client waiting for more than %s\n", prefix,
-                  short_count(clients->slow_writes).data, plural(clients->slow_writes),
-                  short_seconds(CLIENT_SILENT_US).data);
+        text_appendf(out, "%s%s write%s kept a client waiting for more than %s\n", prefix,
+                     short_count(clients->slow_writes).data, plural(clients->slow_writes),
+                     short_seconds(SLOW_WRITE_US).data);
 }
 
 void summary_describe_stale(const struct summary *self, struct text *out) {
     const struct client_summary *clients = client_summary(self);
     if (!self->counts_writes || clients->stale_reads == SUMMARY_UNMEASURED)
-        text_add(out, "stale reads not measured");
+        text_append(out, "stale reads not measured");
     else
         stale_describe((uint64_t)clients->stale_reads, &clients->longest_stale, out);
 }
@@ -210,7 +211,7 @@ static void write_clients(struct writer *self, const struct summary *summary) {
     }
 
     writer_end(self);
-    writer_put(self, "restarts", clients->restarts);
+    writer_put(self, "restarts", clients->client_restarts);
     writer_measured(self, "stale_reads", clients->stale_reads);
     if (clients->stale_reads > 0) {
         writer_begin(self, "longest_stale", '{');
@@ -225,7 +226,7 @@ static void write_clients(struct writer *self, const struct summary *summary) {
     writer_end(self);
 }
 
-void writer_missing_writes(struct writer *self, const struct writes *writes) {
+void client_summary_write_missing_writes(struct writer *self, const struct writes *writes) {
     if (set_is_empty(writes->read_separately))
         return;
 
@@ -253,7 +254,7 @@ static const struct summary_source by_writes = {
     .measure = measure,
     .split_brain_at = split_brain_at,
     .collect_intervals = update_intervals,
-    .longest_outage = state_write_outage,
+    .longest_outage = state_longest_write_outage,
     .list_intervals = report_intervals,
     .write_json = write_clients,
 };
@@ -267,7 +268,7 @@ bool client_summary_of_store(const struct state *state, int64_t now_us, struct s
         return false;
 
     struct availability leaders = system_state(state)->store;
-    availability_count_leaders(&leaders, state->separated_us, now_us);
+    availability_accumulate(&leaders, state->separated_us, now_us);
     *out = summary_from_source(&by_writes, state, &leaders, now_us);
     out->source = client_summary_source(state);
     return true;

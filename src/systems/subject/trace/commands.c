@@ -8,12 +8,12 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/packet_filter.h"
 
-bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]) {
+bool command_read_action_name(struct reader *in, char out[ACTION_NAME_BYTES]) {
     return reader_identifier(in, "the name of an action, in lowercase", out, ACTION_NAME_BYTES);
 }
 
-static bool read_call(struct reader *in, struct command *out, struct unresolved *unresolved) {
-    if (!command_read_action(in, system_command(out)->action))
+static bool read_call(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
+    if (!command_read_action_name(in, system_command(out)->action))
         return false;
 
     struct reader ahead = *in;
@@ -22,9 +22,9 @@ static bool read_call(struct reader *in, struct command *out, struct unresolved 
     return command_read_nodes(in, out, unresolved);
 }
 
-static void print_call(const struct command *command, const struct unresolved *unresolved,
+static void print_call(const struct command *command, const struct unresolved_args *unresolved,
                        struct text *out) {
-    text_addf(out, " %s", system_command(command)->action);
+    text_appendf(out, " %s", system_command(command)->action);
     command_print_nodes(command, unresolved, out);
 }
 
@@ -33,44 +33,45 @@ static bool call_completes_revive(const struct command *command) {
     return !text_equal(system_command(command)->action, VERB_RESIGN);
 }
 
-static bool read_rule(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_rule(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     return node_list_read(in, 0, unresolved, &out->nodes) &&
            packet_filter_read(in, out, unresolved);
 }
 
-static void print_rule(const struct command *command, const struct unresolved *unresolved,
+static void print_rule(const struct command *command, const struct unresolved_args *unresolved,
                        struct text *out) {
     node_list_print(command->nodes, unresolved->selectors[0], out);
     packet_filter_print(command, unresolved, out);
 }
 
-static bool read_search(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_search(struct reader *in, struct command *out,
+                        struct unresolved_args *unresolved) {
     struct system_command *search = system_command(out);
     if (!node_list_read(in, 0, unresolved, &out->nodes) ||
         !reader_quoted(in, search->search_text, sizeof search->search_text))
         return false;
 
     if (reader_word(in, "so-far"))
-        search->search_span = SEARCH_SO_FAR;
+        search->search_span = SEARCH_SINCE_START;
     else if (reader_word(in, "lately"))
         search->search_span = SEARCH_SINCE_COMMAND;
     return true;
 }
 
-static void print_search(const struct command *command, const struct unresolved *unresolved,
+static void print_search(const struct command *command, const struct unresolved_args *unresolved,
                          struct text *out) {
     const struct system_command *search = system_command(command);
     node_list_print(command->nodes, unresolved->selectors[0], out);
-    reader_print_quoted(search->search_text, out);
-    if (search->search_span != SEARCH_ONWARD)
-        text_add(out, search->search_span == SEARCH_SO_FAR ? " so-far" : " lately");
+    reader_append_quoted(search->search_text, out);
+    if (search->search_span != SEARCH_UNTIL_FOUND)
+        text_append(out, search->search_span == SEARCH_SINCE_START ? " so-far" : " lately");
 }
 
 static const char no_ports[] = "only real systems have ports; `isolate` drops all messages";
 
 const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_CRASH_MANAGER] = {
-        .word = "crash-manager",
+        .keyword = "crash-manager",
         .syntax = "crash-manager WHO...",
         .help = "only a real system's manager, such as Patroni, gets SIGKILL; `revive` starts it "
                 "again",
@@ -78,42 +79,42 @@ const struct command_info system_commands[] = {
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_CRASH_SERVER] = {
-        .word = "crash-server",
+        .keyword = "crash-server",
         .syntax = "crash-server WHO...",
         .help = "only the database gets SIGKILL; its manager keeps running",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_PAUSE_MANAGER] = {
-        .word = "pause-manager",
+        .keyword = "pause-manager",
         .syntax = "pause-manager WHO...",
         .help = "only a real system's manager hangs",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_PAUSE_SERVER] = {
-        .word = "pause-server",
+        .keyword = "pause-server",
         .syntax = "pause-server WHO...",
         .help = "only its database hangs",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_STOP_MANAGER] = {
-        .word = "stop-manager",
+        .keyword = "stop-manager",
         .syntax = "stop-manager WHO...",
         .help = "graceful shutdown of only its manager, until `revive`",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_STOP_SERVER] = {
-        .word = "stop-server",
+        .keyword = "stop-server",
         .syntax = "stop-server WHO...",
         .help = "graceful shutdown of only its database, until `revive`",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_CALL] = {
-        .word = "call",
+        .keyword = "call",
         .syntax = "call ACTION WHO... [to WHO]",
         .help = "runs an action of a real system's adapter inside the node, and waits for its end",
         .shape = SHAPE_CUSTOM,
@@ -123,7 +124,7 @@ const struct command_info system_commands[] = {
         .completes_revive = call_completes_revive,
     },
     [SYSTEM_COMMAND_BLOCK] = {
-        .word = "block",
+        .keyword = "block",
         .syntax = "block WHO... [PACKETS] [with WHO...]",
         .help = "a firewall drops packets until `heal`: all, or port N, vrrp, arp, icmp or "
                 "multicast; inbound or outbound, and reject, may follow",
@@ -134,7 +135,7 @@ const struct command_info system_commands[] = {
         .unsupported_text = no_ports,
     },
     [SYSTEM_COMMAND_UNBLOCK] = {
-        .word = "unblock",
+        .keyword = "unblock",
         .syntax = "unblock WHO... [...]",
         .help = "removes the `block` that has the same arguments",
         .shape = SHAPE_CUSTOM,
@@ -144,14 +145,14 @@ const struct command_info system_commands[] = {
         .unsupported_text = no_ports,
     },
     [SYSTEM_COMMAND_RESET] = {
-        .word = "reset",
+        .keyword = "reset",
         .syntax = "reset WHO WHO",
         .help = "the TCP connections between two nodes of a real system are reset, at both ends",
         .shape = SHAPE_PAIR,
         .unsupported_text = "only real systems have TCP connections to reset; `cut` makes a link fail",
     },
     [SYSTEM_COMMAND_READ] = {
-        .word = "read",
+        .keyword = "read",
         .syntax = "read",
         .help = "the clients of a real system read back the acknowledged writes, as soon as one "
                 "node leads",
@@ -159,7 +160,7 @@ const struct command_info system_commands[] = {
         .traits = IS_PASSIVE,
     },
     [SYSTEM_COMMAND_SEARCH_LOG] = {
-        .word = "search-log",
+        .keyword = "search-log",
         .syntax = "search-log WHO... \"TEXT\" [so-far|lately]",
         .help = "used by `expect log`: the trace gets the first line that has TEXT",
         .shape = SHAPE_CUSTOM,
@@ -168,14 +169,14 @@ const struct command_info system_commands[] = {
         .print = print_search,
     },
     [SYSTEM_COMMAND_COMPARE] = {
-        .word = "compare",
+        .keyword = "compare",
         .syntax = "compare",
         .help = "used by `expect ready`: each member's data is compared with the leader's",
         .shape = SHAPE_PLAIN,
         .traits = IS_PASSIVE | IS_UNLISTED | IS_IMPLICIT,
     },
     [SYSTEM_COMMAND_CHECK_MEMBERS] = {
-        .word = "check-members",
+        .keyword = "check-members",
         .syntax = "check-members WHO...",
         .help = "ends a run: members that are up and connected must become healthy",
         .shape = SHAPE_NODES,

@@ -10,14 +10,14 @@
 
 #define FAILOVER_MAX_US (3600 * US_PER_S)
 
-const char *const setting_source_names[SETTING_SOURCES] = { "read", "given", "overridden",
-                                                            "derived" };
+const char *const setting_source_names[SETTING_SOURCE_COUNT] = { "read", "given", "overridden",
+                                                                 "derived" };
 
 /* Copies the text up to `separator` or the end of the line, and moves *at past that separator. */
 static void parse_field(const char **at, char separator, char *out, size_t bytes) {
     struct text field = text_init(out, bytes);
     const size_t length = strcspn(*at, (const char[]){ separator, '\n', '\0' });
-    text_add_n(&field, *at, length);
+    text_append_n(&field, *at, length);
     *at += length + ((*at)[length] == separator);
 }
 
@@ -119,10 +119,10 @@ void config_changes_add(struct config_changes *self, enum change_kind kind, cons
 
     struct text more = text_local(CHANGES_BYTES + 1);
     if (has_group)
-        text_addf(&more, "\t%s", name);
+        text_appendf(&more, "\t%s", name);
     else
-        text_addf(&more, "%s\t%s\t%s\n", added.reason, added.file, name);
-    self->unlisted += !insert(lines, CHANGES_BYTES, (size_t)(end - lines), more.data);
+        text_appendf(&more, "%s\t%s\t%s\n", added.reason, added.file, name);
+    self->omitted_count += !insert(lines, CHANGES_BYTES, (size_t)(end - lines), more.data);
 }
 
 /* ---- settings ---- */
@@ -130,8 +130,8 @@ void config_changes_add(struct config_changes *self, enum change_kind kind, cons
 static void add_setting(struct server_settings *self, const struct event *event) {
     const enum setting_source source = system_event(event)->setting_source;
     if (source != SOURCE_DERIVED) {
-        self->unlisted += !node_lines_add(self->lines[source], sizeof self->lines[source],
-                                          set_of(event->node), event->custom_text);
+        self->omitted_count += !node_lines_add(self->lines[source], sizeof self->lines[source],
+                                               set_of(event->node), event->custom_text);
         return;
     }
 
@@ -142,7 +142,7 @@ static void add_setting(struct server_settings *self, const struct event *event)
         self->failover_us = time_max(self->failover_us, time_min(failover_us, FAILOVER_MAX_US));
 }
 
-void server_settings_event(struct server_settings *self, const struct event *event) {
+void server_settings_handle_event(struct server_settings *self, const struct event *event) {
     const uint8_t node = event->node;
     if (node >= NODES_MAX)
         return;
@@ -160,11 +160,12 @@ void server_settings_event(struct server_settings *self, const struct event *eve
 }
 
 void server_settings_describe_event(const struct event *event, struct text *out) {
-    static const char *const verbs[SETTING_SOURCES] = { "reports", "was started with",
-                                                        "has overridden", "needs" };
+    static const char *const verbs[SETTING_SOURCE_COUNT] = { "reports", "was started with",
+                                                             "has overridden", "needs" };
     const bool is_version = system_event_kind(event) == SYSTEM_EVENT_VERSION;
-    text_addf(out, "%s %s %s", node_name(event->node),
-              is_version ? "runs" : verbs[system_event(event)->setting_source], event->custom_text);
+    text_appendf(out, "%s %s %s", node_name(event->node),
+                 is_version ? "runs" : verbs[system_event(event)->setting_source],
+                 event->custom_text);
 }
 
 bool server_settings_next(const char **at, struct server_setting *out) {
@@ -219,7 +220,7 @@ void versions_describe(const char versions[NODES_MAX][NAME_BYTES], struct text *
         if (versions[node][0] == '\0' || set_first(nodes) != node)
             continue;
 
-        text_addf(out, "%s%s on %s", separator, versions[node], short_names(nodes).data);
+        text_appendf(out, "%s%s on %s", separator, versions[node], short_names(nodes).data);
         separator = "; ";
     }
 }
@@ -270,7 +271,7 @@ void server_settings_filter_advice(const struct server_settings *self, const cha
         const size_t length = end != NULL ? (size_t)(end - advice) : strlen(advice);
         char *clause = text_temp("%.*s", (int)length, advice);
         if (strip_conditions(self, clause))
-            text_addf(out, "%s%s", out->length > before ? "; " : "", clause);
+            text_appendf(out, "%s%s", out->length > before ? "; " : "", clause);
         advice += length + (end != NULL ? strlen("; ") : 0);
     }
 }

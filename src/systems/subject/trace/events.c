@@ -25,11 +25,11 @@ const char *const fence_action_names[FENCE_ACTION_COUNT] = { "off", "reboot", "o
 
 static void describe_read(const struct event *event, struct text *out) {
     const struct system_event *payload = system_event(event);
-    text_addf(out, "the writes up to %s are ", short_seconds(payload->checked_until_us).data);
+    text_appendf(out, "the writes up to %s are ", short_seconds(payload->checked_until_us).data);
     if (set_is_empty(payload->readers))
-        text_add(out, "counted");
+        text_append(out, "counted");
     else
-        text_addf(out, "read back, through %s", short_set(payload->readers).data);
+        text_appendf(out, "read back, through %s", short_set(payload->readers).data);
 }
 
 static void describe_repeated(const struct event *event, struct text *out) {
@@ -37,31 +37,31 @@ static void describe_repeated(const struct event *event, struct text *out) {
 }
 
 static void describe_client_exit(const struct event *event, struct text *out) {
-    text_addf(out, "%s exits with %d, and is started again%s%s",
-              client_name(client_of_node(event->node)).data, system_event(event)->exit_status,
-              event->custom_text[0] != '\0' ? ": " : "", event->custom_text);
+    text_appendf(out, "%s exits with %d, and is started again%s%s",
+                 client_name(client_of_node(event->node)).data, system_event(event)->exit_status,
+                 event->custom_text[0] != '\0' ? ": " : "", event->custom_text);
 }
 
 static void describe_client_silent(const struct event *event, struct text *out) {
-    text_addf(out, "%s has been waiting on one write for %s",
-              client_name(client_of_node(event->node)).data, short_seconds(CLIENT_SILENT_US).data);
+    text_appendf(out, "%s has been waiting on one write for %s",
+                 client_name(client_of_node(event->node)).data, short_seconds(SLOW_WRITE_US).data);
 }
 
 static void describe_fence(const struct event *event, struct text *out) {
     const struct system_event *fence = system_event(event);
-    text_addf(out, "%s %s %s", node_name(fence->fenced_by),
-              fence->fence_action == FENCE_ON ? "powers on" : "fences",
-              fence->fenced_by == event->node ? "itself" : node_name(event->node));
+    text_appendf(out, "%s %s %s", node_name(fence->fenced_by),
+                 fence->fence_action == FENCE_ON ? "powers on" : "fences",
+                 fence->fenced_by == event->node ? "itself" : node_name(event->node));
     if (fence->fence_action != FENCE_ON)
-        text_addf(out, " (%s)", fence_action_names[fence->fence_action]);
+        text_appendf(out, " (%s)", fence_action_names[fence->fence_action]);
 }
 
 static void describe_exec(const struct event *event, struct text *out) {
-    text_addf(out, "exec on %s: %s", node_name(event->node), event->custom_text);
+    text_appendf(out, "exec on %s: %s", node_name(event->node), event->custom_text);
 }
 
 static void describe_impact(const struct event *event, struct text *out) {
-    text_addf(out, "%s: ", node_name(event->node));
+    text_appendf(out, "%s: ", node_name(event->node));
     if (system_event(event)->impact < IMPACT_COUNT)
         impact_describe(system_event(event)->impact, system_event(event)->impact_count, out);
 }
@@ -308,7 +308,7 @@ const struct event_info system_events[] = {
                          FIELD("finished_by", SET, payload.finished_by, SET),
                          FIELD("token", TEXT, line.token, SET),
                          FIELD("line", TEXT, line.text, ALWAYS),
-                         NUMBER("merged", payload.merged_lines, SET)),
+                         NUMBER("merged", payload.merged_line_count, SET)),
         .describe = work_describe_event,
     },
     [SYSTEM_EVENT_EXIT] = {
@@ -326,7 +326,7 @@ const struct event_info system_events[] = {
         .help = "a service began or stopped waiting for a reply from its store",
         .fields = FIELDS(NODE,
                          POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
-                         FIELD("ended", BOOL, event.has_exited, SET)),
+                         FIELD("ended", BOOL, event.has_ended, SET)),
         .describe = work_describe_event,
     },
     [SYSTEM_EVENT_APP_SERVED] = {
@@ -364,7 +364,7 @@ const struct event_info system_events[] = {
                          FIELD("one_address", BOOL, status.connections.has_one_address, SET),
                          FIELD("intermediary", TEXT, event.custom_name, SET),
                          FIELD("line", TEXT, status.error, SET),
-                         FIELD("of_request", BOOL, payload.is_of_request, SET),
+                         FIELD("of_request", BOOL, payload.is_from_request, SET),
                          FIELD("oldest_job", TEXT, status.oldest_job, SET)),
         .describe = app_describe_event,
     },
@@ -393,7 +393,7 @@ const struct event_info system_events[] = {
 };
 #undef RECORD
 
-void system_event_make(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node) {
+void system_event_init(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node) {
     make_event(out, t_us, EVENT_CUSTOM, node);
     out->custom_info = &system_events[kind];
 }

@@ -9,25 +9,25 @@
 
 #define RECORD struct system_setup
 const struct json_field system_setup_fields[] = {
-    FIELD("system", TEXT, system, SET),
+    FIELD("system", TEXT, system_version, SET),
     FIELD("upgrade_to", TEXT, upgrade_version, SET),
     FIELD("system_title", TEXT, title, SET),
     FIELD("config", TEXT, config_paths, SET),
     FIELD("config_assigned", TEXT, assignment.files, SET),
     FIELD("config_same_identity", TEXT, assignment.same_identity, SET),
-    FIELD("config_listed", TEXT, assignment.listed, SET),
-    NUMBER("config_nodes", assignment.nodes, SET),
+    FIELD("config_listed", TEXT, assignment.listed_kinds, SET),
+    NUMBER("config_nodes", assignment.node_count, SET),
     NUMBER("config_proxy_port", assignment.proxy_port, SET),
-    NUMBER("config_proxy_servers", assignment.proxy_servers, SET),
+    NUMBER("config_proxy_servers", assignment.proxy_server_count, SET),
     FIELD("config_only_proxy", BOOL, assignment.is_only_proxy, SET),
     FIELD("config_replaced", TEXT, changes.lines[CHANGE_REPLACED], SET),
     FIELD("config_left_out", TEXT, changes.lines[CHANGE_LEFT_OUT], SET),
-    NUMBER("config_unlisted", changes.unlisted, SET),
+    NUMBER("config_unlisted", changes.omitted_count, SET),
     FIELD("timeouts", TEXT, timeouts, SET),
     FIELD("failover_assumed", BOOL, is_failover_assumed, SET),
     POSITIVE_TIME("failover_stated_us", declared_failover_us, SET),
     POSITIVE_TIME("patience_us", configured_wait_timeout_us, SET),
-    POSITIVE_TIME("retry_us", retry_us, SET),
+    POSITIVE_TIME("retry_us", failover_backoff_us, SET),
     FIELD("clients", BOOL, has_clients, SET),
     FIELD("outside_client", BOOL, has_external_client, SET),
     FIELD("lookups", BOOL, has_lookups, SET),
@@ -69,25 +69,25 @@ const struct json_field system_setup_fields[] = {
           FIELDS(FIELD("lock", BOOL, groups.has_lock, SET), FIELD("job", BOOL, groups.has_job, SET),
                  FIELD("token", BOOL, groups.has_token, SET)) },
     POSITIVE_TIME("every_us", every_us, SET),
-    POSITIVE_TIME("idle_us", idle_us, SET),
-    RANGE("store_nodes", store_nodes, 0, NODES_MAX - 1, SET),
-    FIELD("store_many_leaders", BOOL, store_has_many_leaders, SET),
+    POSITIVE_TIME("idle_us", idle_timeout_us, SET),
+    RANGE("store_nodes", store_node_count, 0, NODES_MAX - 1, SET),
+    FIELD("store_many_leaders", BOOL, store_is_multi_primary, SET),
     { .name = NULL },
 };
 #undef RECORD
 
-bool system_wrote_header(const struct trace_header *header) {
+bool system_matches_header(const struct trace_header *header) {
     /* No other subject writes `timeouts`. */
     return header->programs.command[0] != '\0' && system_setup(header)->timeouts[0] != '\0';
 }
 
-bool service_wrote_header(const struct trace_header *header) {
-    return system_wrote_header(header) && programs_are_service(&header->programs);
+bool service_matches_header(const struct trace_header *header) {
+    return system_matches_header(header) && programs_are_service(&header->programs);
 }
 
 const char *system_check_header(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
-    if (setup->store_nodes >= header->elect.nodes)
+    if (setup->store_node_count >= header->elect.nodes)
         return "`store_nodes` must be fewer than the nodes";
     if ((setup->has_external_client || setup->has_lookups) && !setup->has_clients)
         return "`outside_client` and `lookups` need `clients`";

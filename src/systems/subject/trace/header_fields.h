@@ -9,6 +9,6 @@
 extern const struct json_field system_setup_fields[];
 
 /* These implement matches_header() and check_header() of struct subject_trace. */
-bool system_wrote_header(const struct trace_header *header);
-bool service_wrote_header(const struct trace_header *header);
+bool system_matches_header(const struct trace_header *header);
+bool service_matches_header(const struct trace_header *header);
 const char *system_check_header(const struct trace_header *header);

@@ -29,10 +29,10 @@ static void on_compared(struct member_health *self, const struct event *event) {
     const struct system_event *payload = system_event(event);
     const enum comparison_result result = payload->comparison_result;
     const bool is_catching_up =
-        result == COMPARISON_DIFFERENT && payload->missing_count < self->missing;
+        result == COMPARISON_DIFFERENT && payload->missing_count < self->missing_writes;
     if (result == COMPARISON_PENDING || comparison_is_match(result) || is_catching_up)
-        self->failures = 0;
-    else if (self->failures++ == 0)
+        self->failure_count = 0;
+    else if (self->failure_count++ == 0)
         self->failing_since_us = event->t_us;
 
     if (result == COMPARISON_EQUAL || result == COMPARISON_DIFFERENT)
@@ -41,15 +41,15 @@ static void on_compared(struct member_health *self, const struct event *event) {
         self->method = result == COMPARISON_IN_SYNC ? HEALTH_BY_STATUS : HEALTH_BY_ROLE;
 
     self->result = result;
-    self->compared = payload->write_count;
-    self->missing = payload->missing_count;
-    self->extra = payload->extra_count;
-    if (self->exits == 0)
+    self->leader_writes = payload->write_count;
+    self->missing_writes = payload->missing_count;
+    self->extra_writes = payload->extra_count;
+    if (self->exit_count == 0)
         text_copy(self->reason, sizeof self->reason, event->custom_text);
 }
 
 static void on_server_exit(struct member_health *self, const struct event *event) {
-    self->exits++;
+    self->exit_count++;
     self->exit_status = system_event(event)->exit_status;
     text_copy(self->reason, sizeof self->reason, event->custom_text);
 }
@@ -60,15 +60,15 @@ static void on_command(struct health *self, const struct event *event) {
 
     /* Failures during a fault are irrelevant after its repair. */
     for (uint8_t node = 0; node < NODES_MAX && command_disturbs(&event->command); node++)
-        self->member[node].failures = 0;
+        self->member[node].failure_count = 0;
 }
 
-void health_fold(struct state *state, const struct event *event) {
+void health_handle_event(struct state *state, const struct event *event) {
     struct health *self = &system_state(state)->health;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (text_equal(state->node[node].role_name, ROLE_NAME_BACKOFF) &&
             set_has(state_running(state), node))
-            self->backoff_us = event->t_us;
+            self->last_backoff_us = event->t_us;
     }
 
     if (event->kind == EVENT_COMMAND)
@@ -82,7 +82,7 @@ void health_fold(struct state *state, const struct event *event) {
          * So such a failure does not increase the count. */
         const char *role = state->node[event->node].role_name;
         if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, "syncing"))
-            member->failures -= member->failures > 0;
+            member->failure_count -= member->failure_count > 0;
 
         on_compared(member, event);
         member->requested_us = self->requested_us;
@@ -91,7 +91,7 @@ void health_fold(struct state *state, const struct event *event) {
     } else if (event->kind == EVENT_START ||
                (event->kind == EVENT_ROLE && !role_is_unresponsive(event->role_name) &&
                 !text_equal(event->role_name, ROLE_NAME_EXITED))) {
-        member->exits = 0;
+        member->exit_count = 0;
     }
 }
 
@@ -116,7 +116,8 @@ static bool needs_comparison(const struct state *state, uint8_t node) {
            health_role_holds_data(state->node[node].role_name);
 }
 
-struct node_set health_unready(const struct state *state, struct node_set nodes, int64_t now_us) {
+struct node_set health_unready_nodes(const struct state *state, struct node_set nodes,
+                                     int64_t now_us) {
     struct node_set found = set_union(state->partly_down, state->partly_paused);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (recovery_unready_reason(state, node, now_us) != NULL)
@@ -126,9 +127,9 @@ struct node_set health_unready(const struct state *state, struct node_set nodes,
     return set_intersect(found, nodes);
 }
 
-struct node_set health_unhealthy(const struct state *state, struct node_set nodes, int64_t since_us,
-                                 int64_t now_us) {
-    struct node_set found = health_unready(state, nodes, now_us);
+struct node_set health_unhealthy_nodes(const struct state *state, struct node_set nodes,
+                                       int64_t since_us, int64_t now_us) {
+    struct node_set found = health_unready_nodes(state, nodes, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct member_health *member = health_of(state, node);
         const bool matches =
@@ -144,10 +145,10 @@ static bool has_exited(const struct state *state, uint8_t id) {
     const struct state_node *node = &state->node[id];
     if (!node->live)
         return node->started && node->stop_cause == STOP_EXIT;
-    return text_equal(node->role_name, ROLE_NAME_EXITED) || health_of(state, id)->exits > 1;
+    return text_equal(node->role_name, ROLE_NAME_EXITED) || health_of(state, id)->exit_count > 1;
 }
 
-struct node_set health_exited(const struct state *state) {
+struct node_set health_exited_nodes(const struct state *state) {
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (has_exited(state, node))
@@ -157,12 +158,12 @@ struct node_set health_exited(const struct state *state) {
     return found;
 }
 
-struct node_set health_broken(const struct state *state, int64_t now_us) {
+struct node_set health_broken_nodes(const struct state *state, int64_t now_us) {
     const int64_t served_us = time_min(system_state(state)->writes.last_us, now_us);
-    struct node_set found = health_exited(state);
+    struct node_set found = health_exited_nodes(state);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct member_health *member = health_of(state, node);
-        if (member->failures >= PERSISTENT_FAILURES &&
+        if (member->failure_count >= PERSISTENT_FAILURES &&
             served_us >= time_plus(member->failing_since_us, HEALTH_PERSISTENT_US))
             found = set_with(found, node);
     }
@@ -173,7 +174,7 @@ struct node_set health_broken(const struct state *state, int64_t now_us) {
 bool health_client_is_starved(const struct state *state, uint8_t client) {
     const struct client_writes *clients = system_state(state)->writes.client;
     const int64_t unserved_since_us = time_max(clients[client].last_us, state->disturbed_us);
-    const struct node_set majority = state_connected(state);
+    const struct node_set majority = state_main_component(state);
     for (uint8_t other = 0; other < CLIENTS_MAX; other++) {
         const int64_t from_us = time_max(unserved_since_us, clients[other].streak_start_us);
         if ((other == CLIENT_EXTERNAL || set_has(majority, other)) &&
@@ -186,35 +187,36 @@ bool health_client_is_starved(const struct state *state, uint8_t client) {
 
 int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
                                     int64_t from_us) {
-    const int64_t waited_us = time_minus(system_state(state)->health.backoff_us, from_us);
+    const int64_t waited_us = time_minus(system_state(state)->health.last_backoff_us, from_us);
     if (system_setup(header)->configured_wait_timeout_us > 0 || waited_us <= 0)
         return 0;
-    return time_min(waited_us, system_setup(header)->retry_us);
+    return time_min(waited_us, system_setup(header)->failover_backoff_us);
 }
 
 /* ---- descriptions ---- */
 
-static void add_reason(const struct member_health *member, struct text *out) {
+static void append_reason(const struct member_health *member, struct text *out) {
     if (member->reason[0] != '\0')
-        text_addf(out, ": %s", member->reason);
+        text_appendf(out, ": %s", member->reason);
 }
 
-static void add_exit(const struct member_health *member, struct text *out) {
-    text_addf(out, " exited with status %u", member->exit_status);
-    add_reason(member, out);
+static void append_exit(const struct member_health *member, struct text *out) {
+    text_appendf(out, " exited with status %u", member->exit_status);
+    append_reason(member, out);
 }
 
-static void add_difference(const struct member_health *member, struct text *out) {
-    if (member->missing > 0)
-        text_addf(out, " is missing %s of the leader's %s write%s%s",
-                  short_count(member->missing).data, short_count(member->compared).data,
-                  plural(member->compared), member->extra > 0 ? ", and" : "");
-    if (member->extra > 0)
-        text_addf(out, " has %s write%s that the leader does not have",
-                  short_count(member->extra).data, plural(member->extra));
+static void append_difference(const struct member_health *member, struct text *out) {
+    if (member->missing_writes > 0)
+        text_appendf(out, " is missing %s of the leader's %s write%s%s",
+                     short_count(member->missing_writes).data,
+                     short_count(member->leader_writes).data, plural(member->leader_writes),
+                     member->extra_writes > 0 ? ", and" : "");
+    if (member->extra_writes > 0)
+        text_appendf(out, " has %s write%s that the leader does not have",
+                     short_count(member->extra_writes).data, plural(member->extra_writes));
 }
 
-static void add_comparison(const struct member_health *member, struct text *out) {
+static void append_comparison(const struct member_health *member, struct text *out) {
     static const char *const phrases[COMPARISON_RESULT_COUNT] = {
         [COMPARISON_PENDING] = "has to be compared with the leader again",
         [COMPARISON_IN_SYNC] = "is in sync, according to the system's replication status",
@@ -223,24 +225,24 @@ static void add_comparison(const struct member_health *member, struct text *out)
     };
 
     if (member->result == COMPARISON_EQUAL)
-        text_addf(out, " has the leader's %s write%s", short_count(member->compared).data,
-                  plural(member->compared));
+        text_appendf(out, " has the leader's %s write%s", short_count(member->leader_writes).data,
+                     plural(member->leader_writes));
     else if (member->result == COMPARISON_DIFFERENT)
-        add_difference(member, out);
+        append_difference(member, out);
     else
-        text_addf(out, " %s", phrases[member->result]);
-    add_reason(member, out);
+        text_appendf(out, " %s", phrases[member->result]);
+    append_reason(member, out);
 }
 
 /* Appends which component is down or paused.  Returns false if both run. */
-static bool add_component(const struct state *state, uint8_t node, struct text *out) {
+static bool append_component(const struct state *state, uint8_t node, struct text *out) {
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         const enum component_status status = system_state(state)->node[node].component[i];
-        if (status == COMPONENT_RUNS)
+        if (status == COMPONENT_IS_RUNNING)
             continue;
 
-        text_addf(out, "'s %s is %s", component_name(i),
-                  status == COMPONENT_IS_DOWN ? "down" : "paused");
+        text_appendf(out, "'s %s is %s", component_name(i),
+                     status == COMPONENT_IS_DOWN ? "down" : "paused");
         return true;
     }
 
@@ -250,23 +252,23 @@ static bool add_component(const struct state *state, uint8_t node, struct text *
 void health_describe(const struct state *state, uint8_t node, int64_t now_us, struct text *out) {
     const struct member_health *member = health_of(state, node);
     const char *unready = recovery_unready_reason(state, node, now_us);
-    const bool is_awake = set_has(state_running(state), node);
+    const bool is_running = set_has(state_running(state), node);
 
-    text_add(out, node_name(node));
-    if (is_awake && has_exited(state, node) && member->exits > 0) {
-        add_exit(member, out);
-    } else if (is_awake && has_exited(state, node)) {
-        text_add(out, "'s server has exited");
-    } else if (add_component(state, node, out)) {
+    text_append(out, node_name(node));
+    if (is_running && has_exited(state, node) && member->exit_count > 0) {
+        append_exit(member, out);
+    } else if (is_running && has_exited(state, node)) {
+        text_append(out, "'s server has exited");
+    } else if (append_component(state, node, out)) {
         return;
     } else if (unready != NULL) {
-        text_addf(out, " is %s", unready);
-        if (is_awake && member->failures > 0)
-            add_reason(member, out);
+        text_appendf(out, " is %s", unready);
+        if (is_running && member->failure_count > 0)
+            append_reason(member, out);
     } else if (member->result == COMPARISON_DIFFERENT || member->result == COMPARISON_FAILED) {
-        add_comparison(member, out);
+        append_comparison(member, out);
     } else {
-        text_add(out, "'s data has not been compared yet");
+        text_append(out, "'s data has not been compared yet");
     }
 }
 
@@ -278,20 +280,21 @@ void health_describe_method(const struct health *self, struct text *out) {
     }
 
     if (used[HEALTH_BY_STATUS])
-        text_add(out, "members were checked by the system's replication status, not by their data");
+        text_append(out,
+                    "members were checked by the system's replication status, not by their data");
     else if (self->requested_us > 0 && !used[HEALTH_BY_LOCAL_READ] &&
              (has_no_data || !self->compares_data))
-        text_add(out, "members were checked by role only, not by their data");
+        text_append(out, "members were checked by role only, not by their data");
 }
 
 void health_describe_event(const struct event *event, struct text *out) {
     struct member_health member = { .result = COMPARISON_PENDING };
-    text_add(out, node_name(event->node));
+    text_append(out, node_name(event->node));
     if (system_event_kind(event) == SYSTEM_EVENT_SERVER_EXIT) {
         on_server_exit(&member, event);
-        add_exit(&member, out);
+        append_exit(&member, out);
     } else {
         on_compared(&member, event);
-        add_comparison(&member, out);
+        append_comparison(&member, out);
     }
 }

@@ -31,15 +31,16 @@ void impact_describe(enum impact impact, uint64_t count, struct text *out) {
     const char *noun = names[impact].noun;
     const bool needs_es = count != 1 && noun[strlen(noun) - 1] == 's';
 
-    text_addf(out, "%s %s%s%s %s", short_count(count).data, noun, needs_es ? "e" : "",
-              plural(count), names[impact].verb);
+    text_appendf(out, "%s %s%s%s %s", short_count(count).data, noun, needs_es ? "e" : "",
+                 plural(count), names[impact].verb);
 }
 
-void impacts_event(struct impacts *self, const struct event *event, bool began_empty) {
+void impacts_count_event(struct impacts *self, const struct event *event,
+                         bool started_with_wiped_disk) {
     const struct system_event *payload = system_event(event);
     self->count[IMPACT_NODES_STOPPED] += event->kind == EVENT_STOP;
     self->count[IMPACT_NODES_PAUSED] += event->kind == EVENT_PAUSE;
-    self->count[IMPACT_DISKS_WIPED] += event->kind == EVENT_START && began_empty;
+    self->count[IMPACT_DISKS_WIPED] += event->kind == EVENT_START && started_with_wiped_disk;
     self->count[IMPACT_FENCINGS] +=
         system_event_kind(event) == SYSTEM_EVENT_FENCE && payload->fence_action != FENCE_ON;
     if (system_event_kind(event) == SYSTEM_EVENT_IMPACT && payload->impact < IMPACT_COUNT)
@@ -52,7 +53,7 @@ void impacts_describe(const struct impacts *self, struct text *out) {
         if (self->count[impact] == 0)
             continue;
 
-        text_add(out, separator);
+        text_append(out, separator);
         impact_describe(impact, self->count[impact], out);
         separator = ", ";
     }

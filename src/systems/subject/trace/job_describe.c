@@ -16,15 +16,15 @@ enum {
 };
 
 void job_repeat_describe(const struct job_repeat *self, struct text *out) {
-    text_addf(out, "the job `%s`", self->job.name);
-    work_add_lock(self->job.lock, out);
-    text_addf(out, " was finished %s",
-              self->times == 2 ? "twice" : text_temp("%" PRIu32 " times", self->times));
+    text_appendf(out, "the job `%s`", self->job.name);
+    work_append_lock_name(self->job.lock, out);
+    text_appendf(out, " was finished %s",
+                 self->times == 2 ? "twice" : text_temp("%" PRIu32 " times", self->times));
     if (!set_is_empty(self->nodes))
-        text_addf(out, ", by %s", short_names(self->nodes).data);
+        text_appendf(out, ", by %s", short_names(self->nodes).data);
 }
 
-struct job_id job_skip_first(const struct job_skip *self) {
+struct job_id job_skip_first_job(const struct job_skip *self) {
     struct job_id first = self->job;
     if (self->periods > 0)
         first.name[0] = '\0';
@@ -34,75 +34,77 @@ struct job_id job_skip_first(const struct job_skip *self) {
     return first;
 }
 
-static void add_skipped(const struct job_skip *self, struct text *out) {
-    const struct job_id first = job_skip_first(self);
+static void append_skipped(const struct job_skip *self, struct text *out) {
+    const struct job_id first = job_skip_first_job(self);
     const struct short_text due = short_seconds(self->from_us);
 
     if (self->count == 1 && first.name[0] != '\0')
-        text_addf(out, "the job `%s`", first.name);
+        text_appendf(out, "the job `%s`", first.name);
     else if (self->count == 1)
-        text_addf(out, "the job that was due at %s", due.data);
+        text_appendf(out, "the job that was due at %s", due.data);
     else
-        text_addf(out, "%s jobs from %s on", short_count((uint64_t)self->count).data,
-                  first.name[0] != '\0' ? text_temp("`%s`", first.name) : due.data);
+        text_appendf(out, "%s jobs from %s on", short_count((uint64_t)self->count).data,
+                     first.name[0] != '\0' ? text_temp("`%s`", first.name) : due.data);
 
-    work_add_lock(first.lock, out);
-    text_add(out, self->count == 1 ? " was skipped" : " were skipped");
+    work_append_lock_name(first.lock, out);
+    text_append(out, self->count == 1 ? " was skipped" : " were skipped");
 }
 
 void job_skip_describe(const struct job_skip *self, struct text *out) {
-    static const char *const exemptions[EXEMPTION_KINDS] = {
+    static const char *const exemptions[EXEMPTION_KIND_COUNT] = {
         [EXEMPTION_STORE] = "the store was unreachable",
         [EXEMPTION_CLOCK] = "a clock was stepped",
         [EXEMPTION_HOLDER] = "its node was killed, crashed, paused or partitioned",
     };
 
-    add_skipped(self, out);
+    append_skipped(self, out);
     if (self->periods == 0)
-        text_addf(out, ": %s began it, and no node finished it", node_name(self->node));
+        text_appendf(out, ": %s began it, and no node finished it", node_name(self->node));
     else
-        text_addf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
+        text_appendf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
     if (self->exemption != EXEMPTION_NONE)
-        text_addf(out, " (no failure, since %s)", exemptions[self->exemption]);
+        text_appendf(out, " (no failure, since %s)", exemptions[self->exemption]);
 }
 
 void jobs_describe(const struct jobs *self, struct text *out) {
     for (int i = 0; i < self->repeated && i < JOB_REPEATS_MAX; i++) {
         job_repeat_describe(&self->repeat[i], out);
-        text_add_char(out, '\n');
+        text_append_char(out, '\n');
     }
 
     for (int i = 0, lines = 0; i < self->skip_count && lines < SKIP_LINES_MAX; i++) {
-        if (job_skip_counts(&self->skip[i])) {
+        if (job_skip_is_decided(&self->skip[i])) {
             job_skip_describe(&self->skip[i], out);
-            text_add_char(out, '\n');
+            text_append_char(out, '\n');
             lines++;
         }
     }
 }
 
 void jobs_describe_method(const struct jobs *self, struct text *out) {
-    text_addf(out, "Jobs were checked: %s %s finished.", short_count((uint64_t)self->finished).data,
-              self->finished == 1 ? "was" : "were");
-    if (self->finished > JOBS_REMEMBERED)
-        text_addf(out, " Each was compared with the last %s.", short_count(JOBS_REMEMBERED).data);
+    text_appendf(out, "Jobs were checked: %s %s finished.",
+                 short_count((uint64_t)self->finished).data, self->finished == 1 ? "was" : "were");
+    if (self->finished > JOB_HISTORY_MAX)
+        text_appendf(out, " Each was compared with the last %s.",
+                     short_count(JOB_HISTORY_MAX).data);
 }
 
-static void advise_group(const struct work *work, struct text *out) {
+static void describe_job_group_advice(const struct work *work, struct text *out) {
     bool is_alternating = false;
-    for (uint8_t i = 0; i < work->lock_count && !work->is_election; i++)
-        is_alternating |= work->lock[i].handovers >= HANDOVERS_MIN;
+    for (uint8_t i = 0; i < work->lock_count && !work->nodes_elect_leader; i++)
+        is_alternating |= work->lock[i].handover_count >= HANDOVERS_MIN;
 
-    if (is_alternating || work->every_us > 0 || (!work->is_election && work_has_breaks(work, 0)))
-        text_addf(out,
-                  "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
-                  "done once.",
-                  is_alternating ? "The instances take turns. If they share out jobs,"
-                                 : "Jobs were not counted:",
-                  work->uses_begin_end ? "--begins and --ends" : "--works");
+    if (is_alternating || work->every_us > 0 ||
+        (!work->nodes_elect_leader && work_lock_is_intermittent(work, 0)))
+        text_appendf(out,
+                     "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
+                     "done once.",
+                     is_alternating ? "The instances take turns. If they share out jobs,"
+                                    : "Jobs were not counted:",
+                     work->uses_begin_end ? "--begins and --ends" : "--works");
 }
 
-static bool has_surplus(const struct jobs *self, const struct work *work) {
+static bool has_more_jobs_than_periods(const struct jobs *self, const struct work *work) {
     int64_t periods = 0;
     for (uint8_t i = 0; i < work->lock_count; i++)
         periods += (self->now_us - work->lock[i].first_us) / self->every_us + 2;
@@ -111,11 +113,11 @@ static bool has_surplus(const struct jobs *self, const struct work *work) {
 
 void jobs_describe_caveat(const struct jobs *self, const struct work *work, struct text *out) {
     if (!work->groups.has_job)
-        advise_group(work, out);
+        describe_job_group_advice(work, out);
     else if (self->every_us == 0)
-        text_add(out, "To find skipped jobs, too, give --every.");
-    else if (has_surplus(self, work))
-        text_add(out, "There were more jobs than periods, which can hide repeated and skipped "
-                      "ones. A job must have the same name on every instance, and each schedule "
-                      "its own value of a group `lock`.");
+        text_append(out, "To find skipped jobs, too, give --every.");
+    else if (has_more_jobs_than_periods(self, work))
+        text_append(out, "There were more jobs than periods, which can hide repeated and skipped "
+                         "ones. A job must have the same name on every instance, and each schedule "
+                         "its own value of a group `lock`.");
 }

@@ -20,13 +20,14 @@ enum { HOLDER_JOBS = 3 }; /* consecutive jobs that make an instance the holder *
 /* It is unknown which store node an instance uses, so it must reach all of them. */
 static bool is_partitioned(const struct state *state, uint8_t node) {
     const struct node_set reached =
-        set_intersect(cuts_mutual(&state->cuts, node), state_running(state));
+        set_intersect(cuts_two_way_peers(&state->cuts, node), state_running(state));
     if (set_has(state->obstructed, node) ||
         system_state(state)->work.instance[node].store_wait_since_us != TIME_NEVER)
         return true;
 
-    return set_is_empty(state_store(state)) ? !state_is_majority(state, reached)
-                                            : !set_is_empty(set_minus(state_store(state), reached));
+    return set_is_empty(state_store_nodes(state))
+               ? !state_is_majority(state, reached)
+               : !set_is_empty(set_minus(state_store_nodes(state), reached));
 }
 
 static bool is_faulted(const struct state *state, uint8_t node) {
@@ -40,16 +41,17 @@ static bool is_faulted(const struct state *state, uint8_t node) {
 static void on_clock(struct job_faults *self, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const int64_t offset_us = state->clock_offset_us[i];
-        self->step_us = time_max(self->step_us, time_max(offset_us, time_minus(0, offset_us)));
+        self->max_clock_offset_us =
+            time_max(self->max_clock_offset_us, time_max(offset_us, time_minus(0, offset_us)));
     }
 
-    self->clock =
-        (struct job_exemption){ EXEMPTION_CLOCK, time_plus(state->now_us, self->step_us) };
+    self->clock = (struct job_exemption){ EXEMPTION_CLOCK,
+                                          time_plus(state->now_us, self->max_clock_offset_us) };
 }
 
 struct node_set job_faults_update(struct job_faults *self, const struct state *state,
                                   const struct command *command) {
-    const struct node_set store = state_store(state), before = self->faulted;
+    const struct node_set store = state_store_nodes(state), before = self->faulted;
     struct node_set faulted = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++)
         faulted = is_faulted(state, i) ? set_with(faulted, i) : faulted;
@@ -79,8 +81,8 @@ struct node_set job_faults_update(struct job_faults *self, const struct state *s
 
 /* ---- one schedule ---- */
 
-void job_holder_set(struct job_holder *self, uint8_t node) {
-    self->streak = node == self->node ? self->streak + 1 : 1;
+void job_holder_begin_job(struct job_holder *self, uint8_t node) {
+    self->consecutive_jobs = node == self->node ? self->consecutive_jobs + 1 : 1;
     self->node = node;
 }
 
@@ -88,7 +90,7 @@ void job_holder_update(struct job_holder *self, const struct job_faults *faults,
                        struct node_set newly_faulted, int64_t now_us) {
     const bool is_none_left = set_is_empty(faults->healthy) && !set_is_empty(faults->faulted);
     if (!set_is_empty(newly_faulted))
-        self->others = (struct job_exemption){ EXEMPTION_HOLDER, now_us };
+        self->any_instance = (struct job_exemption){ EXEMPTION_HOLDER, now_us };
 
     /* An instance may keep waiting after the store has recovered. */
     const bool is_blocked = set_has(faults->faulted, self->node) || is_none_left;
@@ -99,18 +101,19 @@ void job_holder_update(struct job_holder *self, const struct job_faults *faults,
     else if (is_blocked)
         self->current = (struct job_exemption){ EXEMPTION_HOLDER, TIME_NEVER };
     else if (set_has(newly_faulted, self->node))
-        self->current = self->others;
+        self->current = self->any_instance;
     else
         self->current.until_us = time_min(self->current.until_us, now_us);
 }
 
-void job_holder_shut_down(struct job_holder *self, struct node_set instances, int64_t worked_us) {
-    if (self->current.until_us <= worked_us)
+void job_holder_handle_shutdown(struct job_holder *self, struct node_set instances,
+                                int64_t last_job_us) {
+    if (self->current.until_us <= last_job_us)
         self->current = (struct job_exemption){ .kind = EXEMPTION_NONE };
-    if (self->others.until_us <= worked_us)
-        self->others = (struct job_exemption){ .kind = EXEMPTION_NONE };
+    if (self->any_instance.until_us <= last_job_us)
+        self->any_instance = (struct job_exemption){ .kind = EXEMPTION_NONE };
     if (set_has(instances, self->node))
-        self->streak = 0;
+        self->consecutive_jobs = 0;
 }
 
 static struct job_exemption latest_of(struct job_exemption one, struct job_exemption other) {
@@ -120,11 +123,12 @@ static struct job_exemption latest_of(struct job_exemption one, struct job_exemp
 struct job_exemption job_holder_exemption(const struct job_holder *self,
                                           const struct job_faults *faults) {
     const struct job_exemption exemption = latest_of(self->current, faults->clock);
-    return self->streak < HOLDER_JOBS ? latest_of(exemption, self->others) : exemption;
+    return self->consecutive_jobs < HOLDER_JOBS ? latest_of(exemption, self->any_instance)
+                                                : exemption;
 }
 
-struct job_exemption job_holder_exemption_of(const struct job_holder *self,
-                                             const struct job_faults *faults, uint8_t node) {
+struct job_exemption job_holder_exemption_for_node(const struct job_holder *self,
+                                                   const struct job_faults *faults, uint8_t node) {
     const struct job_exemption exemption = latest_of(faults->of_instance[node], faults->clock);
     return self->current.kind == EXEMPTION_STORE ? latest_of(self->current, exemption) : exemption;
 }

@@ -40,7 +40,7 @@ static bool read_time_of_day(const char *at, int64_t *out_us) {
     return true;
 }
 
-struct job_timestamp job_timestamp_of(const char *name, int64_t every_us) {
+struct job_timestamp job_timestamp_parse(const char *name, int64_t every_us) {
     const char *digits = name;
     int64_t value;
     for (const char *at = name; *at != '\0'; at++) {

@@ -24,7 +24,7 @@
 #include "systems/subject/trace/work.h"
 
 /* Extra time for an idle service, or an abandoned job, to wait for a lease to expire. */
-#define LEASE_US (50 * US_PER_S)
+#define LEASE_EXPIRY_US (50 * US_PER_S)
 /* Fractions of the period. */
 enum {
     MARGIN_DIVISOR = 8, /* a job this close to the next period belongs to that period */
@@ -77,7 +77,7 @@ static struct node_set finishers(const struct event *event) {
                : SET_EMPTY;
 }
 
-bool job_is_repeated(const struct event *event, struct job_repeat *out) {
+bool job_detect_repeat(const struct event *event, struct job_repeat *out) {
     const struct system_event *payload = system_event(event);
     if (!names_job(event) || payload->work_kind == WORK_BEGINS ||
         payload->job_status != JOB_FINISHED)
@@ -98,14 +98,14 @@ static void on_finish(struct jobs *self, const struct event *event) {
         }
     }
 
-    if (job_is_repeated(event, &repeat) && self->repeated++ < JOB_REPEATS_MAX)
+    if (job_detect_repeat(event, &repeat) && self->repeated++ < JOB_REPEATS_MAX)
         self->repeat[self->repeated - 1] = repeat;
 }
 
 /* ---- the list of skips ---- */
 
 static int64_t after_lease_us(const struct jobs *self, int64_t t_us) {
-    return time_plus(time_plus(t_us, self->grace_us), LEASE_US);
+    return time_plus(time_plus(t_us, self->grace_us), LEASE_EXPIRY_US);
 }
 
 static void remove_skip(struct jobs *self, struct job_skip *skip) {
@@ -117,11 +117,11 @@ static void remove_skip(struct jobs *self, struct job_skip *skip) {
  * still reach their deadlines. */
 static void evict_skip(struct jobs *self) {
     int at = 0;
-    while (at < JOB_SKIPS_MAX / 2 && !job_skip_counts(&self->skip[at]))
+    while (at < JOB_SKIPS_MAX / 2 && !job_skip_is_decided(&self->skip[at]))
         at++;
 
-    if (!job_skip_counts(&self->skip[at]) && self->skip[at].periods > 0)
-        self->unlisted += self->skip[at].count;
+    if (!job_skip_is_decided(&self->skip[at]) && self->skip[at].periods > 0)
+        self->evicted_periods += self->skip[at].count;
     remove_skip(self, &self->skip[at]);
 }
 
@@ -137,7 +137,7 @@ static struct job_skip *add_skip(struct jobs *self, struct job_skip skip) {
 /* Removes the skip if its count drops to 0. */
 static void change_count(struct jobs *self, struct job_skip *skip, int64_t change) {
     skip->count += change;
-    self->skipped += job_skip_counts(skip) ? change : 0;
+    self->skipped += job_skip_is_decided(skip) ? change : 0;
     if (skip->count == 0)
         remove_skip(self, skip);
 }
@@ -148,7 +148,7 @@ static void change_count(struct jobs *self, struct job_skip *skip, int64_t chang
 static int64_t exempt_until_us(const struct jobs *self, const struct job_schedule *schedule,
                                struct job_exemption exemption) {
     if (exemption.kind == EXEMPTION_NONE)
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     const int64_t over_us = time_plus(exemption.until_us, self->grace_us);
     const bool has_resumed = time_plus(schedule->last_us, self->every_us) > over_us;
@@ -159,7 +159,7 @@ static int64_t exempt_until_us(const struct jobs *self, const struct job_schedul
 static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum exemption_kind exemption) {
     const struct job_schedule *schedule = &self->schedule[lock];
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (skip->lock == lock && skip->is_ongoing && skip->exemption == exemption &&
+        if (skip->lock_index == lock && skip->is_ongoing && skip->exemption == exemption &&
             skip->from_us + skip->periods * self->every_us == schedule->due_us)
             return skip;
     }
@@ -168,7 +168,7 @@ static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum exemption
                                          time_plus(schedule->due_us, self->every_us));
     return add_skip(self, (struct job_skip){ .job = schedule->last,
                                              .node = schedule->holder.node,
-                                             .lock = lock,
+                                             .lock_index = lock,
                                              .exemption = (uint8_t)exemption,
                                              .is_ongoing = true,
                                              .from_us = schedule->due_us,
@@ -216,13 +216,13 @@ static void advance_time(struct jobs *self, int64_t t_us) {
         miss_until(self, lock, self->now_us - missed_after_us(self));
 
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (job_skip_counts(skip) || self->now_us < skip->deadline_us)
+        if (job_skip_is_decided(skip) || self->now_us < skip->deadline_us)
             continue;
 
-        skip->failure_number = ++self->failures;
-        self->skipped += skip->count + self->unlisted;
-        self->unlisted = 0;
-        if (self->failures == 1)
+        skip->failure_number = ++self->failure_count;
+        self->skipped += skip->count + self->evicted_periods;
+        self->evicted_periods = 0;
+        if (self->failure_count == 1)
             self->first_failure = *skip;
     }
 }
@@ -244,7 +244,8 @@ static struct job_skip *skip_of_timestamp(struct jobs *self, uint8_t lock,
                                           struct job_timestamp timestamp) {
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
         const int64_t index = periods_after(self, skip->timestamp, timestamp);
-        if (skip->lock == lock && skip->failure_number == 0 && index >= 0 && index < skip->periods)
+        if (skip->lock_index == lock && skip->failure_number == 0 && index >= 0 &&
+            index < skip->periods)
             return skip;
     }
 
@@ -255,7 +256,7 @@ static struct job_skip *skip_of_timestamp(struct jobs *self, uint8_t lock,
 static struct job_skip *awaited_skip(struct jobs *self, uint8_t lock) {
     for (int i = self->skip_count - 1; i >= 0; i--) {
         struct job_skip *skip = &self->skip[i];
-        if (skip->lock == lock && skip->periods > 0 && skip->failure_number == 0 &&
+        if (skip->lock_index == lock && skip->periods > 0 && skip->failure_number == 0 &&
             self->now_us < skip->deadline_us)
             return skip;
     }
@@ -266,8 +267,8 @@ static struct job_skip *awaited_skip(struct jobs *self, uint8_t lock) {
 /* Credits the schedule's last job to the period at `index` in a skip. */
 static void catch_up(struct jobs *self, struct job_skip *skip, int64_t index) {
     if (index == 0) {
-        skip->job = self->schedule[skip->lock].last;
-        skip->node = self->schedule[skip->lock].holder.node;
+        skip->job = self->schedule[skip->lock_index].last;
+        skip->node = self->schedule[skip->lock_index].holder.node;
         skip->from_us += self->every_us;
         skip->timestamp.time_us += self->every_us;
     }
@@ -304,14 +305,15 @@ static void assign_period(struct jobs *self, uint8_t lock, struct job_timestamp 
 
 static void on_new_job(struct jobs *self, uint8_t lock, const struct event *event) {
     struct job_schedule *schedule = &self->schedule[lock];
-    const struct job_timestamp timestamp = job_timestamp_of(work_line(event)->job, self->every_us);
+    const struct job_timestamp timestamp =
+        job_timestamp_parse(work_line(event)->job, self->every_us);
 
     /* If the earlier jobs were late and this one is not, only its name reveals the gap. */
     if (periods_after(self, schedule->timestamp, timestamp) == 1)
         miss_until(self, lock, schedule->due_us);
 
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (skip->lock == lock && skip->is_ongoing) {
+        if (skip->lock_index == lock && skip->is_ongoing) {
             skip->is_ongoing = false;
             skip->deadline_us = time_plus(self->now_us, self->grace_us);
         }
@@ -319,7 +321,7 @@ static void on_new_job(struct jobs *self, uint8_t lock, const struct event *even
 
     schedule->last = id_of(work_line(event)->job, event->custom_name);
     schedule->last_us = time_of(event);
-    job_holder_set(&schedule->holder, event->node);
+    job_holder_begin_job(&schedule->holder, event->node);
     assign_period(self, lock, timestamp);
 }
 
@@ -329,27 +331,27 @@ static void on_new_job(struct jobs *self, uint8_t lock, const struct event *even
 static void cancel_unfinished(struct jobs *self, uint8_t lock, const char *name) {
     for (int i = self->skip_count - 1; i >= 0; i--) {
         struct job_skip *skip = &self->skip[i];
-        if (skip->periods == 0 && skip->failure_number == 0 && skip->lock == lock &&
+        if (skip->periods == 0 && skip->failure_number == 0 && skip->lock_index == lock &&
             text_equal(skip->job.name, name))
             change_count(self, skip, -1);
     }
 }
 
 static void add_unfinished(struct jobs *self, const struct work *work, const struct open_job *job) {
-    const struct job_holder *holder = &self->schedule[job->lock].holder;
+    const struct job_holder *holder = &self->schedule[job->lock_index].holder;
     const struct job_exemption exemption =
-        job_holder_exemption_of(holder, &self->faults, job->node);
+        job_holder_exemption_for_node(holder, &self->faults, job->node);
     const bool is_exempt = self->now_us <= time_plus(exemption.until_us, self->grace_us);
-    const struct job_skip skip = { .job = id_of(job->name, work->lock[job->lock].name),
+    const struct job_skip skip = { .job = id_of(job->name, work->lock[job->lock_index].name),
                                    .node = job->node,
-                                   .lock = job->lock,
+                                   .lock_index = job->lock_index,
                                    .exemption =
                                        (uint8_t)(is_exempt ? exemption.kind : EXEMPTION_NONE),
-                                   .may_run = job->aborted_us == TIME_NEVER,
+                                   .may_be_running = job->aborted_us == TIME_NEVER,
                                    .from_us = self->now_us,
                                    .deadline_us = after_lease_us(self, self->now_us) };
 
-    cancel_unfinished(self, job->lock, job->name);
+    cancel_unfinished(self, job->lock_index, job->name);
     change_count(self, add_skip(self, skip), 1);
 }
 
@@ -360,7 +362,7 @@ static void exempt_late_jobs(struct jobs *self, struct node_set newly_faulted) {
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
         const bool is_late =
             skip->is_ongoing && self->now_us <= time_plus(skip->from_us, self->grace_us);
-        if (!job_skip_counts(skip) && (is_late || skip->may_run) &&
+        if (!job_skip_is_decided(skip) && (is_late || skip->may_be_running) &&
             set_has(newly_faulted, skip->node)) {
             skip->exemption =
                 self->faults.is_store_unavailable ? EXEMPTION_STORE : EXEMPTION_HOLDER;
@@ -380,7 +382,7 @@ void jobs_update_faults(struct jobs *self, const struct state *state, const stru
     for (int lock = 0; lock < work->lock_count; lock++) {
         struct job_schedule *schedule = &self->schedule[lock];
         if (command != NULL && command->kind == COMMAND_SHUTDOWN)
-            job_holder_shut_down(&schedule->holder, command->nodes, schedule->last_us);
+            job_holder_handle_shutdown(&schedule->holder, command->nodes, schedule->last_us);
         job_holder_update(&schedule->holder, &self->faults, newly_faulted, time_of(event));
     }
 
@@ -399,7 +401,7 @@ static void on_line(struct jobs *self, uint8_t lock, const struct event *event) 
         on_new_job(self, lock, event);
 }
 
-void jobs_event(struct jobs *self, const struct state *state, const struct event *event) {
+void jobs_handle_event(struct jobs *self, const struct state *state, const struct event *event) {
     const struct work *work = &system_state(state)->work;
     if (names_job(event) && system_event(event)->work_kind != WORK_BEGINS)
         on_finish(self, event);
@@ -429,7 +431,7 @@ int64_t jobs_next_change_us(const struct jobs *self) {
         next_us = time_min(next_us, time_plus(self->schedule[lock].due_us, missed_after_us(self)));
 
     for (int i = 0; i < self->skip_count; i++) {
-        if (!job_skip_counts(&self->skip[i]))
+        if (!job_skip_is_decided(&self->skip[i]))
             next_us = time_min(next_us, self->skip[i].deadline_us);
     }
 
@@ -437,26 +439,26 @@ int64_t jobs_next_change_us(const struct jobs *self) {
 }
 
 /* Returns when a schedule that has been idle since before planned_end_us fails the run, or
- * TIME_PAST. */
+ * TIME_DISTANT_PAST. */
 static int64_t idle_deadline_us(const struct jobs *self, const struct job_schedule *schedule,
                                 int64_t planned_end_us) {
     const struct job_exemption exemption = job_holder_exemption(&schedule->holder, &self->faults);
     const bool is_idle = schedule->last_us + self->every_us <= planned_end_us;
     if (schedule->due_us == TIME_NEVER || !is_idle || exemption.until_us > planned_end_us)
-        return TIME_PAST;
+        return TIME_DISTANT_PAST;
 
     return time_plus(after_lease_us(self, time_max(schedule->last_us, exemption.until_us)),
                      2 * self->every_us + WORK_LAG_US);
 }
 
 int64_t jobs_pending_until_us(const struct jobs *self, int64_t planned_end_us) {
-    int64_t until_us = TIME_PAST;
+    int64_t until_us = TIME_DISTANT_PAST;
     for (int lock = 0; lock < WORK_LOCKS_MAX; lock++)
         until_us =
             time_max(until_us, idle_deadline_us(self, &self->schedule[lock], planned_end_us));
 
     for (const struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (!job_skip_counts(skip) && skip->from_us <= planned_end_us)
+        if (!job_skip_is_decided(skip) && skip->from_us <= planned_end_us)
             until_us = time_max(until_us, time_plus(skip->deadline_us, 2 * WORK_LAG_US));
     }
 

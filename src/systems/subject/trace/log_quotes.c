@@ -34,8 +34,8 @@ static uint32_t saturated_sum(uint32_t a, uint32_t b) {
 static bool outranks(const struct log_quote *a, const struct log_quote *b) {
     if (a->class != b->class)
         return a->class > b->class;
-    if (a->was_in_start_up != b->was_in_start_up)
-        return b->was_in_start_up;
+    if (a->was_in_startup != b->was_in_startup)
+        return b->was_in_startup;
     return (uint64_t)a->count + a->pending_count > (uint64_t)b->count + b->pending_count;
 }
 
@@ -50,8 +50,8 @@ static bool is_expected(const struct log_quotes *self, const struct system_event
     if (line->match_class != MATCH_UNREACHABLE)
         return false;
     if (line->peer >= NODES_MAX)
-        return self->was_cut || !set_is_empty(self->stopped);
-    return self->was_cut || set_has(self->stopped, line->peer);
+        return self->had_link_fault || !set_is_empty(self->ever_stopped);
+    return self->had_link_fault || set_has(self->ever_stopped, line->peer);
 }
 
 /* Inserts a quote.  If the table is full, replaces the least relevant quote with a duplicate
@@ -98,7 +98,7 @@ static void add_line(struct log_quotes *self, const struct event *event) {
                                .min_count = line->min_lines,
                                .node = event->node,
                                .class = line->match_class,
-                               .was_in_start_up = keys_have(&self->start_up, line->line_key) };
+                               .was_in_startup = keys_have(&self->startup_keys, line->line_key) };
     text_copy(quote.rules, sizeof quote.rules, event->custom_name);
     text_copy(quote.problem, sizeof quote.problem, logged_line(event)->problem);
     text_copy(quote.text, sizeof quote.text, logged_line(event)->text);
@@ -108,12 +108,12 @@ static void add_line(struct log_quotes *self, const struct event *event) {
 static void on_line(struct log_quotes *self, const struct event *event) {
     const struct system_event *line = system_event(event);
     if (line->match_class < MATCH_UNREACHABLE || is_expected(self, line) ||
-        (self->phase == QUOTES_FAULTS && keys_have(&self->baseline, line->line_key)))
+        (self->phase == QUOTES_FAULTS && keys_have(&self->baseline_keys, line->line_key)))
         return;
 
     add_line(self, event);
     if (self->phase != QUOTES_FAULTS)
-        keys_add(self->phase == QUOTES_START_UP ? &self->start_up : &self->baseline,
+        keys_add(self->phase == QUOTES_STARTUP ? &self->startup_keys : &self->baseline_keys,
                  line->line_key);
 }
 
@@ -142,14 +142,14 @@ static void begin_phase(struct state *state, bool is_baseline) {
     }
     self->count = kept;
 
-    const struct node_set down = set_union(health_exited(state), state_down(state));
+    const struct node_set down = set_union(health_exited_nodes(state), state_down(state));
     for (uint8_t node = 0; node < NODES_MAX && !self->has_failed; node++) {
         if (!set_has(down, node))
             self->exit[node].count = 0;
     }
 }
 
-void log_quotes_fail(struct log_quotes *self) {
+void log_quotes_mark_failed(struct log_quotes *self) {
     self->has_failed = true;
     self->has_checked = true;
     for (struct log_quote *quote = self->quote; quote < self->quote + self->count; quote++) {
@@ -173,14 +173,14 @@ static void track_faults(struct log_quotes *self, const struct state *state) {
 
     const struct node_set not_running =
         set_minus(set_all(state->elect.nodes), state_running(state));
-    self->stopped =
-        set_union(set_union(self->stopped, set_union(not_running, state_nodes_with_action(state))),
-                  set_union(state->partly_down, state->partly_paused));
-    self->was_cut |=
+    self->ever_stopped = set_union(
+        set_union(self->ever_stopped, set_union(not_running, state_nodes_with_action(state))),
+        set_union(state->partly_down, state->partly_paused));
+    self->had_link_fault |=
         cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed);
 }
 
-void log_quotes_fold(struct state *state, const struct event *event) {
+void log_quotes_handle_event(struct state *state, const struct event *event) {
     struct log_quotes *self = &system_state(state)->quotes;
     const enum system_event_kind kind = system_event_kind(event);
     const bool is_of_node = event->node < state->elect.nodes;
@@ -192,11 +192,11 @@ void log_quotes_fold(struct state *state, const struct event *event) {
         on_server_exit(state, event);
     } else if (is_failure(self, event)) {
         self->was_store_unavailable |= state_store_is_unavailable(state);
-        log_quotes_fail(self);
+        log_quotes_mark_failed(self);
     } else if (event->kind == EVENT_EXPECT) {
         self->has_checked = true;
     } else if (event->kind == EVENT_READY) {
-        begin_phase(state, self->phase == QUOTES_START_UP);
+        begin_phase(state, self->phase == QUOTES_STARTUP);
     } else if (event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
                (self->has_checked || self->phase != QUOTES_FAULTS)) {
         begin_phase(state, false);
@@ -232,7 +232,7 @@ int log_quotes_select(const struct log_quotes *self, int limit,
 
 void log_quotes_describe_event(const struct event *event, struct text *out) {
     const uint32_t count = system_event(event)->line_count;
-    text_addf(out, "%s logs: %s", node_name(event->node), logged_line(event)->text);
+    text_appendf(out, "%s logs: %s", node_name(event->node), logged_line(event)->text);
     if (count > 1)
-        text_addf(out, " (%s times)", short_count(count).data);
+        text_appendf(out, " (%s times)", short_count(count).data);
 }

@@ -36,11 +36,11 @@ static bool read_match(struct reader *in, struct packet_filter *out) {
 }
 
 /* A node may appear on both sides, because the trace expands `block A with all` that way. */
-static bool read_peers(struct reader *in, struct command *out, struct unresolved *unresolved) {
+static bool read_peers(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     in->used_nodes = SET_EMPTY;
 
     /* So may a selector, as in `block all with all outside`. */
-    struct unresolved peers = { .selectors = { 0 } };
+    struct unresolved_args peers = { .selectors = { 0 } };
     const bool has_nodes =
         node_list_read(in, NODE_LIST_TARGET, unresolved != NULL ? &peers : NULL, &out->target);
     if (unresolved != NULL)
@@ -50,13 +50,14 @@ static bool read_peers(struct reader *in, struct command *out, struct unresolved
     return has_nodes || system_command(out)->filter.with_external;
 }
 
-bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *unresolved) {
+bool packet_filter_read(struct reader *in, struct command *out,
+                        struct unresolved_args *unresolved) {
     struct packet_filter *filter = &system_command(out)->filter;
     if (!read_match(in, filter))
         return false;
 
     filter->direction = read_optional(in, direction_words, BLOCK_BOTH_WAYS);
-    filter->rejects = reader_word(in, "reject");
+    filter->sends_reset = reader_word(in, "reject");
     return !reader_word(in, "with") || read_peers(in, out, unresolved);
 }
 
@@ -65,23 +66,23 @@ static void print_peers(const struct command *command, uint16_t selectors, struc
         !system_command(command)->filter.with_external)
         return;
 
-    text_add(out, " with");
+    text_append(out, " with");
     node_list_print(command->target, selectors, out);
     if (system_command(command)->filter.with_external)
-        text_add(out, " " EXTERNAL_CLIENT_NAME);
+        text_append(out, " " EXTERNAL_CLIENT_NAME);
 }
 
-void packet_filter_print(const struct command *command, const struct unresolved *unresolved,
+void packet_filter_print(const struct command *command, const struct unresolved_args *unresolved,
                          struct text *out) {
     const struct packet_filter *filter = &system_command(command)->filter;
     if (filter->match != MATCH_ALL)
-        text_addf(out, " %s", match_words[filter->match]);
+        text_appendf(out, " %s", match_words[filter->match]);
     if (filter->match == MATCH_PORT)
-        text_addf(out, " %u", filter->port);
+        text_appendf(out, " %u", filter->port);
     if (filter->direction != BLOCK_BOTH_WAYS)
-        text_addf(out, " %s", direction_words[filter->direction]);
-    if (filter->rejects)
-        text_add(out, " reject");
+        text_appendf(out, " %s", direction_words[filter->direction]);
+    if (filter->sends_reset)
+        text_append(out, " reject");
 
     print_peers(command, unresolved->selectors[NODE_LIST_TARGET], out);
 }
@@ -89,10 +90,10 @@ void packet_filter_print(const struct command *command, const struct unresolved 
 void packet_filter_describe(const struct command *command, struct text *out) {
     const struct packet_filter *filter = &system_command(command)->filter;
     if (filter->direction != BLOCK_BOTH_WAYS)
-        text_addf(out, "%s ", direction_words[filter->direction]);
-    text_add(out, filter->match != MATCH_ALL ? match_names[filter->match] : "traffic");
+        text_appendf(out, "%s ", direction_words[filter->direction]);
+    text_append(out, filter->match != MATCH_ALL ? match_names[filter->match] : "traffic");
     if (filter->match == MATCH_PORT)
-        text_addf(out, " %u", filter->port);
+        text_appendf(out, " %u", filter->port);
 
     print_peers(command, 0, out);
 }

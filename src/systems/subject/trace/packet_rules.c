@@ -10,17 +10,18 @@
 static bool is_rule_of(const struct packet_rule *rule, const struct command *command) {
     const struct packet_filter *a = &rule->filter, *b = &system_command(command)->filter;
     return set_equal(rule->peers, command->target) && a->port == b->port && a->match == b->match &&
-           a->direction == b->direction && a->rejects == b->rejects &&
+           a->direction == b->direction && a->sends_reset == b->sends_reset &&
            a->with_external == b->with_external;
 }
 
-enum rules_change packet_rules_command(struct packet_rules *self, const struct command *command) {
+enum rules_change packet_rules_apply_command(struct packet_rules *self,
+                                             const struct command *command) {
     if (command_heals_all(command) && self->count > 0) {
         self->count = 0;
         return RULES_CHANGED;
     }
 
-    if (!command_changes_rules(command))
+    if (!command_changes_firewall(command))
         return RULES_UNCHANGED;
 
     const bool adds = system_command_kind(command) == SYSTEM_COMMAND_BLOCK;

@@ -9,14 +9,16 @@
 #include "core/trace/summary.h"
 #include "core/trace/voters.h"
 
-bool programs_are_service(const struct programs *programs) {
-    return programs_setup(programs)->store[0] != '\0' || programs_setup(programs)->store_nodes > 0;
+bool programs_are_service(const struct program_config *programs) {
+    return programs_setup(programs)->store[0] != '\0' ||
+           programs_setup(programs)->store_node_count > 0;
 }
 
-bool programs_print_work(const struct programs *programs) {
+bool programs_print_work(const struct program_config *programs) {
     const struct system_setup *setup = programs_setup(programs);
     const bool has_pattern = setup->works[0] != '\0' || setup->begins[0] != '\0';
-    const bool has_app = setup->has_app || setup->app[0][0] != '\0' || setup->request[0] != '\0';
+    const bool has_app =
+        setup->has_app || setup->app[0][0] != '\0' || setup->request_command[0] != '\0';
     return has_pattern && !has_app;
 }
 
@@ -28,37 +30,38 @@ uint8_t setup_count_app_commands(const struct system_setup *setup) {
 }
 
 bool header_is_custom_system(const struct trace_header *header) {
-    return !programs_are_service(&header->programs) && system_setup(header)->system[0] == '\0';
+    return !programs_are_service(&header->programs) &&
+           system_setup(header)->system_version[0] == '\0';
 }
 
-struct node_set header_store(const struct trace_header *header) {
+struct node_set header_store_nodes(const struct trace_header *header) {
     return set_minus(set_all(header->elect.nodes), header_instances(header));
 }
 
 struct node_set header_instances(const struct trace_header *header) {
-    return set_all((uint8_t)(header->elect.nodes - system_setup(header)->store_nodes));
+    return set_all((uint8_t)(header->elect.nodes - system_setup(header)->store_node_count));
 }
 
 struct node_set header_system_nodes(const struct trace_header *header) {
-    return programs_are_service(&header->programs) ? header_store(header)
+    return programs_are_service(&header->programs) ? header_store_nodes(header)
                                                    : set_all(header->elect.nodes);
 }
 
 struct node_set header_client_nodes(const struct trace_header *header) {
-    const struct kinds *kinds = &header->programs.kinds;
+    const struct declared_kinds *kinds = &header->programs.kinds;
     return set_union(set_minus(header_system_nodes(header), kinds_non_members(kinds)),
                      kinds->declared[KIND_PROXY]);
 }
 
-const char *header_leading_role(const struct trace_header *header) {
+const char *header_leader_role_name(const struct trace_header *header) {
     if (!programs_are_service(&header->programs))
         return "leader";
-    return system_setup(header)->store_nodes > 1 ? ROLE_NAME_STORE_LEADER : "store";
+    return system_setup(header)->store_node_count > 1 ? ROLE_NAME_STORE_LEADER : "store";
 }
 
-bool header_has_many_primaries(const struct trace_header *header) {
-    return programs_have_many_leaders(&header->programs) ||
-           system_setup(header)->store_has_many_leaders;
+bool header_is_multi_primary(const struct trace_header *header) {
+    return programs_are_multi_primary(&header->programs) ||
+           system_setup(header)->store_is_multi_primary;
 }
 
 bool header_is_scheduled(const struct trace_header *header) {
@@ -66,7 +69,7 @@ bool header_is_scheduled(const struct trace_header *header) {
     return !setup->has_app && (setup->groups.has_job || setup->every_us > 0);
 }
 
-void timers_of_system(int64_t failover_us, struct timers *out) {
+void timers_from_failover(int64_t failover_us, struct timers *out) {
     out->vote_timeout_us = failover_us; /* the unit P in scenarios */
     out->lease_us = failover_us;
     out->heartbeat_us = failover_us / 3;
@@ -78,20 +81,21 @@ void resources_add(struct resources *self, struct resources each, int count) {
     self->disk_mib += count * each.disk_mib;
 }
 
-struct resources header_cost(const struct trace_header *header) {
+struct resources header_resource_usage(const struct trace_header *header) {
     static const struct resources assumed = { .millicores = 30, .memory_mib = 100, .disk_mib = 1 };
     const struct system_setup *setup = system_setup(header);
-    const int known = setup->node_cost.millicores > 0 ? set_count(header_system_nodes(header)) : 0;
+    const int known =
+        setup->node_resources.millicores > 0 ? set_count(header_system_nodes(header)) : 0;
     struct resources total = { 0 };
 
-    resources_add(&total, setup->node_cost, known);
+    resources_add(&total, setup->node_resources, known);
     resources_add(&total, assumed, header->elect.nodes - known + setup->app_count);
     return total;
 }
 
-bool header_limits_losses(const struct trace_header *header) {
+bool header_checks_lost_writes(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
-    return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_specified);
+    return setup->has_clients && (setup->store_node_count == 0 || setup->max_lost.is_specified);
 }
 
 bool setup_has_server_config(const struct system_setup *setup) {
@@ -110,14 +114,15 @@ void header_describe_client(const struct trace_header *header, struct text *out)
     if (!setup->has_custom_client && setup->driver[0] == '\0')
         return;
 
-    text_addf(out, "the %sdowntime was measured with %s", setup->store_nodes > 0 ? "store's " : "",
-              setup->has_custom_client ? "your own client (--client)" : setup->driver);
+    text_appendf(out, "the %sdowntime was measured with %s",
+                 setup->store_node_count > 0 ? "store's " : "",
+                 setup->has_custom_client ? "your own client (--client)" : setup->driver);
     if (setup->driver_timeout_us > 0)
-        text_addf(out, " and a timeout of %s", summary_time(setup->driver_timeout_us).data);
+        text_appendf(out, " and a timeout of %s", summary_time(setup->driver_timeout_us).data);
 }
 
 void header_describe_system(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    if (setup->system[0] != '\0')
-        text_addf(out, "%s, %s", setup->system, setup_timeouts_text(setup));
+    if (setup->system_version[0] != '\0')
+        text_appendf(out, "%s, %s", setup->system_version, setup_timeouts_text(setup));
 }

@@ -14,7 +14,7 @@ struct stale_interval stale_interval_of(const struct event *event) {
                                     client_of_node(event->node), system_event(event)->server };
 }
 
-void stale_event(struct stale_reads *self, const struct event *event) {
+void stale_handle_event(struct stale_reads *self, const struct event *event) {
     const struct system_event *payload = system_event(event);
     if (system_event_kind(event) == SYSTEM_EVENT_READ)
         self->lookups = payload->read_count;
@@ -28,28 +28,28 @@ void stale_event(struct stale_reads *self, const struct event *event) {
 }
 
 void stale_describe_source(const struct stale_interval *self, struct text *out) {
-    text_add(out, client_name(self->client).data);
+    text_append(out, client_name(self->client).data);
     if (self->server != NODE_NONE)
-        text_addf(out, " from %s", node_name(self->server));
+        text_appendf(out, " from %s", node_name(self->server));
 }
 
 void stale_describe_count(uint64_t count, int64_t longest_us, struct text *out) {
-    text_addf(out, "%s %sstale read%s", short_count(count).data,
-              count > 1 && longest_us == 0 ? "scattered " : "", plural(count));
+    text_appendf(out, "%s %sstale read%s", short_count(count).data,
+                 count > 1 && longest_us == 0 ? "scattered " : "", plural(count));
 }
 
 void stale_describe(uint64_t count, const struct stale_interval *longest, struct text *out) {
     if (count == 0) {
-        text_add(out, "no stale reads");
+        text_append(out, "no stale reads");
         return;
     }
 
     stale_describe_count(count, stale_length_us(longest), out);
     if (count > 1 && stale_length_us(longest) > 0)
-        text_addf(out, ", for up to %s", short_seconds(stale_length_us(longest)).data);
-    text_add(out, count > 1 && stale_length_us(longest) == 0 ? " (one by " : " (by ");
+        text_appendf(out, ", for up to %s", short_seconds(stale_length_us(longest)).data);
+    text_append(out, count > 1 && stale_length_us(longest) == 0 ? " (one by " : " (by ");
     stale_describe_source(longest, out);
-    text_addf(out, ", at %s)", short_seconds(longest->from_us).data);
+    text_appendf(out, ", at %s)", short_seconds(longest->from_us).data);
 }
 
 void stale_batch_add(struct stale_batch *self, const struct event *event) {
@@ -64,12 +64,12 @@ void stale_batch_add(struct stale_batch *self, const struct event *event) {
 }
 
 void stale_batch_describe(const struct stale_batch *self, struct text *out) {
-    text_addf(out, "%s STALE read%s by ", short_count(self->reads).data, plural(self->reads));
+    text_appendf(out, "%s STALE read%s by ", short_count(self->reads).data, plural(self->reads));
     stale_describe_source(&self->span, out);
-    text_add_char(out, ',');
+    text_append_char(out, ',');
     writes_describe_times(self->span.from_us, self->span.until_us, out);
     if (self->intervals > 1)
-        text_addf(out, ", in %s intervals", short_count(self->intervals).data);
+        text_appendf(out, ", in %s intervals", short_count(self->intervals).data);
 }
 
 void stale_describe_event(const struct event *event, struct text *out) {

@@ -32,38 +32,39 @@
 
 /* ---- events ---- */
 
-static void begin_system(struct state *state, const struct trace_header *header) {
+static void init_system(struct state *state, const struct trace_header *header) {
     struct system_state *system = system_state(state);
     system->has_clients = system_setup(header)->has_clients;
-    system->has_store = system_setup(header)->store_nodes > 0;
+    system->has_store = system_setup(header)->store_node_count > 0;
     system->has_work = system->has_store || programs_print_work(&header->programs);
     system->has_roles_by_work = system->has_store || system_setup(header)->has_roles_by_work;
-    system->nodes = header_system_nodes(header);
-    system->with_client = header_client_nodes(header);
-    text_copy(system->leading_role, sizeof system->leading_role, header_leading_role(header));
+    system->system_nodes = header_system_nodes(header);
+    system->client_nodes = header_client_nodes(header);
+    text_copy(system->leader_role_name, sizeof system->leader_role_name,
+              header_leader_role_name(header));
     system->detector = system_setup(header)->detector;
     text_copy(system->downtime_advice, sizeof system->downtime_advice,
               system_setup(header)->advice[ADVICE_DOWNTIME]);
     system->configured_wait_timeout_us = system_setup(header)->configured_wait_timeout_us;
     system->declared_failover_us = system_setup(header)->declared_failover_us;
-    failovers_init(&system->store.failovers, header_has_many_primaries(header));
+    failovers_init(&system->store.failovers, header_is_multi_primary(header));
 
     system->writes = (struct writes){
-        .has_many_leaders = header_has_many_primaries(header),
+        .is_multi_primary = header_is_multi_primary(header),
         .stores_nothing = system_setup(header)->stores_nothing,
         .has_external_client = system_setup(header)->has_external_client,
         .ready_us = TIME_NEVER,
         .read_requested_us = TIME_NEVER,
-        .checked_us = TIME_PAST,
+        .read_back_until_us = TIME_DISTANT_PAST,
     };
     system->health.compares_data = system_setup(header)->compares_members;
-    app_begin(state, header);
+    app_init(state, header);
     work_init(&system->work, header);
     jobs_init(&system->jobs, header);
 
     /* The store nodes are known before they report their roles. */
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
-        if (set_has(header_store(header), i))
+        if (set_has(header_store_nodes(header), i))
             voters_set_role(&state->voters, i, "store");
     }
 }
@@ -73,12 +74,12 @@ static void on_command(struct state *state, const struct command *command) {
     for (uint8_t i = 0; i < state->elect.nodes && command->kind == COMMAND_REVIVE; i++)
         system->node[i].is_powered_on_by_peer &= !set_has(command->nodes, i);
 
-    (void)packet_rules_command(&system->packet_rules, command);
+    (void)packet_rules_apply_command(&system->packet_rules, command);
     state->obstructed = packet_rules_nodes(&system->packet_rules);
-    system->was_firewalled |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
+    system->had_firewall_rule |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
 
     if (command->kind == COMMAND_WIPE && system->has_store &&
-        !set_is_empty(set_intersect(command->nodes, system->nodes)))
+        !set_is_empty(set_intersect(command->nodes, system->system_nodes)))
         system->tokens.wiped_us = state->now_us;
     if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
         log_search_begin(&system->log_search, command);
@@ -98,7 +99,8 @@ static void on_fence(struct state_node *node, struct system_node_state *system_n
         system_node->fence_count++;
 }
 
-static struct node_set with_component(const struct state *state, enum component_status status) {
+static struct node_set nodes_with_component_status(const struct state *state,
+                                                   enum component_status status) {
     struct node_set found = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const uint8_t *component = system_state(state)->node[i].component;
@@ -119,59 +121,59 @@ static void on_node(struct state *state, const struct event *event) {
     if (event->kind == EVENT_START || event->kind == EVENT_STOP) {
         system_node->fence_count += event->kind == EVENT_STOP && node->stop_cause == STOP_BY_PEER;
         system_node->has_running_action &= node->is_restarting;
-        system_node->component[COMPONENT_MANAGER] = COMPONENT_RUNS;
-        system_node->component[COMPONENT_SERVER] = COMPONENT_RUNS;
+        system_node->component[COMPONENT_MANAGER] = COMPONENT_IS_RUNNING;
+        system_node->component[COMPONENT_SERVER] = COMPONENT_IS_RUNNING;
     } else if (kind == SYSTEM_EVENT_ACTION && payload->action_stage != ACTION_NOT_RUN) {
         system_node->has_running_action = !action_has_ended(event);
         node->is_restarting = payload->action_stage == ACTION_RESTARTS;
         if (node->is_restarting)
             node->stop_cause = STOP_SHUTDOWN;
     } else if (kind == SYSTEM_EVENT_MANAGER || kind == SYSTEM_EVENT_SERVER) {
-        uint8_t *status = &system_node->component[action_component(event)];
+        uint8_t *status = &system_node->component[action_event_component(event)];
         *status = (uint8_t)component_status_after(*status, payload->component_change);
     } else if (kind == SYSTEM_EVENT_FENCE) {
         on_fence(node, system_node, payload);
     }
 
-    state->partly_down = with_component(state, COMPONENT_IS_DOWN);
-    state->partly_paused = with_component(state, COMPONENT_IS_PAUSED);
+    state->partly_down = nodes_with_component_status(state, COMPONENT_IS_DOWN);
+    state->partly_paused = nodes_with_component_status(state, COMPONENT_IS_PAUSED);
 }
 
 static bool reaches_majority(const struct state *state, uint8_t node) {
-    return state_is_majority(state,
-                             set_intersect(cuts_mutual(&state->cuts, node), state_running(state)));
+    return state_is_majority(
+        state, set_intersect(cuts_two_way_peers(&state->cuts, node), state_running(state)));
 }
 
-static enum overlap_kind kind_in_election(const struct state *state,
+static enum overlap_kind classify_overlap(const struct state *state,
                                           const struct work_overlap *overlap) {
     if (!state_is_ready(state))
-        return OVERLAP_FROM_START;
+        return OVERLAP_SINCE_STARTUP;
     if (!reaches_majority(state, overlap->new_holder))
         return OVERLAP_NEW_IN_MINORITY;
     if (!reaches_majority(state, overlap->old_holder))
         return OVERLAP_OLD_IN_MINORITY;
 
-    const bool are_linked =
-        set_has(cuts_mutual(&state->cuts, overlap->old_holder), overlap->new_holder);
-    return are_linked ? OVERLAP_LINKED : OVERLAP_TWO_MAJORITIES;
+    const bool are_connected =
+        set_has(cuts_two_way_peers(&state->cuts, overlap->old_holder), overlap->new_holder);
+    return are_connected ? OVERLAP_NO_PARTITION : OVERLAP_TWO_MAJORITIES;
 }
 
 /* struct work has no link state, so new overlaps are classified here. */
 static void fold_work(struct state *state, const struct event *event) {
     struct work *work = &system_state(state)->work;
     const uint32_t known = work->overlap_count;
-    work_event(work, event);
-    jobs_event(&system_state(state)->jobs, state, event);
-    tokens_event(&system_state(state)->tokens, work, event);
+    work_handle_event(work, event);
+    jobs_handle_event(&system_state(state)->jobs, state, event);
+    tokens_handle_event(&system_state(state)->tokens, work, event);
 
-    for (uint8_t lock = 0; lock < work->lock_count && work->is_election; lock++) {
+    for (uint8_t lock = 0; lock < work->lock_count && work->nodes_elect_leader; lock++) {
         struct work_overlap *overlap = &work->lock[lock].overlap;
         if (overlap->number > known)
-            overlap->kind = kind_in_election(state, overlap);
+            overlap->kind = classify_overlap(state, overlap);
     }
 
-    if (work->is_election && work->worst.number > known)
-        work->worst.kind = kind_in_election(state, &work->worst);
+    if (work->nodes_elect_leader && work->longest_overlap.number > known)
+        work->longest_overlap.kind = classify_overlap(state, &work->longest_overlap);
 }
 
 /* Replaces the adapter's declared failover time with the one derived from the nodes' settings. */
@@ -183,7 +185,7 @@ static void adjust_failover(struct state *state) {
         return;
 
     const int64_t rest_us = time_max(timers->vote_timeout_us - system->declared_failover_us, 0);
-    timers_of_system(rest_us + system->settings.failover_us, timers);
+    timers_from_failover(rest_us + system->settings.failover_us, timers);
     system->declared_failover_us = system->settings.failover_us;
     state->has_new_timers = true;
     if (system->configured_wait_timeout_us == 0)
@@ -193,18 +195,18 @@ static void adjust_failover(struct state *state) {
 
 static void fold_system(struct state *state, const struct event *event) {
     struct system_state *system = system_state(state);
-    log_quotes_fold(state, event);
-    writes_event(&system->writes, event);
-    health_fold(state, event);
-    app_fold(state, event);
-    last_call_event(&system->last_call, event);
-    server_settings_event(&system->settings, event);
+    log_quotes_handle_event(state, event);
+    writes_handle_event(&system->writes, event);
+    health_handle_event(state, event);
+    app_handle_event(state, event);
+    last_call_handle_event(&system->last_call, event);
+    server_settings_handle_event(&system->settings, event);
     if (system->has_clients)
-        stale_event(&system->stale, event);
+        stale_handle_event(&system->stale, event);
     if (system->has_work)
         fold_work(state, event);
     else if (system->app.has_jobs)
-        jobs_event(&system->jobs, state, event);
+        jobs_handle_event(&system->jobs, state, event);
 
     if (event->kind == EVENT_COMMAND)
         on_command(state, &event->command);
@@ -218,30 +220,31 @@ static void fold_system(struct state *state, const struct event *event) {
 }
 
 /* Groups the primaries by partition side.  Service instances do not relay between them. */
-static struct sides sides_of(const struct state *state, struct node_set primaries) {
-    const struct node_set running = set_intersect(state_running(state), system_state(state)->nodes);
-    return leaders_sides(&state->cuts, &state->voters.kinds, running, primaries);
+static struct partition_sides sides_of(const struct state *state, struct node_set primaries) {
+    const struct node_set running =
+        set_intersect(state_running(state), system_state(state)->system_nodes);
+    return leaders_split_into_sides(&state->cuts, &state->voters.kinds, running, primaries);
 }
 
 static void update_store(struct state *state, const struct event *event) {
     struct system_state *system = system_state(state);
     struct node_set leaders = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (text_equal(state->node[i].role_name, system->leading_role))
+        if (text_equal(state->node[i].role_name, system->leader_role_name))
             leaders = set_with(leaders, i);
     }
-    leaders = set_intersect(leaders, set_intersect(system->nodes, state_running(state)));
+    leaders = set_intersect(leaders, set_intersect(system->system_nodes, state_running(state)));
 
     const bool is_elected = event->kind == EVENT_ROLE &&
                             set_has(set_minus(leaders, system->store.leaders), event->node);
     if (event->kind == EVENT_COMMAND)
-        failovers_on_command(&system->store.failovers, state, &event->command);
+        failovers_handle_command(&system->store.failovers, state, &event->command);
     failovers_update(&system->store.failovers, state, event->t_us, leaders, leaders,
                      is_elected ? event->node : NODE_NONE);
 
-    const struct sides sides = sides_of(state, leaders);
+    const struct partition_sides sides = sides_of(state, leaders);
     const struct node_set distinct =
-        system->writes.has_many_leaders ? leaders_of_sides(&sides, leaders) : leaders;
+        system->writes.is_multi_primary ? leaders_one_per_side(&sides, leaders) : leaders;
     availability_set_leaders(state, event->t_us, leaders, leaders_are_several(distinct),
                              &system->store);
 }
@@ -254,7 +257,7 @@ static void fold_service(struct state *state, const struct event *event) {
 
     /* Discard the store's history during startup. */
     system->store = (struct availability){ .since_us = event->t_us };
-    failovers_init(&system->store.failovers, system->writes.has_many_leaders);
+    failovers_init(&system->store.failovers, system->writes.is_multi_primary);
     update_store(state, event);
 }
 
@@ -267,17 +270,17 @@ static void on_leaders_changed(struct state *state, const struct event *event) {
     if (!system->has_clients)
         return;
 
-    const struct node_set leaders = state_system_leaders(state)->leaders;
-    if (system->writes.has_many_leaders)
+    const struct node_set leaders = state_system_availability(state)->leaders;
+    if (system->writes.is_multi_primary)
         writes_set_primaries(&system->writes, state->now_us, leaders, sides_of(state, leaders));
     else
         writes_set_leaders(&system->writes, state->now_us, leaders,
-                           state_are_partitioned(state, leaders, system->nodes));
+                           state_are_partitioned(state, leaders, system->system_nodes));
 }
 
 /* ---- queries ---- */
 
-int64_t state_deadline_us(const struct state *state) {
+int64_t state_recovery_timeout_us(const struct state *state) {
     enum { FAILOVERS = 4, MARGIN_S = 30 };
     if (system_state(state)->configured_wait_timeout_us > 0)
         return system_state(state)->configured_wait_timeout_us;
@@ -290,13 +293,13 @@ bool state_is_measured_by_work(const struct state *state) {
     return system->has_work && (system->has_store || !system->has_clients);
 }
 
-const struct availability *state_system_leaders(const struct state *state) {
+const struct availability *state_system_availability(const struct state *state) {
     return system_state(state)->has_store ? &system_state(state)->store : &state->availability;
 }
 
 bool state_store_is_unavailable(const struct state *state) {
     const struct system_state *system = system_state(state);
-    const struct node_set instances = set_minus(set_all(state->elect.nodes), system->nodes);
+    const struct node_set instances = set_minus(set_all(state->elect.nodes), system->system_nodes);
     return system->has_store &&
            set_is_empty(set_minus(system->store.leaders,
                                   packet_rules_blocking_all(&system->packet_rules, instances)));
@@ -317,7 +320,8 @@ bool state_exit_is_expected(const struct state *state, const struct event *event
            (set_has(state_nodes_with_action(state), event->node) && event->custom_text[0] == '\0');
 }
 
-struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {
+struct outage state_longest_write_outage(const struct state *state, int64_t from_us,
+                                         int64_t now_us) {
     const struct write_metrics metrics =
         writes_metrics(&system_state(state)->writes, from_us, now_us);
     return (struct outage){ metrics.longest_gap_from_us, metrics.longest_gap_us, OUTAGE_CUSTOM,
@@ -333,9 +337,9 @@ static void measure_writes(const struct state *state, int64_t now_us, struct ava
     out->split_brain_us = metrics.split_brain_us;
 }
 
-static struct outage work_outage(const struct work *work, struct work_gap gap) {
+static struct outage work_outage(const struct work *work, struct work_period gap) {
     return (struct outage){ gap.from_us, gap.length_us, OUTAGE_CUSTOM, NODE_NONE,
-                            work->is_election ? "no node worked" : "no instance worked" };
+                            work->nodes_elect_leader ? "no node worked" : "no instance worked" };
 }
 
 /* Replaces the role-based metrics with work-based ones. */
@@ -343,14 +347,14 @@ static void measure_work(const struct state *state, int64_t now_us, struct avail
     const struct work *work = &system_state(state)->work;
     const struct work_metrics metrics = work_metrics(work, now_us);
     out->downtime_us = metrics.downtime_us;
-    out->longest_outage = work_outage(work, metrics.longest);
-    out->last_outage = work_outage(work, metrics.last);
+    out->longest_outage = work_outage(work, metrics.longest_outage);
+    out->last_outage = work_outage(work, metrics.last_outage);
     out->until_us = metrics.down_at_us;
 
-    out->split_brain_us = metrics.split_us;
-    out->split_brain_nodes = metrics.worst.nodes;
-    out->last_split_brain_from_us = metrics.latest.from_us;
-    out->last_split_brain_until_us = metrics.latest.until_us;
+    out->split_brain_us = metrics.split_brain_us;
+    out->split_brain_nodes = metrics.longest_overlap.nodes;
+    out->last_split_brain_from_us = metrics.last_overlap.from_us;
+    out->last_split_brain_until_us = metrics.last_overlap.until_us;
 
     /* A gap that may still turn out to be normal is attributed to the last worker. */
     out->serving = metrics.is_down ? SET_EMPTY : work_all_workers(work, now_us);
@@ -372,9 +376,9 @@ static const struct summary_source *summary_source(const struct state *state) {
 
 static bool is_in_effect(const struct state *state, const struct command *command) {
     const struct system_state *system = system_state(state);
-    if (command_changes_rules(command)) {
+    if (command_changes_firewall(command)) {
         struct packet_rules rules = system->packet_rules;
-        return packet_rules_command(&rules, command) == RULES_UNCHANGED;
+        return packet_rules_apply_command(&rules, command) == RULES_UNCHANGED;
     }
 
     if (!command_targets_component(command))
@@ -407,7 +411,7 @@ static bool is_behind_firewall(const struct state *state, uint8_t leader) {
 static enum fault_effect effect_on_leader(const struct state *state, const struct command *command,
                                           uint8_t leader) {
     const enum system_command_kind kind = system_command_kind(command);
-    if (command_changes_rules(command) && !is_behind_firewall(state, leader))
+    if (command_changes_firewall(command) && !is_behind_firewall(state, leader))
         return FAULT_EFFECT_CLEAR;
     if (kind == SYSTEM_COMMAND_BLOCK)
         return FAULT_EFFECT_OBSTRUCT;
@@ -426,15 +430,15 @@ const struct subject_trace system_trace = {
     .commands = system_commands,
     .events = system_events,
     .header_fields = system_setup_fields,
-    .matches_header = system_wrote_header,
+    .matches_header = system_matches_header,
     .check_header = system_check_header,
-    .begin = begin_system,
-    .fold = fold_system,
+    .init_state = init_system,
+    .apply_event = fold_system,
     .leaders_changed = on_leaders_changed,
-    .measure = measure,
+    .adjust_availability = measure,
     .summary_source = summary_source,
     .measure_app = app_measure,
-    .reflects = is_in_effect,
+    .reflects_command = is_in_effect,
     .effect_on_leader = effect_on_leader,
 };
 
@@ -442,13 +446,13 @@ const struct subject_trace service_trace = {
     .commands = system_commands,
     .events = system_events,
     .header_fields = system_setup_fields,
-    .matches_header = service_wrote_header,
+    .matches_header = service_matches_header,
     .check_header = system_check_header,
-    .begin = begin_system,
-    .fold = fold_service,
+    .init_state = init_system,
+    .apply_event = fold_service,
     .leaders_changed = on_leaders_changed,
-    .measure = measure_work,
+    .adjust_availability = measure_work,
     .summary_source = work_summary_source,
-    .reflects = is_in_effect,
+    .reflects_command = is_in_effect,
     .effect_on_leader = effect_on_leader,
 };

@@ -15,11 +15,11 @@
 #define TAKEOVER_US US_PER_S
 
 static void record_conflict(struct token_conflict *latest, const struct tokens *self,
-                            uint8_t number, uint8_t node, int64_t t_us) {
-    const struct token_lock *lock = &self->lock[number];
+                            uint8_t lock_index, uint8_t node, int64_t t_us) {
+    const struct token_lock *lock = &self->lock[lock_index];
     *latest = (struct token_conflict){
         .number = latest->number + 1,
-        .lock = number,
+        .lock_index = lock_index,
         .node = node,
         .earlier_node = lock->holder,
         .token = lock->instance[node].token,
@@ -28,17 +28,17 @@ static void record_conflict(struct token_conflict *latest, const struct tokens *
     };
 }
 
-static void record_wrong(struct tokens *self, uint8_t number, uint8_t node, int64_t t_us) {
-    struct token_instance *instance = &self->lock[number].instance[node];
+static void record_wrong(struct tokens *self, uint8_t lock_index, uint8_t node, int64_t t_us) {
+    struct token_instance *instance = &self->lock[lock_index].instance[node];
     if (!instance->is_wrong)
-        record_conflict(&self->wrong, self, number, node, t_us);
+        record_conflict(&self->wrong, self, lock_index, node, t_us);
     instance->is_wrong = true;
 }
 
 /* Records that the instance works at t_us with the token of its last line. */
-static void on_work(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
+static void on_work(struct tokens *self, const struct work *work, uint8_t lock_index, uint8_t node,
                     int64_t t_us) {
-    struct token_lock *lock = &self->lock[number];
+    struct token_lock *lock = &self->lock[lock_index];
     struct token_instance *instance = &lock->instance[node];
     if (lock->worker != node)
         lock->alone_since_us = t_us;
@@ -47,13 +47,13 @@ static void on_work(struct tokens *self, const struct work *work, uint8_t number
         return;
 
     if (!instance->is_late)
-        record_conflict(&self->late, self, number, node, t_us);
+        record_conflict(&self->late, self, lock_index, node, t_us);
     instance->is_late = true;
 
     /* Jobs run in parallel, so one that outlasts the others is no takeover. */
-    if (instance->has_returned && !(work->uses_begin_end && work->groups.has_job) &&
-        t_us - lock->alone_since_us > work_idle_us(work, number) + TAKEOVER_US)
-        record_wrong(self, number, node, t_us);
+    if (instance->has_resumed_work && !(work->uses_begin_end && work->groups.has_job) &&
+        t_us - lock->alone_since_us > work_idle_timeout_us(work, lock_index) + TAKEOVER_US)
+        record_wrong(self, lock_index, node, t_us);
 }
 
 /* Returns true if the instance can have received `token` while it was the highest. */
@@ -75,8 +75,8 @@ static bool can_be_late(const struct token_lock *lock, uint8_t node, uint64_t to
  * token. */
 static bool reuses_old_token(const struct token_instance *instance, const struct work *work,
                              uint8_t node, uint64_t token) {
-    return work->uses_begin_end && work->fault_us == 0 && instance->is_late &&
-           token == instance->token && work->instance[node].ended_us > instance->line_us;
+    return work->uses_begin_end && work->last_fault_us == 0 && instance->is_late &&
+           token == instance->token && work->instance[node].ended_us > instance->last_line_us;
 }
 
 static void set_highest(struct token_lock *lock, uint8_t node, uint64_t token, int64_t t_us) {
@@ -90,7 +90,7 @@ static void set_highest(struct token_lock *lock, uint8_t node, uint64_t token, i
     lock->worker = node;
     lock->instance[node] = (struct token_instance){ .token = token,
                                                     .lower_bound = lock->instance[node].lower_bound,
-                                                    .line_us = t_us,
+                                                    .last_line_us = t_us,
                                                     .has_token = true };
 }
 
@@ -104,30 +104,30 @@ static bool has_reacquired(const struct work *work, uint8_t lock, uint8_t node, 
 
     /* An --ends line may refer to a job or another lock, and a final batch may follow it. */
     const bool ends_releases_lock =
-        work->lock_count == 1 && !work->groups.has_job && !work_has_breaks(work, lock);
+        work->lock_count == 1 && !work->groups.has_job && !work_lock_is_intermittent(work, lock);
     return ends_releases_lock && instance->ended_us > since_us &&
            (work->uses_begin_end ||
-            t_us - instance->ended_us > work_idle_us(work, lock) + TAKEOVER_US);
+            t_us - instance->ended_us > work_idle_timeout_us(work, lock) + TAKEOVER_US);
 }
 
 /* A holder may get the same token again, but not after the store was wiped. */
-static void repeat_highest(struct tokens *self, const struct work *work, uint8_t number,
+static void repeat_highest(struct tokens *self, const struct work *work, uint8_t lock_index,
                            int64_t t_us) {
-    struct token_lock *lock = &self->lock[number];
+    struct token_lock *lock = &self->lock[lock_index];
     lock->worker = lock->holder;
     lock->instance[lock->holder].token = lock->highest;
-    lock->instance[lock->holder].line_us = t_us;
-    if (!has_reacquired(work, number, lock->holder, lock->acquired_us, t_us))
+    lock->instance[lock->holder].last_line_us = t_us;
+    if (!has_reacquired(work, lock_index, lock->holder, lock->acquired_us, t_us))
         return;
 
     if (self->wiped_us > lock->acquired_us)
-        record_wrong(self, number, lock->holder, t_us);
+        record_wrong(self, lock_index, lock->holder, t_us);
     lock->acquired_us = t_us;
 }
 
-static void on_token(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
+static void on_token(struct tokens *self, const struct work *work, uint8_t lock_index, uint8_t node,
                      uint64_t token, int64_t t_us) {
-    struct token_lock *lock = &self->lock[number];
+    struct token_lock *lock = &self->lock[lock_index];
     struct token_instance *instance = &lock->instance[node];
     const struct work_instance *process = &work->instance[node];
     if (!lock->has_token || token > lock->highest) {
@@ -136,7 +136,7 @@ static void on_token(struct tokens *self, const struct work *work, uint8_t numbe
     }
 
     if (token == lock->highest && node == lock->holder) {
-        repeat_highest(self, work, number, t_us);
+        repeat_highest(self, work, lock_index, t_us);
         return;
     }
 
@@ -144,44 +144,45 @@ static void on_token(struct tokens *self, const struct work *work, uint8_t numbe
     if (t_us < process->started_us)
         return;
 
-    const bool is_same_process = instance->has_token && instance->line_us >= process->started_us;
+    const bool is_same_process =
+        instance->has_token && instance->last_line_us >= process->started_us;
     const bool is_wrong = !can_be_late(lock, node, token, is_same_process) ||
                           reuses_old_token(instance, work, node, token);
-    const int64_t idle_us = work_idle_us(work, number);
-    if (!is_same_process || t_us - instance->line_us > idle_us) {
-        instance->has_returned = t_us - idle_us > process->resumed_us;
+    const int64_t idle_timeout_us = work_idle_timeout_us(work, lock_index);
+    if (!is_same_process || t_us - instance->last_line_us > idle_timeout_us) {
+        instance->has_resumed_work = t_us - idle_timeout_us > process->resumed_us;
         lock->alone_since_us = t_us;
     }
 
     instance->has_token = true;
     instance->token = token;
-    instance->line_us = t_us;
+    instance->last_line_us = t_us;
     if (is_wrong)
-        record_wrong(self, number, node, t_us);
-    on_work(self, work, number, node, t_us);
+        record_wrong(self, lock_index, node, t_us);
+    on_work(self, work, lock_index, node, t_us);
 }
 
 static void on_line(struct tokens *self, const struct work *work, const struct event *event) {
     const char *digits = work_line(event)->token;
-    const uint8_t number = work_find_lock(work, event->custom_name);
+    const uint8_t lock_index = work_find_lock(work, event->custom_name);
     uint64_t token;
-    if (system_event(event)->work_kind != WORK_ENDS && number < work->lock_count &&
+    if (system_event(event)->work_kind != WORK_ENDS && lock_index < work->lock_count &&
         text_parse_uint(digits, strlen(digits), &token))
-        on_token(self, work, number, event->node, token,
+        on_token(self, work, lock_index, event->node, token,
                  time_min(system_event(event)->printed_us, event->t_us));
 }
 
 /* With --begins, an instance keeps working without printing further lines. */
-static void update_open_work(struct tokens *self, const struct work *work, uint8_t number,
+static void update_open_work(struct tokens *self, const struct work *work, uint8_t lock_index,
                              int64_t t_us) {
-    const struct node_set workers = work_workers(work, number, t_us);
+    const struct node_set workers = work_workers(work, lock_index, t_us);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(workers, node))
-            on_work(self, work, number, node, t_us);
+            on_work(self, work, lock_index, node, t_us);
     }
 }
 
-void tokens_event(struct tokens *self, const struct work *work, const struct event *event) {
+void tokens_handle_event(struct tokens *self, const struct work *work, const struct event *event) {
     if (!work->groups.has_token || event->node >= NODES_MAX)
         return;
     if (system_event_kind(event) == SYSTEM_EVENT_WORK)
@@ -198,16 +199,16 @@ void tokens_event(struct tokens *self, const struct work *work, const struct eve
 /* ---- formatting ---- */
 
 void token_conflict_describe(const struct token_conflict *self, struct text *out) {
-    text_addf(out, "token %" PRIu64 " after %s had used token %" PRIu64, self->token,
-              self->earlier_node == self->node ? "it" : node_name(self->earlier_node),
-              self->earlier_token);
+    text_appendf(out, "token %" PRIu64 " after %s had used token %" PRIu64, self->token,
+                 self->earlier_node == self->node ? "it" : node_name(self->earlier_node),
+                 self->earlier_token);
 }
 
 static void describe_conflict(const struct token_conflict *self, const char *verb,
                               const struct work *work, struct text *out) {
-    text_addf(out, "%s %s with ", node_name(self->node), verb);
+    text_appendf(out, "%s %s with ", node_name(self->node), verb);
     token_conflict_describe(self, out);
-    work_add_lock(work->lock[self->lock].name, out);
+    work_append_lock_name(work->lock[self->lock_index].name, out);
 }
 
 void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out) {
@@ -222,5 +223,5 @@ void tokens_describe_late(const struct tokens *self, const struct work *work, st
         return;
 
     describe_conflict(&self->late, "worked", work, out);
-    text_add(out, ": the resource must reject that work");
+    text_append(out, ": the resource must reject that work");
 }

@@ -39,16 +39,16 @@ void work_init(struct work *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
     self->uses_begin_end = system_setup(header)->works[0] == '\0';
     self->every_us = system_setup(header)->every_us;
-    self->configured_idle_us = system_setup(header)->idle_us;
-    self->is_election = !programs_are_service(&header->programs);
+    self->configured_idle_timeout_us = system_setup(header)->idle_timeout_us;
+    self->nodes_elect_leader = !programs_are_service(&header->programs);
     self->groups = system_setup(header)->groups;
     self->ready_us = TIME_NEVER;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        self->instance[i] = (struct work_instance){ .worked_us = TIME_PAST,
-                                                    .ended_us = TIME_PAST,
-                                                    .paused_us = TIME_PAST,
-                                                    .resumed_us = TIME_PAST,
-                                                    .started_us = TIME_PAST,
+        self->instance[i] = (struct work_instance){ .worked_us = TIME_DISTANT_PAST,
+                                                    .ended_us = TIME_DISTANT_PAST,
+                                                    .paused_us = TIME_DISTANT_PAST,
+                                                    .resumed_us = TIME_DISTANT_PAST,
+                                                    .started_us = TIME_DISTANT_PAST,
                                                     .store_wait_since_us = TIME_NEVER };
     }
 }
@@ -66,13 +66,13 @@ static int64_t longest_similar_gap_us(int64_t gap_us) {
     return 2 * gap_us + IDLE_MARGIN_US;
 }
 
-static int64_t idle_us(const struct work *self, const struct work_lock *lock) {
-    return self->configured_idle_us > 0 ? self->configured_idle_us
-                                        : longest_similar_gap_us(lock->usual_gap_us);
+static int64_t idle_timeout_us(const struct work *self, const struct work_lock *lock) {
+    return self->configured_idle_timeout_us > 0 ? self->configured_idle_timeout_us
+                                                : longest_similar_gap_us(lock->max_normal_gap_us);
 }
 
-int64_t work_idle_us(const struct work *self, uint8_t lock) {
-    return idle_us(self, &self->lock[lock]);
+int64_t work_idle_timeout_us(const struct work *self, uint8_t lock_index) {
+    return idle_timeout_us(self, &self->lock[lock_index]);
 }
 
 /* With --begins, returns the instances that currently count as working. */
@@ -87,26 +87,26 @@ static struct node_set overlapping_instances(const struct work *self,
     if (!leaders_are_several(working))
         return SET_EMPTY;
 
-    return self->groups.has_job
-               ? open_jobs_overlapping(&self->open_jobs, work_find_lock(self, lock->name), working)
-               : working;
+    return self->groups.has_job ? open_jobs_overlapping_nodes(
+                                      &self->open_jobs, work_find_lock(self, lock->name), working)
+                                : working;
 }
 
 static bool is_cadence_configured(const struct work *self) {
-    return self->configured_idle_us > 0 || self->every_us > 0;
+    return self->configured_idle_timeout_us > 0 || self->every_us > 0;
 }
 
 /* Updates the normal gap when a job begins or ends at t_us.  Uses the time since the last start,
  * because the gap after a short job can be that long. */
 static void learn_period(const struct work *self, struct work_lock *lock, int64_t t_us) {
-    const bool is_early = lock->begins <= LEARN_GAPS && t_us - lock->first_us <= FIRST_JOBS_US;
-    if (is_cadence_configured(self) || lock->begins == 0 ||
-        (self->is_election && !self->groups.has_job))
+    const bool is_early = lock->begin_count <= LEARN_GAPS && t_us - lock->first_us <= FIRST_JOBS_US;
+    if (is_cadence_configured(self) || lock->begin_count == 0 ||
+        (self->nodes_elect_leader && !self->groups.has_job))
         return;
 
-    const bool has_ended = self->instance[lock->worker].ended_us >= lock->begun_us;
-    if (!lock->is_learned || (is_early && has_ended && self->fault_us == 0))
-        lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->begun_us);
+    const bool has_ended = self->instance[lock->last_worker].ended_us >= lock->last_begin_us;
+    if (!lock->is_cadence_learned || (is_early && has_ended && self->last_fault_us == 0))
+        lock->max_normal_gap_us = time_max(lock->max_normal_gap_us, t_us - lock->last_begin_us);
 }
 
 /* A service may print in bursts, so wait for the end of any gap that is longer than all earlier
@@ -117,15 +117,15 @@ static bool is_cadence_known(const struct work *self, const struct work_lock *lo
     const bool is_at_work = !set_is_empty(active_instances(self, lock));
     if (is_cadence_configured(self))
         return true;
-    if (seen_us < time_max(LEARN_MIN_US, 2 * lock->usual_gap_us))
+    if (seen_us < time_max(LEARN_MIN_US, 2 * lock->max_normal_gap_us))
         return false;
     if (is_at_work && self->groups.has_job)
-        return lock->begins > LEARN_GAPS;
-    if (is_at_work && (lock->gaps == 0 || self->is_election))
+        return lock->begin_count > LEARN_GAPS;
+    if (is_at_work && (lock->sampled_gap_count == 0 || self->nodes_elect_leader))
         return true;
 
-    return lock->gaps >= LEARN_GAPS &&
-           (is_at_work || now_us - lock->last_us <= lock->usual_gap_us + WORK_LAG_US);
+    return lock->sampled_gap_count >= LEARN_GAPS &&
+           (is_at_work || now_us - lock->last_us <= lock->max_normal_gap_us + WORK_LAG_US);
 }
 
 bool work_cadence_is_known(const struct work *self, int64_t now_us) {
@@ -140,33 +140,35 @@ bool work_cadence_is_known(const struct work *self, int64_t now_us) {
 /* ---- downtime ---- */
 
 /* Returns the downtime that results if no instance works until until_us.  Its length may be 0. */
-static struct work_gap gap_until(const struct work *self, const struct work_lock *lock,
-                                 int64_t until_us) {
+static struct work_period outage_until(const struct work *self, const struct work_lock *lock,
+                                       int64_t until_us) {
     const int64_t from_us = time_max(lock->last_us, self->ready_us);
-    if (!lock->is_learned || until_us - lock->last_us <= idle_us(self, lock) || until_us <= from_us)
-        return (struct work_gap){ 0 };
-    return (struct work_gap){ from_us, until_us - from_us };
+    if (!lock->is_cadence_learned || until_us - lock->last_us <= idle_timeout_us(self, lock) ||
+        until_us <= from_us)
+        return (struct work_period){ 0 };
+    return (struct work_period){ from_us, until_us - from_us };
 }
 
-static void count_gap(struct work_lock *lock, struct work_gap gap) {
+static void count_outage(struct work_lock *lock, struct work_period gap) {
     if (gap.length_us == 0)
         return;
 
     lock->downtime_us += gap.length_us;
-    lock->last = gap;
-    if (gap.length_us > lock->longest.length_us)
-        lock->longest = gap;
+    lock->last_outage = gap;
+    if (gap.length_us > lock->longest_outage.length_us)
+        lock->longest_outage = gap;
 }
 
 /* Ends the gap since lock->last_us with work at t_us. */
 static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_us) {
-    count_gap(lock, gap_until(self, lock, t_us));
-    if (!lock->is_learned && t_us > lock->first_us) {
-        lock->gaps++;
+    count_outage(lock, outage_until(self, lock, t_us));
+    if (!lock->is_cadence_learned && t_us > lock->first_us) {
+        lock->sampled_gap_count++;
         if (!is_cadence_configured(self))
-            lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->last_us);
+            lock->max_normal_gap_us = time_max(lock->max_normal_gap_us, t_us - lock->last_us);
         /* A lock that first appears after startup is learned during the run. */
-        lock->is_learned = self->ready_us != TIME_NEVER && is_cadence_known(self, lock, t_us);
+        lock->is_cadence_learned =
+            self->ready_us != TIME_NEVER && is_cadence_known(self, lock, t_us);
     }
 
     lock->last_us = t_us;
@@ -174,7 +176,7 @@ static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_u
 
 /* ---- overlaps ---- */
 
-static void update_worst(struct work_overlap *worst, const struct work_overlap *overlap) {
+static void update_longest(struct work_overlap *worst, const struct work_overlap *overlap) {
     if (overlap->number == 0)
         return;
     if (worst->number == 0 || worst->number == overlap->number ||
@@ -188,7 +190,7 @@ static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one
     const uint8_t old_holder = one_is_old ? one : other;
     lock->overlap = (struct work_overlap){
         .number = ++self->overlap_count,
-        .lock = (uint8_t)(lock - self->lock),
+        .lock_index = (uint8_t)(lock - self->lock),
         .old_holder = old_holder,
         .new_holder = one_is_old ? other : one,
         .nodes = set_with(set_of(one), other),
@@ -197,7 +199,7 @@ static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one
         .from_us = from_us,
         .until_us = from_us,
     };
-    overlap_sum_next(&lock->sum);
+    overlap_sum_start_next(&lock->overlap_sum);
 }
 
 /* Extends the latest overlap to until_us, counting only the time after from_us. */
@@ -207,8 +209,9 @@ static void extend_overlap(const struct work *self, struct work_lock *lock, int6
     const int64_t more_us = time_max(until_us - time_max(from_us, overlap->until_us), 0);
     overlap->length_us += more_us;
     overlap->until_us = time_max(overlap->until_us, until_us);
-    lock->split_us += more_us;
-    overlap_sum_extend(&lock->sum, overlap->length_us, overlap->until_us, self->fault_us);
+    lock->split_brain_us += more_us;
+    overlap_sum_extend(&lock->overlap_sum, overlap->length_us, overlap->until_us,
+                       self->last_fault_us);
 }
 
 /* Returns the time from the end of the latest overlap to from_us, when `late` works again.  Returns
@@ -234,16 +237,16 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
     const int64_t gap_us = slow_gap_us(self, lock, steady, late, from_us);
     const int64_t before_us = overlap->slow_gap_us;
 
-    if (overlap->number != 0 && from_us - overlap->until_us <= idle_us(self, lock)) {
+    if (overlap->number != 0 && from_us - overlap->until_us <= idle_timeout_us(self, lock)) {
         overlap->nodes = set_with(set_with(overlap->nodes, steady), late);
     } else if (gap_us > 0 && gap_us <= SIMILAR_GAP_FACTOR * before_us &&
                before_us <= SIMILAR_GAP_FACTOR * gap_us) {
         /* The gaps are regular, so the previous gap also counts as work. */
-        const int64_t earlier_us = overlap->is_slow ? 0 : before_us;
+        const int64_t earlier_us = overlap->has_slow_holder ? 0 : before_us;
         overlap->from_us -= earlier_us;
         overlap->length_us += earlier_us;
-        lock->split_us += earlier_us;
-        overlap->is_slow = true;
+        lock->split_brain_us += earlier_us;
+        overlap->has_slow_holder = true;
         overlap->slow_gap_us = gap_us;
         from_us = overlap->until_us;
     } else {
@@ -252,7 +255,7 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
     }
 
     extend_overlap(self, lock, from_us, until_us);
-    update_worst(&self->worst, overlap);
+    update_longest(&self->longest_overlap, overlap);
 }
 
 /* ---- --works ---- */
@@ -262,7 +265,7 @@ static bool continues_interval(const struct work *self, const struct work_lock *
                                int64_t t_us) {
     const struct work_interval *interval = &lock->interval[node];
     const struct work_instance *instance = &self->instance[node];
-    if (interval->is_closed || t_us - interval->last_us > idle_us(self, lock))
+    if (interval->is_closed || t_us - interval->last_us > idle_timeout_us(self, lock))
         return false;
 
     /* A line from just before a pause or a kill becomes an event only after it. */
@@ -277,67 +280,69 @@ static void begin_interval(const struct work *self, struct work_lock *lock, uint
     const bool has_released = interval->is_closed || instance->started_us > interval->last_us;
 
     interval->after_pause = !has_released && instance->resumed_us > interval->last_us &&
-                            instance->paused_us - interval->last_us <= idle_us(self, lock);
-    if (has_released || (self->is_election && !interval->after_pause) ||
-        t_us - lock->last_us > idle_us(self, lock))
+                            instance->paused_us - interval->last_us <= idle_timeout_us(self, lock);
+    if (has_released || (self->nodes_elect_leader && !interval->after_pause) ||
+        t_us - lock->last_us > idle_timeout_us(self, lock))
         interval->held_since_us = t_us;
     interval->first_us = t_us;
     interval->is_closed = false;
 }
 
-static void track_pace(const struct work *self, struct work_lock *lock, uint8_t node,
-                       int64_t t_us) {
+static void track_cadence(const struct work *self, struct work_lock *lock, uint8_t node,
+                          int64_t t_us) {
     struct work_interval *interval = &lock->interval[node];
     const struct work_instance *instance = &self->instance[node];
     const int64_t interrupted_us =
-        time_max(time_max(instance->resumed_us, instance->started_us), self->fault_us);
+        time_max(time_max(instance->resumed_us, instance->started_us), self->last_fault_us);
     if (interval->is_closed || interrupted_us >= interval->last_us ||
         t_us - interval->last_us > UINT32_MAX) {
-        interval->gap_us = 0;
-        interval->paced_since_us = t_us;
+        interval->last_gap_us = 0;
+        interval->steady_cadence_since_us = t_us;
         return;
     }
 
     const int64_t gap_us = t_us - interval->last_us;
-    if (gap_us > longest_similar_gap_us(interval->gap_us) ||
-        interval->gap_us > longest_similar_gap_us(gap_us))
-        interval->paced_since_us = interval->last_us;
-    interval->gap_us = (uint32_t)gap_us;
+    if (gap_us > longest_similar_gap_us(interval->last_gap_us) ||
+        interval->last_gap_us > longest_similar_gap_us(gap_us))
+        interval->steady_cadence_since_us = interval->last_us;
+    interval->last_gap_us = (uint32_t)gap_us;
 }
 
 /* Returns true if the instance has kept a pace slower than the idle time for at least two gaps. */
-static bool has_slow_pace(const struct work *self, const struct work_lock *lock, uint8_t node) {
+static bool has_slow_cadence(const struct work *self, const struct work_lock *lock, uint8_t node) {
     const struct work_interval *interval = &lock->interval[node];
-    return interval->gap_us > idle_us(self, lock) &&
-           interval->last_us - interval->paced_since_us > interval->gap_us;
+    return interval->last_gap_us > idle_timeout_us(self, lock) &&
+           interval->last_us - interval->steady_cadence_since_us > interval->last_gap_us;
 }
 
 /* Counts the overlaps between a slow instance that has just printed a line and other slow
  * instances. */
 static void add_slow_overlaps(struct work *self, struct work_lock *lock, uint8_t node) {
     const bool is_alternating =
-        work_is_scheduled(self) || (!self->is_election && lock->handovers > 0);
-    if (is_alternating || !lock->is_learned || !has_slow_pace(self, lock, node))
+        work_is_scheduled(self) || (!self->nodes_elect_leader && lock->handover_count > 0);
+    if (is_alternating || !lock->is_cadence_learned || !has_slow_cadence(self, lock, node))
         return;
 
     struct work_overlap *overlap = &lock->overlap;
     for (uint8_t other = 0; other < NODES_MAX; other++) {
         struct work_interval *interval = &lock->interval[node], *peer = &lock->interval[other];
-        if (other == node || !has_slow_pace(self, lock, other) ||
-            peer->last_us < interval->last_us - interval->gap_us)
+        if (other == node || !has_slow_cadence(self, lock, other) ||
+            peer->last_us < interval->last_us - interval->last_gap_us)
             continue;
 
-        const int64_t from_us = time_max(interval->paced_since_us, peer->paced_since_us);
-        interval->held_since_us = time_min(interval->held_since_us, interval->paced_since_us);
-        peer->held_since_us = time_min(peer->held_since_us, peer->paced_since_us);
+        const int64_t from_us =
+            time_max(interval->steady_cadence_since_us, peer->steady_cadence_since_us);
+        interval->held_since_us =
+            time_min(interval->held_since_us, interval->steady_cadence_since_us);
+        peer->held_since_us = time_min(peer->held_since_us, peer->steady_cadence_since_us);
         if (overlap->number == 0 || overlap->until_us < from_us)
             begin_overlap(self, lock, node, other, from_us);
 
         overlap->nodes = set_with(set_with(overlap->nodes, node), other);
-        overlap->is_slow = true;
-        overlap->slow_gap_us = time_max(interval->gap_us, peer->gap_us);
+        overlap->has_slow_holder = true;
+        overlap->slow_gap_us = time_max(interval->last_gap_us, peer->last_gap_us);
         extend_overlap(self, lock, from_us, peer->last_us);
-        update_worst(&self->worst, overlap);
+        update_longest(&self->longest_overlap, overlap);
     }
 }
 
@@ -346,7 +351,7 @@ static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node
     for (uint8_t other = 0; other < NODES_MAX && self->groups.has_job; other++)
         lock->interval[other].is_closed |= other != node;
 
-    track_pace(self, lock, node, t_us);
+    track_cadence(self, lock, node, t_us);
     if (!continues_interval(self, lock, node, t_us)) {
         begin_interval(self, lock, node, t_us);
     } else {
@@ -399,29 +404,29 @@ static void track_overlap(struct work *self, struct work_lock *lock, uint8_t nod
     if (set_is_empty(before))
         begin_overlap(self, lock, node, set_first(set_without(now, node)), lock->summed_until_us);
     lock->overlap.nodes = set_union(lock->overlap.nodes, now);
-    update_worst(&self->worst, &lock->overlap);
+    update_longest(&self->longest_overlap, &lock->overlap);
 }
 
 /* Advances a lock to t_us.  Call before the set of working instances changes. */
-static void advance(struct work *self, struct work_lock *lock, int64_t t_us) {
+static void advance_lock(struct work *self, struct work_lock *lock, int64_t t_us) {
     accumulate_time(self, lock, t_us);
-    update_worst(&self->worst, &lock->overlap);
+    update_longest(&self->longest_overlap, &lock->overlap);
 }
 
 static void on_begin(struct work *self, struct work_lock *lock, const struct event *event,
                      int64_t t_us) {
-    const uint8_t node = event->node, number = (uint8_t)(lock - self->lock);
+    const uint8_t node = event->node, lock_index = (uint8_t)(lock - self->lock);
     const struct node_set others = active_instances(self, lock),
                           before = overlapping_instances(self, lock);
     const struct work_instance *instance = &self->instance[node];
     const bool is_paused =
         instance->paused_us > time_max(instance->resumed_us, instance->started_us);
 
-    advance(self, lock, t_us);
+    advance_lock(self, lock, t_us);
     if (work_line(event)->job[0] != '\0')
-        open_jobs_begin(&self->open_jobs, number, event);
+        open_jobs_begin(&self->open_jobs, lock_index, event);
     if (!set_has(self->running, node) && !is_paused) {
-        open_jobs_abort(&self->open_jobs, number, node, event->t_us);
+        open_jobs_abort(&self->open_jobs, lock_index, node, event->t_us);
         return;
     }
 
@@ -442,27 +447,27 @@ static void on_begin(struct work *self, struct work_lock *lock, const struct eve
 static void skip_first_election(struct work *self, struct work_lock *lock, int64_t t_us) {
     int workers = 0;
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        workers += self->instance[i].worked_us != TIME_PAST;
+        workers += self->instance[i].worked_us != TIME_DISTANT_PAST;
 
-    const bool was_silent =
-        set_is_empty(active_instances(self, lock)) && t_us - lock->last_us > idle_us(self, lock);
-    if (self->has_relearned || workers < 2 || !was_silent)
+    const bool was_silent = set_is_empty(active_instances(self, lock)) &&
+                            t_us - lock->last_us > idle_timeout_us(self, lock);
+    if (self->has_reset_cadence || workers < 2 || !was_silent)
         return;
 
-    self->has_relearned = true;
+    self->has_reset_cadence = true;
     lock->first_us = t_us;
-    lock->gaps = 0;
-    lock->usual_gap_us = self->every_us;
+    lock->sampled_gap_count = 0;
+    lock->max_normal_gap_us = self->every_us;
 }
 
 /* Discards the overlaps that the first election ended, which are part of startup. */
 static void reset_overlaps(struct work *self) {
     self->overlap_count = 0;
-    self->worst = (struct work_overlap){ .number = 0 };
+    self->longest_overlap = (struct work_overlap){ .number = 0 };
     for (uint8_t i = 0; i < self->lock_count; i++) {
-        self->lock[i].overlap = self->worst;
-        self->lock[i].split_us = 0;
-        memset(&self->lock[i].sum, 0, sizeof self->lock[i].sum);
+        self->lock[i].overlap = self->longest_overlap;
+        self->lock[i].split_brain_us = 0;
+        memset(&self->lock[i].overlap_sum, 0, sizeof self->lock[i].overlap_sum);
     }
 }
 
@@ -470,30 +475,31 @@ static void reset_overlaps(struct work *self) {
 
 /* Records that the instance no longer considers itself the holder. */
 static void release_lock(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
-    advance(self, lock, t_us);
+    advance_lock(self, lock, t_us);
     open_jobs_abort(&self->open_jobs, (uint8_t)(lock - self->lock), node, t_us);
     lock->open = set_without(lock->open, node);
     lock->interval[node].is_closed = true;
 }
 
 /* Returns the lock with this name, adding it if necessary, or NULL if there are too many. */
-static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_us) {
-    const uint8_t number = work_find_lock(self, name);
-    if (number == WORK_LOCKS_MAX)
+static struct work_lock *find_or_add_lock(struct work *self, const char *name, int64_t t_us) {
+    const uint8_t lock_index = work_find_lock(self, name);
+    if (lock_index == WORK_LOCKS_MAX)
         return NULL;
 
-    struct work_lock *lock = &self->lock[number];
-    if (number < self->lock_count)
+    struct work_lock *lock = &self->lock[lock_index];
+    if (lock_index < self->lock_count)
         return lock;
 
     self->lock_count++;
     *lock = (struct work_lock){ .first_us = t_us, .last_us = t_us, .summed_until_us = t_us };
-    lock->is_learned = self->ready_us != TIME_NEVER && is_cadence_configured(self);
-    lock->usual_gap_us = self->every_us;
-    lock->worker = NODE_NONE;
+    lock->is_cadence_learned = self->ready_us != TIME_NEVER && is_cadence_configured(self);
+    lock->max_normal_gap_us = self->every_us;
+    lock->last_worker = NODE_NONE;
     text_copy(lock->name, sizeof lock->name, name);
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        lock->interval[i] = (struct work_interval){ .last_us = TIME_PAST, .is_closed = true };
+        lock->interval[i] =
+            (struct work_interval){ .last_us = TIME_DISTANT_PAST, .is_closed = true };
     return lock;
 }
 
@@ -507,32 +513,33 @@ static void on_end(struct work *self, const char *name, uint8_t node, int64_t t_
 
 /* An --ends line finishes the job that it names.  Without a job, it aborts all jobs. */
 static void on_end_line(struct work *self, const struct event *event, int64_t t_us) {
-    const uint8_t node = event->node, number = work_find_lock(self, event->custom_name);
+    const uint8_t node = event->node, lock_index = work_find_lock(self, event->custom_name);
     const char *job = work_line(event)->job;
-    struct work_lock *lock = number < self->lock_count ? &self->lock[number] : NULL;
+    struct work_lock *lock = lock_index < self->lock_count ? &self->lock[lock_index] : NULL;
     if (lock != NULL && set_has(lock->open, node))
         learn_period(self, lock, t_us);
 
     if (job[0] == '\0') {
         on_end(self, event->custom_name, node, t_us);
     } else if (lock != NULL) {
-        advance(self, lock, t_us);
-        open_jobs_finish(&self->open_jobs, number, node, job);
-        if (!open_jobs_is_busy(&self->open_jobs, number, node))
+        advance_lock(self, lock, t_us);
+        open_jobs_finish(&self->open_jobs, lock_index, node, job);
+        if (!open_jobs_node_is_busy(&self->open_jobs, lock_index, node))
             lock->open = set_without(lock->open, node);
     }
 }
 
 static void set_worker(const struct work *self, struct work_lock *lock, uint8_t node,
                        int64_t t_us) {
-    lock->handovers += lock->worker != node && lock->worker != NODE_NONE && self->fault_us == 0;
+    lock->handover_count +=
+        lock->last_worker != node && lock->last_worker != NODE_NONE && self->last_fault_us == 0;
     if (self->uses_begin_end) {
         learn_period(self, lock, t_us);
-        lock->begins++;
-        lock->begun_us = t_us;
+        lock->begin_count++;
+        lock->last_begin_us = t_us;
     }
 
-    lock->worker = node;
+    lock->last_worker = node;
 }
 
 static void on_line(struct work *self, const struct event *event) {
@@ -545,12 +552,12 @@ static void on_line(struct work *self, const struct event *event) {
         return;
     }
 
-    struct work_lock *lock = lock_of(self, event->custom_name, t_us);
+    struct work_lock *lock = find_or_add_lock(self, event->custom_name, t_us);
     instance->worked_us = t_us;
     if (lock == NULL)
         return;
 
-    if (self->is_election && self->ready_us == TIME_NEVER)
+    if (self->nodes_elect_leader && self->ready_us == TIME_NEVER)
         skip_first_election(self, lock, t_us);
 
     set_worker(self, lock, event->node, t_us);
@@ -560,17 +567,17 @@ static void on_line(struct work *self, const struct event *event) {
         on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
 }
 
-static void end_wait(struct work_instance *instance, int64_t t_us) {
+static void end_store_wait(struct work_instance *instance, int64_t t_us) {
     if (instance->store_wait_since_us != TIME_NEVER &&
         t_us - instance->store_wait_since_us > instance->longest_store_wait.length_us)
-        instance->longest_store_wait = (struct work_gap){ instance->store_wait_since_us,
-                                                          t_us - instance->store_wait_since_us };
+        instance->longest_store_wait = (struct work_period){ instance->store_wait_since_us,
+                                                             t_us - instance->store_wait_since_us };
     instance->store_wait_since_us = TIME_NEVER;
 }
 
 static void on_pause(struct work *self, uint8_t node, int64_t t_us) {
     for (uint8_t i = 0; i < self->lock_count; i++)
-        advance(self, &self->lock[i], t_us);
+        advance_lock(self, &self->lock[i], t_us);
     self->instance[node].paused_us = t_us;
     self->running = set_without(self->running, node);
 }
@@ -579,7 +586,7 @@ static void on_resume(struct work *self, uint8_t node, int64_t t_us) {
     struct node_set before[WORK_LOCKS_MAX] = { SET_EMPTY };
     self->instance[node].resumed_us = t_us;
     for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
-        advance(self, lock, t_us);
+        advance_lock(self, lock, t_us);
         before[lock - self->lock] = overlapping_instances(self, lock);
         if (set_has(set_minus(lock->open, self->running), node))
             start_working(self, lock, node, active_instances(self, lock), true);
@@ -594,8 +601,8 @@ static void on_stop(struct work *self, uint8_t node, int64_t t_us) {
     /* With --works, leave the interval open, because its last lines may still arrive. */
     if (self->uses_begin_end)
         on_end(self, "", node, t_us);
-    end_wait(&self->instance[node], t_us);
-    self->instance[node].paused_us = TIME_PAST;
+    end_store_wait(&self->instance[node], t_us);
+    self->instance[node].paused_us = TIME_DISTANT_PAST;
     self->running = set_without(self->running, node);
 }
 
@@ -607,13 +614,13 @@ static void on_system_event(struct work *self, const struct event *event) {
         on_line(self, event);
         break;
     case SYSTEM_EVENT_EXIT:
-        instance->exits++;
+        instance->exit_count++;
         instance->started_us = time_min(payload->printed_us, event->t_us);
         on_end(self, "", event->node, time_min(payload->printed_us, event->t_us));
         break;
     case SYSTEM_EVENT_STORE_WAIT:
-        end_wait(instance, event->t_us);
-        if (!event->has_exited)
+        end_store_wait(instance, event->t_us);
+        if (!event->has_ended)
             instance->store_wait_since_us = time_min(event->span_from_us, event->t_us);
         break;
     default:
@@ -621,15 +628,16 @@ static void on_system_event(struct work *self, const struct event *event) {
     }
 }
 
-void work_event(struct work *self, const struct event *event) {
+void work_handle_event(struct work *self, const struct event *event) {
     if (event->kind == EVENT_COMMAND && command_is_fault(&event->command))
-        self->fault_us = event->t_us;
+        self->last_fault_us = event->t_us;
 
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
         for (uint8_t i = 0; i < self->lock_count; i++)
-            self->lock[i].is_learned = true;
-        if (self->is_election && set_is_empty(work_split_at(self, event->t_us - WORK_LAG_US)))
+            self->lock[i].is_cadence_learned = true;
+        if (self->nodes_elect_leader &&
+            set_is_empty(work_split_brain_nodes(self, event->t_us - WORK_LAG_US)))
             reset_overlaps(self);
     }
 
@@ -661,15 +669,15 @@ void work_event(struct work *self, const struct event *event) {
 
 /* ---- queries ---- */
 
-struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us) {
-    const struct work_lock *lock = &self->lock[number];
+struct node_set work_workers(const struct work *self, uint8_t lock_index, int64_t now_us) {
+    const struct work_lock *lock = &self->lock[lock_index];
     struct node_set workers = SET_EMPTY;
     if (self->uses_begin_end)
         return active_instances(self, lock);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         const struct work_interval *interval = &lock->interval[i];
-        const bool is_slow = lock->overlap.is_slow && lock->overlap.old_holder == i &&
+        const bool is_slow = lock->overlap.has_slow_holder && lock->overlap.old_holder == i &&
                              !interval->is_closed &&
                              now_us - lock->overlap.until_us <= 2 * lock->overlap.slow_gap_us;
         if (is_slow || continues_interval(self, lock, i, now_us))
@@ -688,12 +696,12 @@ struct node_set work_leaders(const struct work *self, int64_t now_us) {
     if (!work_is_scheduled(self))
         return workers;
     if (!set_is_empty(workers))
-        return set_of(set_has(workers, lock->worker) ? lock->worker : set_first(workers));
+        return set_of(set_has(workers, lock->last_worker) ? lock->last_worker : set_first(workers));
 
-    const struct work_instance *last = &self->instance[lock->worker];
+    const struct work_instance *last = &self->instance[lock->last_worker];
     const bool is_between_jobs =
-        last->worked_us > last->started_us && now_us - lock->last_us <= idle_us(self, lock);
-    return is_between_jobs ? set_intersect(set_of(lock->worker), self->running) : SET_EMPTY;
+        last->worked_us > last->started_us && now_us - lock->last_us <= idle_timeout_us(self, lock);
+    return is_between_jobs ? set_intersect(set_of(lock->last_worker), self->running) : SET_EMPTY;
 }
 
 struct node_set work_all_workers(const struct work *self, int64_t now_us) {
@@ -703,7 +711,7 @@ struct node_set work_all_workers(const struct work *self, int64_t now_us) {
     return workers;
 }
 
-int64_t work_since_us(const struct work *self, uint8_t node, int64_t now_us) {
+int64_t work_interval_start_us(const struct work *self, uint8_t node, int64_t now_us) {
     int64_t since_us = now_us;
     for (uint8_t lock = 0; lock < self->lock_count; lock++) {
         if (set_has(work_workers(self, lock, now_us - WORK_LAG_US), node))
@@ -720,16 +728,16 @@ uint8_t work_last_worker(const struct work *self) {
             last = i;
     }
 
-    return self->instance[last].worked_us != TIME_PAST ? last : NODE_NONE;
+    return self->instance[last].worked_us != TIME_DISTANT_PAST ? last : NODE_NONE;
 }
 
-struct node_set work_split_at(const struct work *self, int64_t now_us) {
+struct node_set work_split_brain_nodes(const struct work *self, int64_t now_us) {
     for (uint8_t i = 0; i < self->lock_count; i++) {
         const struct work_overlap *overlap = &self->lock[i].overlap;
         const struct node_set workers =
             self->uses_begin_end ? overlapping_instances(self, &self->lock[i])
                                  : set_intersect(work_workers(self, i, now_us), overlap->nodes);
-        const int64_t within_us = time_max(work_idle_us(self, i), 2 * overlap->slow_gap_us);
+        const int64_t within_us = time_max(work_idle_timeout_us(self, i), 2 * overlap->slow_gap_us);
         if (leaders_are_several(workers) &&
             (self->uses_begin_end || now_us - overlap->until_us <= within_us))
             return workers;
@@ -738,65 +746,67 @@ struct node_set work_split_at(const struct work *self, int64_t now_us) {
     return SET_EMPTY;
 }
 
-struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int64_t now_us) {
-    struct work_lock lock = self->lock[number];
+struct work_overlap work_overlap_at(const struct work *self, uint8_t lock_index, int64_t now_us) {
+    struct work_lock lock = self->lock[lock_index];
     accumulate_time(self, &lock, now_us);
     return lock.overlap;
 }
 
-struct overlap_sum work_sum_at(const struct work *self, uint8_t number, int64_t now_us) {
-    struct work_lock lock = self->lock[number];
+struct overlap_sum work_overlap_sum_at(const struct work *self, uint8_t lock_index,
+                                       int64_t now_us) {
+    struct work_lock lock = self->lock[lock_index];
     accumulate_time(self, &lock, now_us);
-    return lock.sum;
+    return lock.overlap_sum;
 }
 
-bool work_has_breaks(const struct work *self, uint8_t lock) {
-    return work_is_scheduled(self) ||
-           (self->uses_begin_end && lock < self->lock_count && self->lock[lock].gaps > 0);
+bool work_lock_is_intermittent(const struct work *self, uint8_t lock_index) {
+    return work_is_scheduled(self) || (self->uses_begin_end && lock_index < self->lock_count &&
+                                       self->lock[lock_index].sampled_gap_count > 0);
 }
 
 bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap) {
-    const bool may_be_two_jobs = work_has_breaks(self, overlap->lock) && !self->groups.has_job;
+    const bool may_be_two_jobs =
+        work_lock_is_intermittent(self, overlap->lock_index) && !self->groups.has_job;
     return overlap->after_pause && !self->groups.has_token && !may_be_two_jobs;
 }
 
 static void add_metrics(struct work_metrics *metrics, const struct work_lock *lock, bool is_down) {
     metrics->downtime_us = time_max(metrics->downtime_us, lock->downtime_us);
-    metrics->split_us = time_max(metrics->split_us, lock->split_us);
+    metrics->split_brain_us = time_max(metrics->split_brain_us, lock->split_brain_us);
     metrics->worked_us = time_min(metrics->worked_us, lock->last_us);
-    update_worst(&metrics->worst, &lock->overlap);
-    if (lock->overlap.number > metrics->latest.number)
-        metrics->latest = lock->overlap;
-    if (lock->longest.length_us > metrics->longest.length_us)
-        metrics->longest = lock->longest;
+    update_longest(&metrics->longest_overlap, &lock->overlap);
+    if (lock->overlap.number > metrics->last_overlap.number)
+        metrics->last_overlap = lock->overlap;
+    if (lock->longest_outage.length_us > metrics->longest_outage.length_us)
+        metrics->longest_outage = lock->longest_outage;
 
     /* Prefer the oldest ongoing outage, or else the one that ended last. */
-    const struct work_gap *gap = &lock->last, *other = &metrics->last;
+    const struct work_period *gap = &lock->last_outage, *other = &metrics->last_outage;
     if (is_down ? !metrics->is_down || gap->from_us < other->from_us
                 : !metrics->is_down &&
                       gap->from_us + gap->length_us > other->from_us + other->length_us)
-        metrics->last = *gap;
+        metrics->last_outage = *gap;
     metrics->is_down |= is_down;
 }
 
 /* Advances a copy of a lock to now_us, and merges it into the metrics. */
-static void add_lock_until(const struct work *self, uint8_t number, int64_t now_us,
+static void add_lock_until(const struct work *self, uint8_t lock_index, int64_t now_us,
                            struct work_metrics *metrics) {
-    struct work_lock lock = self->lock[number];
+    struct work_lock lock = self->lock[lock_index];
     accumulate_time(self, &lock, now_us);
 
     /* A line that ends the gap in time may not have become an event yet. */
-    const bool is_down = gap_until(self, &lock, now_us - WORK_LAG_US).length_us > 0;
+    const bool is_down = outage_until(self, &lock, now_us - WORK_LAG_US).length_us > 0;
     if (is_down)
-        count_gap(&lock, gap_until(self, &lock, now_us));
-    else if (lock.is_learned && set_is_empty(active_instances(self, &lock)))
-        metrics->down_at_us =
-            time_min(metrics->down_at_us, lock.last_us + idle_us(self, &lock) + WORK_LAG_US + 1);
+        count_outage(&lock, outage_until(self, &lock, now_us));
+    else if (lock.is_cadence_learned && set_is_empty(active_instances(self, &lock)))
+        metrics->down_at_us = time_min(
+            metrics->down_at_us, lock.last_us + idle_timeout_us(self, &lock) + WORK_LAG_US + 1);
     add_metrics(metrics, &lock, is_down);
 }
 
 struct work_metrics work_metrics(const struct work *self, int64_t now_us) {
-    struct work_metrics metrics = { .worst = self->worst,
+    struct work_metrics metrics = { .longest_overlap = self->longest_overlap,
                                     .worked_us = now_us,
                                     .down_at_us = TIME_NEVER };
     for (uint8_t i = 0; i < self->lock_count; i++)
@@ -804,17 +814,18 @@ struct work_metrics work_metrics(const struct work *self, int64_t now_us) {
     return metrics;
 }
 
-struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock, int64_t now_us) {
+struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock_index,
+                                         int64_t now_us) {
     struct work_metrics metrics = { .worked_us = now_us, .down_at_us = TIME_NEVER };
-    add_lock_until(self, lock, now_us, &metrics);
+    add_lock_until(self, lock_index, now_us, &metrics);
     return metrics;
 }
 
 /* ---- formatting ---- */
 
-void work_add_lock(const char *name, struct text *out) {
+void work_append_lock_name(const char *name, struct text *out) {
     if (name[0] != '\0')
-        text_addf(out, " under the lock `%s`", name);
+        text_appendf(out, " under the lock `%s`", name);
 }
 
 /* Names the node in the minority first, if there is one. */
@@ -823,92 +834,95 @@ static void describe_election_overlap(const struct work_overlap *self, const cha
     const char *old = node_name(self->old_holder), *new_holder = node_name(self->new_holder);
     const char *time = self->length_us > 0 ? length : "a moment";
 
-    if (self->kind == OVERLAP_FROM_START)
-        text_addf(out, "%s worked at the same time from the start, before any fault",
-                  short_names(self->nodes).data);
+    if (self->kind == OVERLAP_SINCE_STARTUP)
+        text_appendf(out, "%s worked at the same time from the start, before any fault",
+                     short_names(self->nodes).data);
     else if (set_count(self->nodes) > 2)
-        text_addf(out, "two or more of %s worked at the same time for %s",
-                  short_names(self->nodes).data, time);
+        text_appendf(out, "two or more of %s worked at the same time for %s",
+                     short_names(self->nodes).data, time);
     else if (self->after_pause)
-        text_addf(out, "%s resumed and went on working alongside %s for %s", old, new_holder, time);
+        text_appendf(out, "%s resumed and went on working alongside %s for %s", old, new_holder,
+                     time);
     else if (self->kind == OVERLAP_NEW_IN_MINORITY)
-        text_addf(out, "%s began to work without a majority, and overlapped with %s for %s",
-                  new_holder, old, time);
+        text_appendf(out, "%s began to work without a majority, and overlapped with %s for %s",
+                     new_holder, old, time);
     else if (self->kind == OVERLAP_OLD_IN_MINORITY)
-        text_addf(out, "%s went on working without a majority, and overlapped with %s for %s", old,
-                  new_holder, time);
+        text_appendf(out, "%s went on working without a majority, and overlapped with %s for %s",
+                     old, new_holder, time);
     else if (self->kind == OVERLAP_TWO_MAJORITIES)
-        text_addf(out,
-                  "%s and %s each reached a majority but not each other, and both worked for %s",
-                  old, new_holder, time);
+        text_appendf(out,
+                     "%s and %s each reached a majority but not each other, and both worked for %s",
+                     old, new_holder, time);
     else
-        text_addf(out, "%s began to work alongside %s, and both worked for %s", new_holder, old,
-                  time);
+        text_appendf(out, "%s began to work alongside %s, and both worked for %s", new_holder, old,
+                     time);
 }
 
-void work_overlap_describe(const struct work_overlap *self, const char *lock, bool uses_begin_end,
-                           struct text *out) {
+void work_describe_overlap_by_lock_name(const struct work_overlap *self, const char *lock_name,
+                                        bool uses_begin_end, struct text *out) {
     const char *old_holder = node_name(self->old_holder);
     const struct short_text length =
         self->length_us < US_PER_S ? short_time(self->length_us) : short_seconds(self->length_us);
 
-    if (self->kind != OVERLAP_OF_LOCK) {
+    if (self->kind != OVERLAP_UNCLASSIFIED) {
         describe_election_overlap(self, length.data, out);
-        work_add_lock(lock, out);
+        work_append_lock_name(lock_name, out);
         return;
     }
 
     /* With three or more instances, the individual durations are unknown. */
     if (set_count(self->nodes) > 2) {
-        text_addf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
-                  uses_begin_end ? "believed at the same time that they held the lock"
-                                 : "worked at the same time",
-                  length.data);
-        work_add_lock(lock, out);
+        text_appendf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
+                     uses_begin_end ? "believed at the same time that they held the lock"
+                                    : "worked at the same time",
+                     length.data);
+        work_append_lock_name(lock_name, out);
         return;
     }
 
-    if (work_overlap_is_late_batch(self) && !uses_begin_end)
-        text_addf(out, "%s finished the batch that was in flight when it was paused,", old_holder);
+    if (work_overlap_is_in_flight(self) && !uses_begin_end)
+        text_appendf(out, "%s finished the batch that was in flight when it was paused,",
+                     old_holder);
     else if (self->length_us == 0 && !uses_begin_end)
-        text_addf(out, "%s did one more batch", old_holder);
+        text_appendf(out, "%s did one more batch", old_holder);
     else if (uses_begin_end)
-        text_addf(out, "%s %sstill believed for %s that it held the lock,", old_holder,
-                  self->after_pause ? "resumed and " : "", length.data);
+        text_appendf(out, "%s %sstill believed for %s that it held the lock,", old_holder,
+                     self->after_pause ? "resumed and " : "", length.data);
     else if (self->after_pause)
-        text_addf(out, "%s resumed and went on working for %s", old_holder, length.data);
+        text_appendf(out, "%s resumed and went on working for %s", old_holder, length.data);
     else
-        text_addf(out, "%s went on working for %s", old_holder, length.data);
+        text_appendf(out, "%s went on working for %s", old_holder, length.data);
 
-    text_addf(out, " after %s had begun to work", node_name(self->new_holder));
-    work_add_lock(lock, out);
+    text_appendf(out, " after %s had begun to work", node_name(self->new_holder));
+    work_append_lock_name(lock_name, out);
 }
 
 void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
                            struct text *out) {
-    work_overlap_describe(overlap, self->lock[overlap->lock].name, self->uses_begin_end, out);
+    work_describe_overlap_by_lock_name(overlap, self->lock[overlap->lock_index].name,
+                                       self->uses_begin_end, out);
 }
 
 void work_describe_method(const struct work *self, struct text *out) {
-    int64_t max_us = self->configured_idle_us;
+    int64_t max_us = self->configured_idle_timeout_us;
     for (uint8_t i = 0; i < self->lock_count; i++)
-        max_us = time_max(max_us, work_idle_us(self, i));
+        max_us = time_max(max_us, work_idle_timeout_us(self, i));
 
-    const char *worker = self->is_election ? "node" : "copy";
+    const char *worker = self->nodes_elect_leader ? "node" : "copy";
     if (self->uses_begin_end)
-        text_addf(out,
-                  "Belief was checked, not work: a %s counts as working from --begins to "
-                  "--ends, even while it is blocked.",
-                  worker);
+        text_appendf(out,
+                     "Belief was checked, not work: a %s counts as working from --begins to "
+                     "--ends, even while it is blocked.",
+                     worker);
     else
-        text_addf(out,
-                  "Work was checked: a %s works while its lines are at most %s apart (--set idle).",
-                  worker, short_seconds(max_us).data);
+        text_appendf(
+            out, "Work was checked: a %s works while its lines are at most %s apart (--set idle).",
+            worker, short_seconds(max_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
-        text_add(out, i == 0 ? " The metrics are the worst of the locks " : "");
-        text_add_separator(out, i, self->lock_count, " and ");
-        text_addf(out, "`%s`%s", self->lock[i].name, i + 1 == self->lock_count ? "." : "");
+        text_append(out, i == 0 ? " The metrics are the worst of the locks " : "");
+        text_append_separator(out, i, self->lock_count, " and ");
+        text_appendf(out, "`%s`%s", self->lock[i].name, i + 1 == self->lock_count ? "." : "");
     }
 }
 
@@ -921,19 +935,19 @@ void work_describe_event(const struct event *event, struct text *out) {
     const char *node = node_name(event->node);
 
     if (kind == SYSTEM_EVENT_WORK) {
-        text_addf(out, "%s %s", node, verbs[payload->work_kind]);
-        work_add_lock(event->custom_name, out);
+        text_appendf(out, "%s %s", node, verbs[payload->work_kind]);
+        work_append_lock_name(event->custom_name, out);
     } else if (kind == SYSTEM_EVENT_EXIT) {
-        text_addf(out, "the service on %s has exited with status %u, and is started again", node,
-                  (unsigned)payload->exit_status);
-    } else if (event->has_exited) {
-        text_addf(out, "%s no longer waits for a reply from the store, after %s", node,
-                  short_seconds(event->t_us - event->span_from_us).data);
+        text_appendf(out, "the service on %s has exited with status %u, and is started again", node,
+                     (unsigned)payload->exit_status);
+    } else if (event->has_ended) {
+        text_appendf(out, "%s no longer waits for a reply from the store, after %s", node,
+                     short_seconds(event->t_us - event->span_from_us).data);
     } else {
-        text_addf(out, "%s waits for a reply from the store", node);
+        text_appendf(out, "%s waits for a reply from the store", node);
     }
 
     if (kind != SYSTEM_EVENT_STORE_WAIT && event->custom_text[0] != '\0')
-        text_addf(out, "%s %s", kind == SYSTEM_EVENT_EXIT ? "; its last output:" : ":",
-                  event->custom_text);
+        text_appendf(out, "%s %s", kind == SYSTEM_EVENT_EXIT ? "; its last output:" : ":",
+                     event->custom_text);
 }

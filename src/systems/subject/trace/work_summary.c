@@ -18,19 +18,19 @@
 static void ignore_handovers(struct summary *self, const struct availability *availability,
                              bool is_scheduled) {
     const struct failovers *failovers = &availability->failovers;
-    if (failovers->count > 0 && !failovers->longest.is_by_fault &&
+    if (failovers->count > 0 && !failovers->longest.is_caused_by_fault &&
         (is_scheduled || availability->downtime_us == 0)) {
-        self->failovers = 0;
+        self->failover_count = 0;
         self->failover_us = SUMMARY_UNMEASURED;
     }
 
     const bool is_between_jobs = self->leadership == LEADERSHIP_VACANT &&
                                  !set_is_empty(availability->serving) &&
-                                 failovers->fault_start_us == TIME_PAST;
+                                 failovers->fault_start_us == TIME_DISTANT_PAST;
     if (is_between_jobs)
-        self->failover_due_us = 0;
-    if (is_between_jobs || self->leadership == LEADERSHIP_MOVED)
-        self->leadership = self->failovers > 0 ? LEADERSHIP_MOVED : LEADERSHIP_STAYED;
+        self->failover_pending_us = 0;
+    if (is_between_jobs || self->leadership == LEADERSHIP_FAILED_OVER)
+        self->leadership = self->failover_count > 0 ? LEADERSHIP_FAILED_OVER : LEADERSHIP_UNCHANGED;
 }
 
 static void count_jobs(struct summary *self, const struct state *state, int64_t now_us) {
@@ -46,7 +46,7 @@ static void count_jobs(struct summary *self, const struct state *state, int64_t 
     struct job_examples *examples = summary_job_examples(self);
     *examples = (struct job_examples){ jobs.repeat[0], jobs.first_failure };
     for (int i = 0; i < jobs.skip_count && examples->skip.count == 0; i++) {
-        if (job_skip_counts(&jobs.skip[i]))
+        if (job_skip_is_decided(&jobs.skip[i]))
             examples->skip = jobs.skip[i];
     }
 }
@@ -66,7 +66,7 @@ static void measure(struct summary *self, const struct state *state, int64_t now
 }
 
 static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
-    return work_split_at(&system_state(state)->work, now_us);
+    return work_split_brain_nodes(&system_state(state)->work, now_us);
 }
 
 /* Adds the intervals that are final by now_us; with is_end, also an ongoing outage.  downtime_us
@@ -84,7 +84,7 @@ static void update_intervals(struct summary_intervals *self, const struct state 
 
     /* An --ends line may still arrive with an earlier time and shorten the overlap. */
     if (!is_end && work->uses_begin_end &&
-        !set_is_empty(work_split_at(work, now.last_split_brain_until_us)))
+        !set_is_empty(work_split_brain_nodes(work, now.last_split_brain_until_us)))
         return;
 
     summary_intervals_add(self, SUMMARY_SPLIT_BRAIN,

@@ -72,10 +72,10 @@ static const struct write_conflict *conflict_at(const struct writes *self, int64
 /* Returns true if writes acknowledged by `leaders` during this conflict are a split brain. */
 static bool is_split(const struct writes *self, const struct write_conflict *conflict,
                      struct node_set leaders) {
-    if (!self->has_many_leaders)
+    if (!self->is_multi_primary)
         return leaders_are_several(leaders);
     return leaders_are_several(
-        leaders_of_sides(&conflict->sides, set_intersect(leaders, conflict->nodes)));
+        leaders_one_per_side(&conflict->sides, set_intersect(leaders, conflict->nodes)));
 }
 
 /* Returns the nodes that write as leaders at t_us, and lowers *next_us to the start of the next
@@ -130,7 +130,7 @@ static void count_until(const struct writes *self, uint8_t client, int64_t until
 
         if (is_split(self, conflict, leaders)) {
             metrics->split_brain_us += next_us - metrics->until_us;
-            metrics->split_nodes = set_union(metrics->split_nodes, leaders);
+            metrics->split_brain_nodes = set_union(metrics->split_brain_nodes, leaders);
             if (listener != NULL)
                 listener->on_interval(listener->context, false, metrics->until_us, next_us);
         }
@@ -153,11 +153,12 @@ static int64_t last_write_us(const struct writes *self, uint8_t client) {
 /* Returns how long no write has been acknowledged.  Returns 0 before the first write, during
  * startup, and while events of recent writes may still arrive (WRITES_LAG_US). */
 static int64_t stopped_us(const struct writes *self, uint8_t client, int64_t now_us) {
-    const int64_t quiet_us = writes_measured_us(self, now_us) - last_write_us(self, client);
-    return self->acknowledged > 0 && quiet_us > WRITES_LAG_US && writes_ready(self) ? quiet_us : 0;
+    const int64_t quiet_us = writes_clamp_time_us(self, now_us) - last_write_us(self, client);
+    return self->acknowledged > 0 && quiet_us > WRITES_LAG_US && writes_are_ready(self) ? quiet_us
+                                                                                        : 0;
 }
 
-int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
+int64_t writes_current_outage_us(const struct writes *self, int64_t now_us) {
     return stopped_us(self, reference_client(self), now_us);
 }
 
@@ -167,15 +168,15 @@ static struct write_metrics compute_client_metrics(const struct writes *self, ui
                                                    int64_t from_us, int64_t until_us,
                                                    const struct interval_listener *listener) {
     struct write_metrics metrics = { .until_us = from_us, .last_durable_us = from_us };
-    if (!writes_ready(self) || self->acknowledged == 0)
+    if (!writes_are_ready(self) || self->acknowledged == 0)
         return metrics;
-    if (from_us <= self->past.until_us)
-        metrics = client == ALL_CLIENTS ? self->past : self->client[client].past;
+    if (from_us <= self->evicted.until_us)
+        metrics = client == ALL_CLIENTS ? self->evicted : self->client[client].evicted;
     /* Ignore a longest gap that ended by from_us. */
     if (metrics.longest_gap_from_us + metrics.longest_gap_us <= from_us)
         metrics.longest_gap_us = 0;
 
-    until_us = writes_measured_us(self, until_us);
+    until_us = writes_clamp_time_us(self, until_us);
     if (until_us > last_write_us(self, client) && stopped_us(self, client, until_us) == 0)
         until_us = last_write_us(self, client) + 1; /* later writes may not be reported yet */
     count_until(self, client, until_us, &metrics, listener);
@@ -196,7 +197,7 @@ static struct write_metrics compute_metrics(const struct writes *self, int64_t f
     struct write_metrics metrics =
         compute_client_metrics(self, CLIENT_EXTERNAL, from_us, until_us, listener);
     metrics.split_brain_us = all.split_brain_us;
-    metrics.split_nodes = all.split_nodes;
+    metrics.split_brain_nodes = all.split_brain_nodes;
     return metrics;
 }
 
@@ -214,21 +215,22 @@ void writes_report_intervals(const struct writes *self, int64_t until_us,
     (void)compute_metrics(self, 0, until_us, listener);
 }
 
-void writes_report_past_intervals(const struct writes *self, int64_t until_us,
-                                  const struct interval_listener *listener) {
-    struct write_metrics metrics = self->past;
+void writes_report_evicted_intervals(const struct writes *self, int64_t until_us,
+                                     const struct interval_listener *listener) {
+    struct write_metrics metrics = self->evicted;
     count_until(self, ALL_CLIENTS, until_us, &metrics, listener);
     if (reference_client(self) == ALL_CLIENTS)
         return;
 
-    metrics = self->client[CLIENT_EXTERNAL].past;
+    metrics = self->client[CLIENT_EXTERNAL].evicted;
     count_until(self, CLIENT_EXTERNAL, until_us, &metrics, listener);
 }
 
 bool writes_are_checked(const struct writes *self) {
     /* Clients also read back on their own, but a pending `read` command takes precedence. */
-    const bool is_waiting = self->read_requested_us != TIME_NEVER && !writes_read_back(self);
-    return self->checked_us >= self->faulted_us && !is_waiting;
+    const bool is_waiting =
+        self->read_requested_us != TIME_NEVER && !writes_read_back_is_done(self);
+    return self->read_back_until_us >= self->last_fault_us && !is_waiting;
 }
 
 enum write_outcome writes_outcome(const struct writes *self, uint8_t node, int64_t from_us,
@@ -271,10 +273,10 @@ static void widen(struct write_span *self, struct write_span by) {
 }
 
 /* Adds the metrics up to until_us to the past totals, so that earlier spans can be evicted. */
-static void sum_up_past(struct writes *self, int64_t until_us) {
-    count_until(self, ALL_CLIENTS, until_us, &self->past, NULL);
+static void advance_evicted_totals(struct writes *self, int64_t until_us) {
+    count_until(self, ALL_CLIENTS, until_us, &self->evicted, NULL);
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
-        count_until(self, client, until_us, &self->client[client].past, NULL);
+        count_until(self, client, until_us, &self->client[client].evicted, NULL);
 }
 
 /* Adds a span to `spans`, or extends an adjacent span of acknowledged writes of the same node.  If
@@ -299,13 +301,13 @@ static void add_span(struct writes *self, struct write_span *spans, int *count, 
         return;
     }
 
-    sum_up_past(self, oldest->until_us + 1);
+    advance_evicted_totals(self, oldest->until_us + 1);
     *oldest = added;
 }
 
 /* Returns the time of the last fault, repair, or change among the nodes that claim to lead. */
 static int64_t last_change_us(const struct writes *self) {
-    const int64_t changed_us = time_max(self->faulted_us, self->claimed_us);
+    const int64_t changed_us = time_max(self->last_fault_us, self->claimants_changed_us);
     if (self->conflict_count == 0)
         return changed_us;
 
@@ -320,7 +322,7 @@ static int64_t last_change_us(const struct writes *self) {
  * may be the end of one term, and its second the start of the next.
  */
 static uint32_t bridge_us(const struct writes *self, const struct write_span *added) {
-    int64_t last_us = TIME_PAST, second_last_us = TIME_PAST;
+    int64_t last_us = TIME_DISTANT_PAST, second_last_us = TIME_DISTANT_PAST;
     for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
         if (span->node != added->node || span->by_leader != added->by_leader || span->is_lost)
             continue;
@@ -343,28 +345,28 @@ static void add_served(struct writes *self, const struct event *event) {
 
     if (span.from_us - client->last_us > WRITES_GAP_US)
         client->streak_start_us = span.from_us;
-    client->reported_us = span.from_us;
+    client->batch_start_us = span.from_us;
     client->last_us = span.until_us;
     client->last_requested_us = system_event(event)->requested_us;
 }
 
-void writes_event(struct writes *self, const struct event *event) {
+void writes_handle_event(struct writes *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *payload = system_event(event);
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
-        self->past =
+        self->evicted =
             (struct write_metrics){ .until_us = event->t_us, .last_durable_us = event->t_us };
         for (uint8_t client = 0; client < CLIENTS_MAX; client++)
-            self->client[client].past = self->past;
+            self->client[client].evicted = self->evicted;
     }
 
     if (kind == SYSTEM_EVENT_READ)
-        self->checked_us = payload->checked_until_us;
+        self->read_back_until_us = payload->checked_until_us;
     if (event->kind == EVENT_COMMAND && system_command_kind(&event->command) == SYSTEM_COMMAND_READ)
         self->read_requested_us = event->t_us;
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command))
-        self->faulted_us = event->t_us;
+        self->last_fault_us = event->t_us;
     if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_SEPARATED))
         self->separated_us = event->t_us;
     if (kind == SYSTEM_EVENT_MISSING_WRITES && event->node < NODES_MAX) {
@@ -417,15 +419,15 @@ static void record_last_overlap(void *context, bool is_gap, int64_t from_us, int
 bool writes_show_two_leaders(const struct writes *self, const struct event *event,
                              struct write_conflict *out) {
     struct writes after = *self;
-    writes_event(&after, event);
+    writes_handle_event(&after, event);
 
-    *out = (struct write_conflict){ .from_us = TIME_PAST, .until_us = TIME_PAST };
+    *out = (struct write_conflict){ .from_us = TIME_DISTANT_PAST, .until_us = TIME_DISTANT_PAST };
     const struct interval_listener listener = { record_last_overlap, out };
     if (compute_metrics(&after, 0, event->t_us, &listener).split_brain_us <=
         writes_metrics(self, 0, event->t_us).split_brain_us)
         return false;
 
-    out->nodes = writes_metrics(&after, out->from_us, event->t_us).split_nodes;
+    out->nodes = writes_metrics(&after, out->from_us, event->t_us).split_brain_nodes;
     return leaders_are_several(out->nodes);
 }
 
@@ -446,7 +448,7 @@ static bool are_leaders_writing(const struct writes *self, const struct write_co
 
 static void add_conflict(struct writes *self, struct write_conflict added) {
     if (self->conflict_count == WRITE_CONFLICTS_MAX) { /* evict the oldest */
-        sum_up_past(self, self->conflict[0].until_us);
+        advance_evicted_totals(self, self->conflict[0].until_us);
         self->conflict_count--;
         memmove(self->conflict, self->conflict + 1,
                 sizeof self->conflict - sizeof self->conflict[0]);
@@ -457,7 +459,7 @@ static void add_conflict(struct writes *self, struct write_conflict added) {
 
 static void set_claimants(struct writes *self, int64_t t_us, struct node_set claimants) {
     if (!set_equal(self->claimants, claimants))
-        self->claimed_us = t_us;
+        self->claimants_changed_us = t_us;
     self->claimants = claimants;
 }
 
@@ -482,7 +484,7 @@ void writes_set_leaders(struct writes *self, int64_t t_us, struct node_set claim
 }
 
 void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set primaries,
-                          struct sides sides) {
+                          struct partition_sides sides) {
     set_claimants(self, t_us, primaries);
 
     struct write_conflict *last =
@@ -496,8 +498,8 @@ void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set pri
             self->conflict_count--;
     }
 
-    const int64_t from_us = time_max(t_us, self->faulted_us + WRITES_GAP_US);
-    if (leaders_are_several(leaders_of_sides(&sides, primaries)))
+    const int64_t from_us = time_max(t_us, self->last_fault_us + WRITES_GAP_US);
+    if (leaders_are_several(leaders_one_per_side(&sides, primaries)))
         add_conflict(self, (struct write_conflict){ from_us, TIME_NEVER, primaries, sides });
 }
 
@@ -511,29 +513,29 @@ struct short_text client_name(uint8_t client) {
 void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out) {
     const struct short_text from = short_seconds(from_us), to = short_seconds(until_us);
     if (text_equal(from.data, to.data))
-        text_addf(out, " at %s", from.data);
+        text_appendf(out, " at %s", from.data);
     else
-        text_addf(out, " from %s to %s", from.data, to.data);
+        text_appendf(out, " from %s to %s", from.data, to.data);
 }
 
 /* Appends " to A from 16.0 s to 51.2 s".  Uses "through A" if A was only the client's node and not
  * known to be the leader. */
 static void describe_span(struct write_span span, struct text *out) {
     if (span.node == CLIENT_EXTERNAL)
-        text_addf(out, " by %s", client_name(span.node).data);
+        text_appendf(out, " by %s", client_name(span.node).data);
     else
-        text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
+        text_appendf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
     writes_describe_times(span.from_us, span.until_us, out);
 }
 
 void writes_describe_missing(uint8_t node, const struct missing_writes *missing, struct text *out) {
     if (missing->count == 0) {
-        text_addf(out, "%s is missing no acknowledged write", node_name(node));
+        text_appendf(out, "%s is missing no acknowledged write", node_name(node));
         return;
     }
 
-    text_addf(out, "%s is missing %s write%s acknowledged", node_name(node),
-              short_count(missing->count).data, plural(missing->count));
+    text_appendf(out, "%s is missing %s write%s acknowledged", node_name(node),
+                 short_count(missing->count).data, plural(missing->count));
     writes_describe_times(missing->from_us, missing->until_us, out);
 }
 
@@ -543,30 +545,30 @@ static void describe_lost_spans(const struct writes *self, struct text *out) {
     for (uint8_t i = 0; i < CLIENTS_MAX; i++) {
         if (self->node[i].lost == 0)
             continue;
-        text_add(out, separator);
+        text_append(out, separator);
         describe_span(self->node[i].lost_span, out);
         separator = ",";
     }
 }
 
 void writes_describe(const struct writes *self, struct text *out) {
-    text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
+    text_appendf(out, "%s acknowledged", short_count(self->acknowledged).data);
     if (self->lost > 0)
-        text_addf(out, ", %s of them lost", short_count(self->lost).data);
-    else if (writes_read_back(self) && !self->stores_nothing)
-        text_add(out, ", none of them lost");
+        text_appendf(out, ", %s of them lost", short_count(self->lost).data);
+    else if (writes_read_back_is_done(self) && !self->stores_nothing)
+        text_append(out, ", none of them lost");
     describe_lost_spans(self, out);
 }
 
 void writes_describe_loss(const struct writes *self, struct text *out) {
-    text_addf(out, "%s acknowledged write%s found lost", short_count(self->lost).data,
-              plural(self->lost));
+    text_appendf(out, "%s acknowledged write%s found lost", short_count(self->lost).data,
+                 plural(self->lost));
     describe_lost_spans(self, out);
 }
 
 void writes_describe_repeated(uint64_t count, struct text *out) {
-    text_addf(out, "%s %s carried out more than once", short_count(count).data,
-              count == 1 ? "write was" : "writes were");
+    text_appendf(out, "%s %s carried out more than once", short_count(count).data,
+                 count == 1 ? "write was" : "writes were");
 }
 
 void writes_describe_event(const struct event *event, struct text *out) {
@@ -579,16 +581,16 @@ void writes_describe_event(const struct event *event, struct text *out) {
     }
 
     if (kind == SYSTEM_EVENT_SERVED) {
-        text_addf(out, "%s has %s %s write%s", client_name(client_of_node(event->node)).data,
-                  short_count(payload->write_count).data,
-                  payload->is_lost ? "lost" : "acknowledged", plural(payload->write_count));
+        text_appendf(out, "%s has %s %s write%s", client_name(client_of_node(event->node)).data,
+                     short_count(payload->write_count).data,
+                     payload->is_lost ? "lost" : "acknowledged", plural(payload->write_count));
         writes_describe_times(event->span_from_us, event->span_until_us, out);
         return;
     }
 
-    text_addf(out, "%s acknowledged write%s", short_count(payload->write_count).data,
-              plural(payload->write_count));
+    text_appendf(out, "%s acknowledged write%s", short_count(payload->write_count).data,
+                 plural(payload->write_count));
     if (kind == SYSTEM_EVENT_LOST)
-        text_addf(out, " %s LOST, written", payload->write_count == 1 ? "is" : "are");
+        text_appendf(out, " %s LOST, written", payload->write_count == 1 ? "is" : "are");
     describe_span(span_of(event), out);
 }

@@ -42,37 +42,39 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
 
 /* Offers the adapter's actions.  `resign` has its own statement. */
 static void offer_actions(const struct fault_menu *menu) {
-    const struct action_names actions = action_names(system_setup(&menu->view->header)->actions);
+    const struct action_names actions =
+        action_list_split(system_setup(&menu->view->header)->actions);
     const struct system_state *system = system_state(menu->view->state);
-    if (!set_has(set_intersect(state_running(menu->view->state), system->nodes), menu->node))
+    if (!set_has(set_intersect(state_running(menu->view->state), system->system_nodes), menu->node))
         return;
 
-    if (set_has(system->store.leaders, menu->node) && set_count(system->nodes) > 1 &&
+    if (set_has(system->store.leaders, menu->node) && set_count(system->system_nodes) > 1 &&
         action_is_listed(system_setup(&menu->view->header)->actions, VERB_RESIGN))
-        fault_menu_offer_prompt(menu, text_temp("resign %s", node_name(menu->node)),
-                                "the store's own switchover");
+        fault_menu_add_prompt(menu, text_temp("resign %s", node_name(menu->node)),
+                              "the store's own switchover");
 
     for (int i = 0; i < actions.count; i++) {
         if (text_equal(actions.name[i], VERB_RESIGN))
             continue;
-        if (action_is_listed(system_setup(&menu->view->header)->required_target, actions.name[i]))
-            fault_menu_offer_prompt(
+        if (action_is_listed(system_setup(&menu->view->header)->required_target_actions,
+                             actions.name[i]))
+            fault_menu_add_prompt(
                 menu, text_temp("call %s %s to ", actions.name[i], node_name(menu->node)),
                 "an action; type its target");
         else
-            fault_menu_offer(menu, text_temp("call %s {target}", actions.name[i]),
-                             "an action of the adapter");
+            fault_menu_add_statement(menu, text_temp("call %s {target}", actions.name[i]),
+                                     "an action of the adapter");
     }
 }
 
 void sandbox_offer_faults(const struct fault_menu *menu) {
     offer_actions(menu);
     if (!system_setup(&menu->view->header)->movable_clocks)
-        fault_menu_offer_prompt(menu, setting_name(SETTING_MOVABLE_CLOCKS),
-                                "start a new cluster, whose clocks can jump");
+        fault_menu_add_prompt(menu, setting_name(SETTING_MOVABLE_CLOCKS),
+                              "start a new cluster, whose clocks can jump");
 }
 
-bool sandbox_undo(const struct command *fault, struct command *out) {
+bool sandbox_undo_fault(const struct command *fault, struct command *out) {
     if (command_pauses_component(fault)) {
         *out = command_for(COMMAND_RESUME, fault->nodes);
     } else if (command_ends_component(fault)) {
@@ -111,17 +113,17 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
 
     /* --run selects the cluster of this process. */
-    text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
-              (long)getpid(), node_name(node), (long)getpid());
+    text_appendf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
+                 (long)getpid(), node_name(node), (long)getpid());
 
     /* The outer shell stays in our process group.  A process that leaves the group loses its pipe
      * when the group ends, so it cannot fill the disk.  The command ($0) writes to the log through
      * `cat`.  A pipeline has the status of its last command, so the real status bypasses the pipe
      * on descriptor 3 and becomes the argument of `exit`. */
-    text_add_posix_quoted(&line,
-                          "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
-    text_add_char(&line, ' ');
-    text_add_posix_quoted(&line, command);
+    text_append_posix_quoted(
+        &line, "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
+    text_append_char(&line, ' ');
+    text_append_posix_quoted(&line, command);
 
     struct process *job = line.truncated ? NULL : calloc(1, sizeof *job);
     err_info_set(info, "the command is too long, or there is not enough memory");
@@ -138,14 +140,14 @@ static int poll_exec(void *job) {
     struct process *process = job;
     process_reap(process);
     if (process->pid == 0)
-        return process_shell_status(process->status);
+        return process_shell_status(process->wait_status);
 
     process_trim_log(process);
     return -1;
 }
 
-static void add_exec_path(const void *job, struct text *out) {
-    process_log_path(job, out);
+static void append_exec_path(const void *job, struct text *out) {
+    process_append_log_path(job, out);
 }
 
 const struct node_job sandbox_exec_job = {
@@ -155,6 +157,6 @@ const struct node_job sandbox_exec_job = {
     .usage = "expected a node and a command: exec B redis-cli role",
     .start = start_exec,
     .poll = poll_exec,
-    .add_path = add_exec_path,
+    .append_output_path = append_exec_path,
     .close = close_exec,
 };

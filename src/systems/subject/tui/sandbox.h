@@ -14,4 +14,4 @@ extern const struct builtin sandbox_help[]; /* one row: assets/dashboard-help-sy
 extern const struct glyph sandbox_glyphs[];
 extern const struct node_job sandbox_exec_job;
 void sandbox_offer_faults(const struct fault_menu *menu);
-bool sandbox_undo(const struct command *fault, struct command *out);
+bool sandbox_undo_fault(const struct command *fault, struct command *out);

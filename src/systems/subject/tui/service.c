@@ -33,7 +33,7 @@
 #define BAR_STEP_US (30 * US_PER_S) /* a bar shows this much time, or a multiple of it */
 
 static bool is_store(const struct state *state, uint8_t node) {
-    return set_has(state_store(state), node);
+    return set_has(state_store_nodes(state), node);
 }
 
 static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
@@ -48,60 +48,60 @@ static void describe_node(const struct state *state, uint8_t node, int64_t now_u
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
     const struct system_setup *setup = system_setup(header);
-    const unsigned instances = header->elect.nodes - setup->store_nodes;
+    const unsigned instances = header->elect.nodes - setup->store_node_count;
     (void)cols;
 
-    out->product = setup->system;
-    out->size = short_format("%u %s", instances, instances == 1 ? "copy" : "copies");
+    out->product = setup->system_version;
+    out->size_text = short_format("%u %s", instances, instances == 1 ? "copy" : "copies");
     out->verdict_name = header->programs.command;
-    text_format(out->name, sizeof out->name, "store: %.30s", setup->system);
+    text_format(out->name, sizeof out->name, "store: %.30s", setup->system_version);
 }
 
 /* ---- the headline and the status line ---- */
 
-/* Returns how long no instance has worked under `vacant`, or under any lock if that is NULL. */
-static int64_t vacant_for_us(const struct view *view, int64_t now_us,
-                             const struct work_lock *vacant) {
+/* Returns how long no instance has worked under `idle_lock`, or under any lock if that is NULL. */
+static int64_t idle_for_us(const struct view *view, int64_t now_us,
+                           const struct work_lock *idle_lock) {
     const struct work *work = &system_state(view->state)->work;
-    int64_t last_us = vacant != NULL ? vacant->last_us : 0;
-    for (uint8_t lock = 0; lock < work->lock_count && vacant == NULL; lock++)
+    int64_t last_us = idle_lock != NULL ? idle_lock->last_us : 0;
+    for (uint8_t lock = 0; lock < work->lock_count && idle_lock == NULL; lock++)
         last_us = time_max(last_us, work->lock[lock].last_us);
     return time_minus(now_us, last_us);
 }
 
-static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
+static enum style append_headline(const struct view *view, int64_t now_us, struct text *out) {
     const struct state *state = view->state;
     const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
-    const struct work_lock *vacant = service_vacant_lock(state, now_us);
+    const struct work_lock *idle_lock = service_find_idle_lock(state, now_us);
     const char *problem = service_store_problem(state, NULL);
     enum style style = STYLE_LEADER;
 
     if (!set_is_empty(split)) {
-        text_addf(out, "SPLIT BRAIN\n%s %s work\n", compact_names(split).data,
-                  set_count(split) == 2 ? "both" : "all");
+        text_appendf(out, "SPLIT BRAIN\n%s %s work\n", compact_node_names(split).data,
+                     set_count(split) == 2 ? "both" : "all");
         style = STYLE_BAD;
     } else if (set_is_empty(workers)) {
-        text_addf(out, "nobody works\nfor %s\n",
-                  panel_format_outage(vacant_for_us(view, now_us, NULL)).data);
-        style = vacant != NULL ? STYLE_WARN : STYLE_PLAIN;
-    } else if (vacant != NULL) {
-        text_addf(out, "no work under %s\nfor %s\n", vacant->name,
-                  panel_format_outage(vacant_for_us(view, now_us, vacant)).data);
+        text_appendf(out, "nobody works\nfor %s\n",
+                     panel_format_outage(idle_for_us(view, now_us, NULL)).data);
+        style = idle_lock != NULL ? STYLE_WARN : STYLE_PLAIN;
+    } else if (idle_lock != NULL) {
+        text_appendf(out, "no work under %s\nfor %s\n", idle_lock->name,
+                     panel_format_outage(idle_for_us(view, now_us, idle_lock)).data);
         style = STYLE_WARN;
     } else if (set_count(workers) > 1) {
-        text_addf(out, "★ %s work\n%s\n", compact_names(workers).data,
-                  system_state(state)->work.groups.has_job ? "on different jobs"
-                                                           : "under different locks");
+        text_appendf(out, "★ %s work\n%s\n", compact_node_names(workers).data,
+                     system_state(state)->work.groups.has_job ? "on different jobs"
+                                                              : "under different locks");
     } else {
         const int64_t since_us =
-            work_since_us(&system_state(state)->work, set_first(workers), now_us);
-        text_addf(out, "★ %s works\nfor %s\n", compact_names(workers).data,
-                  panel_format_time(now_us - since_us).data);
+            work_interval_start_us(&system_state(state)->work, set_first(workers), now_us);
+        text_appendf(out, "★ %s works\nfor %s\n", compact_node_names(workers).data,
+                     panel_format_time(now_us - since_us).data);
     }
 
     if (problem != NULL)
-        text_addf(out, "the store %s\n", problem);
+        text_appendf(out, "the store %s\n", problem);
     return style;
 }
 
@@ -110,21 +110,21 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
     const struct node_set instances = state_instances(state);
-    const struct work_lock *vacant = service_vacant_lock(state, now_us);
+    const struct work_lock *idle_lock = service_find_idle_lock(state, now_us);
     const char *problem = service_store_problem(state, NULL);
 
     if (!state_is_ready(state))
         strip_add(strip, 20, STYLE_WARN, "starting");
     else if (!set_is_empty(split))
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_names(split).data);
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_node_names(split).data);
     else if (set_is_empty(workers))
-        strip_add(strip, 20, vacant != NULL ? STYLE_WARN : STYLE_PLAIN, "nobody works");
+        strip_add(strip, 20, idle_lock != NULL ? STYLE_WARN : STYLE_PLAIN, "nobody works");
     else
-        strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", compact_names(workers).data,
+        strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", compact_node_names(workers).data,
                   set_count(workers) > 1 ? "" : "s");
 
-    if (vacant != NULL && !set_is_empty(workers))
-        strip_add(strip, 16, STYLE_WARN, "no work under %s", vacant->name);
+    if (idle_lock != NULL && !set_is_empty(workers))
+        strip_add(strip, 16, STYLE_WARN, "no work under %s", idle_lock->name);
     if (problem != NULL && state_is_ready(state))
         strip_add(strip, 17, STYLE_WARN, "the store %s", problem);
     const uint64_t lost = system_state(state)->writes.lost;
@@ -136,7 +136,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     if (jobs.repeated > 0)
         strip_add(strip, 18, STYLE_BAD, "%s repeated", short_count((uint64_t)jobs.repeated).data);
     if (jobs.skipped > 0)
-        strip_add(strip, 18, jobs.failures > 0 ? STYLE_BAD : STYLE_WARN, "%s skipped",
+        strip_add(strip, 18, jobs.failure_count > 0 ? STYLE_BAD : STYLE_WARN, "%s skipped",
                   short_count((uint64_t)jobs.skipped).data);
 
     strip_add(strip, 8, STYLE_PLAIN, "%u of %u live",
@@ -151,7 +151,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
 static void add_line_or_brief(struct panel *panel, enum style style, const char *text,
                               const char *brief) {
     if (text[0] != '\0')
-        panel_add(panel, style, text_columns(text) <= panel->cols ? text : brief);
+        panel_add_line(panel, style, text_columns(text) <= panel->cols ? text : brief);
 }
 
 static void add_line(struct panel *panel, enum style style, const char *text) {
@@ -187,10 +187,10 @@ static void add_fault(struct panel *panel) {
 }
 
 /* Lists the nodes of `among` that this running node cannot reach. */
-static void add_unreached(struct panel *panel, struct node_set among) {
+static void add_unreachable(struct panel *panel, struct node_set among) {
     const uint8_t node = panel->node;
     const struct node_set unreachable =
-        set_minus(among, cuts_mutual(&panel->view->state->cuts, node));
+        set_minus(among, cuts_two_way_peers(&panel->view->state->cuts, node));
     if (!set_is_empty(unreachable) && set_has(state_running(panel->view->state), node))
         add_line_or_brief(panel, STYLE_DIM,
                           text_temp("cannot reach %s", short_letters(unreachable).data),
@@ -221,8 +221,8 @@ static void add_store(struct panel *panel) {
 
     const char *version = system_state(panel->view->state)->settings.version[node];
     add_line(panel, STYLE_PLAIN,
-             version[0] != '\0' ? version : system_setup(&panel->view->header)->system);
-    add_unreached(panel, set_all(panel->view->nodes));
+             version[0] != '\0' ? version : system_setup(&panel->view->header)->system_version);
+    add_unreachable(panel, set_all(panel->view->node_count));
     if (set_has(system_state(panel->view->state)->store.leaders, node))
         add_store_metrics(panel);
 }
@@ -242,7 +242,7 @@ static void add_wait(struct panel *panel) {
         add_line_or_brief(panel, STYLE_WARN, "cannot reach the store",
                           panel->cols >= 18 ? "cannot reach store" : "✂ store");
     else
-        add_unreached(panel, state_store(panel->view->state));
+        add_unreachable(panel, state_store_nodes(panel->view->state));
 }
 
 static void add_instance(struct panel *panel) {
@@ -260,10 +260,10 @@ static void add_instance(struct panel *panel) {
         add_line(panel, STYLE_WARN, text_temp("exit status %u", (unsigned)log->exit_status[node]));
         add_line(panel, STYLE_DIM, log->stderr_tail[node]);
     } else if (works) {
-        service_add_locks(state, node, panel->now_us, &locks);
+        service_append_locks(state, node, panel->now_us, &locks);
         add_line_tail(panel, STYLE_LEADER, log->last_line[node]);
         add_line(panel, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
-    } else if (instance->worked_us == TIME_PAST) {
+    } else if (instance->worked_us == TIME_DISTANT_PAST) {
         add_line(panel, STYLE_DIM, "no work so far");
     } else {
         /* A job that began with --begins has lasted until its --ends, or for an unknown time. */
@@ -277,7 +277,7 @@ static void add_instance(struct panel *panel) {
 
 static void add_panel_lines(struct panel *panel) {
     const struct state *state = panel->view->state;
-    const unsigned exits = system_state(state)->work.instance[panel->node].exits;
+    const unsigned exits = system_state(state)->work.instance[panel->node].exit_count;
     if (exits > 0)
         panel->warning = short_format("%u restart%s", exits, plural(exits));
     if (is_store(state, panel->node) && !panel->is_running)
@@ -297,22 +297,22 @@ static int64_t bar_span_us(const struct work *work) {
     enum { IDLE_TIMES = 5, MULTIPLE_MAX = 2880 };
     int64_t idle_us = 0;
     for (uint8_t lock = 0; lock < work->lock_count; lock++)
-        idle_us = time_max(idle_us, work_idle_us(work, lock));
+        idle_us = time_max(idle_us, work_idle_timeout_us(work, lock));
     return time_min(idle_us / (BAR_STEP_US / IDLE_TIMES) + 1, MULTIPLE_MAX) * BAR_STEP_US;
 }
 
 /* The index of each mark in struct bars, which is also its place in the legend. */
 enum { CELL_WORKS, CELL_OVERLAP, CELL_DOWNTIME, CELL_SILENT, CELL_IDLE, CELL_UNKNOWN };
 
-static int mark_work(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
+static int work_cell(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
                      int64_t now_us) {
-    static const int cells[WORK_MARK_COUNT] = {
-        [WORK_MARK_UNKNOWN] = CELL_UNKNOWN, [WORK_MARK_IDLE] = CELL_IDLE,
-        [WORK_MARK_SILENT] = CELL_SILENT,   [WORK_MARK_DOWNTIME] = CELL_DOWNTIME,
-        [WORK_MARK_WORKS] = CELL_WORKS,     [WORK_MARK_OVERLAP] = CELL_OVERLAP,
+    static const int cells[WORK_ACTIVITY_COUNT] = {
+        [WORK_ACTIVITY_UNKNOWN] = CELL_UNKNOWN, [WORK_ACTIVITY_IDLE] = CELL_IDLE,
+        [WORK_ACTIVITY_SILENT] = CELL_SILENT,   [WORK_ACTIVITY_DOWNTIME] = CELL_DOWNTIME,
+        [WORK_ACTIVITY_WORKS] = CELL_WORKS,     [WORK_ACTIVITY_OVERLAP] = CELL_OVERLAP,
     };
     const struct work *work = &system_state(view->state)->work;
-    return cells[work_log_mark(&system_view(view)->work, work, node, from_us, to_us, now_us)];
+    return cells[work_log_activity(&system_view(view)->work, work, node, from_us, to_us, now_us)];
 }
 
 void service_describe_bars(const struct view *view, struct bars *out) {
@@ -332,7 +332,7 @@ void service_describe_bars(const struct view *view, struct bars *out) {
         .marks[CELL_SILENT] = { "╌", "-", STYLE_GOOD, NULL },
         .marks[CELL_IDLE] = { "·", ".", STYLE_DIM, NULL },
         .marks[CELL_UNKNOWN] = { " ", " ", STYLE_PLAIN, NULL },
-        .mark = mark_work,
+        .choose_mark = work_cell,
     };
     text_format(out->title, sizeof out->title, "last %s:", compact_duration(out->span_us).data);
 }
@@ -342,7 +342,7 @@ void service_describe_bars(const struct view *view, struct bars *out) {
 /* Returns true if an instance can begin to work without a repair, which requires a running
  * store. */
 static bool can_work_resume(const struct state *state) {
-    const struct node_set store = state_store(state), running = state_running(state);
+    const struct node_set store = state_store_nodes(state), running = state_running(state);
     return !state_is_ready(state) || (!set_is_empty(set_minus(running, store)) &&
                                       !set_is_empty(set_intersect(running, store)));
 }
@@ -353,8 +353,9 @@ static struct key_targets choose_key_targets(const struct state *state, int64_t 
                                              uint8_t selected) {
     const struct node_set instances = state_instances(state);
     const struct work *work = &system_state(state)->work;
-    const struct node_set holders =
-        work_is_scheduled(work) ? work_leaders(work, now_us) : service_holders(state, 0, now_us);
+    const struct node_set holders = work_is_scheduled(work)
+                                        ? work_leaders(work, now_us)
+                                        : service_workers_of_lock(state, 0, now_us);
     const uint8_t leader =
         set_first(set_is_empty(holders) ? service_workers(state, now_us) : holders);
     const uint8_t fallback =
@@ -378,17 +379,17 @@ static bool must_work(const struct state *state) {
     return can_work && service_store_problem(state, NULL) == NULL;
 }
 
-static void describe_saved(const struct state *state, struct saved_run *out) {
+static void describe_saved(const struct state *state, struct saved_run_params *out) {
     /* An overlap may be a single batch, which has no length. */
     if (system_state(state)->work.overlap_count > 0)
-        out->overlap_us = OVERLAP_ANY_US;
+        out->overlap_us = OVERLAP_FORBIDDEN_US;
     out->expects_leader = must_work(state);
 }
 
 const struct subject_tui service_tui = {
     .hides_election = true,
     .add_panel_lines = add_panel_lines,
-    .add_headline = add_headline,
+    .append_headline = append_headline,
     .add_status = add_status,
     .describe_node = describe_node,
     .describe_title = describe_title,
@@ -396,10 +397,10 @@ const struct subject_tui service_tui = {
     .glyphs = sandbox_glyphs,
     .help = sandbox_help,
     .offer_faults = sandbox_offer_faults,
-    .undo = sandbox_undo,
+    .invert_fault = sandbox_undo_fault,
     .job = &sandbox_exec_job,
     .choose_targets = choose_key_targets,
-    .describe_saved = describe_saved,
+    .describe_saved_run = describe_saved,
 
     .phrases[PHRASE_LEADER] = "lock holder",
     .phrases[PHRASE_ELECTION] = "takeover",

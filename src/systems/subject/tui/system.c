@@ -30,22 +30,22 @@
 #include "tui/subject_tui.h"
 
 /* A write outage takes precedence over the leader, unless there are conflicting leaders. */
-static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
-    const int64_t stopped_us = writes_stopped_us(&system_state(view->state)->writes, now_us);
+static enum style append_headline(const struct view *view, int64_t now_us, struct text *out) {
+    const int64_t stopped_us = writes_current_outage_us(&system_state(view->state)->writes, now_us);
     if (stopped_us > 0 && !state_availability(view->state, now_us).has_conflict)
-        text_addf(out, "WRITE OUTAGE\nfor %s\n", panel_format_outage(stopped_us).data);
+        text_appendf(out, "WRITE OUTAGE\nfor %s\n", panel_format_outage(stopped_us).data);
 
     const struct app *app = &system_state(view->state)->app;
     if (stopped_us == 0 && app_is_down(app) && app->lag_us > WRITES_LAG_US &&
         !state_availability(view->state, now_us).has_conflict)
-        text_addf(out, "APP %s\nfor %s\n", app->condition == APP_STOPPED ? "OUTAGE" : "DEGRADED",
-                  panel_format_outage(app->last.length_us).data);
+        text_appendf(out, "APP %s\nfor %s\n", app->condition == APP_STOPPED ? "OUTAGE" : "DEGRADED",
+                     panel_format_outage(app->last.length_us).data);
     return STYLE_BAD;
 }
 
 /* Returns "695 acknowledged, 194 lost". */
-static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
-    struct bar_count count = { .style = lost > 0 ? STYLE_BAD : STYLE_PLAIN };
+static struct bar_counter format_write_count(uint64_t acknowledged, uint64_t lost) {
+    struct bar_counter count = { .style = lost > 0 ? STYLE_BAD : STYLE_PLAIN };
     text_format(count.text, sizeof count.text,
                 lost > 0 ? "%s acknowledged, %s lost" : "%s acknowledged",
                 short_count(acknowledged).data, short_count(lost).data);
@@ -54,7 +54,7 @@ static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
 
 static void add_app_status(const struct app_evidence *evidence, struct strip *strip) {
     struct text connection = text_local(32);
-    app_connections_add_brief(&evidence->connections, &connection);
+    app_connections_append_brief(&evidence->connections, &connection);
 
     if (connection.length > 0)
         strip_add(strip, 17, STYLE_BAD, "app %s", connection.data);
@@ -65,23 +65,25 @@ static void add_app_status(const struct app_evidence *evidence, struct strip *st
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct system_state *system = system_state(view->state);
     /* The hint matters most while the user waits for a failover. */
-    const bool is_waiting = failovers_due_us(&view->state->availability.failovers) != TIME_PAST;
+    const bool is_waiting =
+        failovers_pending_since_us(&view->state->availability.failovers) != TIME_DISTANT_PAST;
     if (system_setup(&view->header)->has_slow_timeouts)
-        strip_add(strip, is_waiting && view->violations == 0 ? 15 : 12, STYLE_DIM,
+        strip_add(strip, is_waiting && view->unexpected_violations == 0 ? 15 : 12, STYLE_DIM,
                   "--timeouts short is faster");
     if (system->app.has_outage)
         add_app_status(&system->app.evidence, strip);
     if (!system->has_clients)
         return;
 
-    const int64_t stopped_us = writes_stopped_us(&system->writes, now_us);
+    const int64_t stopped_us = writes_current_outage_us(&system->writes, now_us);
     if (stopped_us > 0)
         strip_add(strip, 17, STYLE_BAD, "write outage for %s",
                   panel_format_outage(stopped_us).data);
 
     /* Lost writes outrank the verdict (priority 13 or 15); a count without losses ranks below a
      * violation. */
-    const struct bar_count count = count_writes(system->writes.acknowledged, system->writes.lost);
+    const struct bar_counter count =
+        format_write_count(system->writes.acknowledged, system->writes.lost);
     strip_add(strip, system->writes.lost > 0 ? 16 : 14, count.style, "%s", count.text);
 
     const struct system_setup *setup = system_setup(&view->header);
@@ -98,7 +100,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
 
 enum { CELL_DURABLE, CELL_LOST, CELL_NONE, CELL_UNKNOWN, CELL_UNSERVED };
 
-static int mark_app(const struct app *app, int64_t from_us, int64_t to_us) {
+static int app_cell(const struct app *app, int64_t from_us, int64_t to_us) {
     if (app_was_down(app, from_us, to_us))
         return CELL_UNSERVED;
     if (app->served_us == 0 || to_us <= app->baseline.all.first_us)
@@ -107,26 +109,27 @@ static int mark_app(const struct app *app, int64_t from_us, int64_t to_us) {
 }
 
 static void describe_app_bar(const struct app *app, struct bars *out) {
-    struct bar_count *count = &out->count[BAR_EXTRA];
+    struct bar_counter *count = &out->counters[BAR_EXTRA];
     struct text text = text_init(count->text, sizeof count->text);
     out->extra_name = APP_NAME;
     out->marks[CELL_UNSERVED] = (struct bar_mark){ "░", NULL, STYLE_BAD, "app down or degraded" };
     count->style = app_is_down(app) ? STYLE_BAD : STYLE_PLAIN;
 
     if (app->served_us == 0)
-        text_add(&text, "not served yet");
+        text_append(&text, "not served yet");
     else if (!app_is_checked(app))
-        text_add(&text, app->condition == APP_STARTING ? "measuring baseline" : "no baseline");
+        text_append(&text, app->condition == APP_STARTING ? "measuring baseline" : "no baseline");
     else
-        text_addf(&text, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
-    if (app->exits > 0)
-        text_addf(&text, ", %s exit%s", short_count(app->exits).data, plural(app->exits));
+        text_appendf(&text, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
+    if (app->exit_count > 0)
+        text_appendf(&text, ", %s exit%s", short_count(app->exit_count).data,
+                     plural(app->exit_count));
 }
 
-static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
-                       int64_t now_us) {
+static int write_cell(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
+                      int64_t now_us) {
     if (node == BAR_EXTRA)
-        return mark_app(&system_state(view->state)->app, from_us, to_us);
+        return app_cell(&system_state(view->state)->app, from_us, to_us);
 
     const enum write_outcome outcome =
         writes_outcome(&system_state(view->state)->writes, node, from_us, to_us);
@@ -141,7 +144,7 @@ static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, i
 
 static void describe_bars(const struct view *view, struct bars *out) {
     const struct writes *writes = &system_state(view->state)->writes;
-    const struct kinds *kinds = &view->state->voters.kinds;
+    const struct declared_kinds *kinds = &view->state->voters.kinds;
     const struct system_setup *setup = system_setup(&view->header);
     if (state_is_measured_by_work(view->state))
         service_describe_bars(view, out);
@@ -149,14 +152,14 @@ static void describe_bars(const struct view *view, struct bars *out) {
         return;
 
     *out = (struct bars){
-        .nodes = setup->has_clients ? set_all(view->nodes) : SET_EMPTY,
+        .nodes = setup->has_clients ? set_all(view->node_count) : SET_EMPTY,
         .span_us = 60 * US_PER_S,
         .marks[CELL_DURABLE] = { "━", NULL, STYLE_GOOD, "acknowledged" },
         .marks[CELL_LOST] = { "✗", NULL, STYLE_BAD, "lost" },
         .marks[CELL_NONE] = { "·", NULL, STYLE_DIM, NULL },
         .marks[CELL_UNKNOWN] = { " ", NULL, STYLE_PLAIN, NULL },
-        .mark = mark_writes,
-        .total = count_writes(writes->acknowledged, writes->lost),
+        .choose_mark = write_cell,
+        .total = format_write_count(writes->acknowledged, writes->lost),
     };
 
     if (setup->has_app)
@@ -168,8 +171,9 @@ static void describe_bars(const struct view *view, struct bars *out) {
 
     const struct node_set without_client =
         set_minus(kinds_non_members(kinds), header_client_nodes(&view->header));
-    for (uint8_t node = 0; node < view->nodes; node++) {
-        out->count[node] = count_writes(writes->node[node].acknowledged, writes->node[node].lost);
+    for (uint8_t node = 0; node < view->node_count; node++) {
+        out->counters[node] =
+            format_write_count(writes->node[node].acknowledged, writes->node[node].lost);
         if (set_has(without_client, node))
             out->empty_reason[node] = "no client";
     }
@@ -188,11 +192,11 @@ static void describe_node(const struct state *state, uint8_t node, int64_t now_u
 static void add_panel_lines(struct panel *panel) {
     const struct server_settings *settings = &system_state(panel->view->state)->settings;
     if (versions_differ(settings->version))
-        panel_add(panel, STYLE_PLAIN, settings->version[panel->node]);
+        panel_add_line(panel, STYLE_PLAIN, settings->version[panel->node]);
 }
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
-    out->product = system_setup(header)->system;
+    out->product = system_setup(header)->system_version;
     out->verdict_name = out->product;
     if (out->product[0] == '\0')
         return;
@@ -208,7 +212,7 @@ static void describe_title(const struct trace_header *header, int cols, struct r
     struct trace_header shortened = *header;
     for (size_t bytes = strlen(out->product) + 1; bytes > 1; bytes--) {
         struct text name = text_init(out->name, sizeof out->name);
-        text_copy(system_setup(&shortened)->system, bytes, out->product);
+        text_copy(system_setup(&shortened)->system_version, bytes, out->product);
         header_describe_system(&shortened, &name);
         if (!name.truncated && text_columns(name.data) <= cols - 2)
             return;
@@ -221,7 +225,7 @@ static void assume_setup(struct trace_header *header) {
 }
 
 const struct subject_tui system_tui = {
-    .add_headline = add_headline,
+    .append_headline = append_headline,
     .add_status = add_status,
     .describe_node = describe_node,
     .add_panel_lines = add_panel_lines,
@@ -230,9 +234,9 @@ const struct subject_tui system_tui = {
     .glyphs = sandbox_glyphs,
     .help = sandbox_help,
     .offer_faults = sandbox_offer_faults,
-    .undo = sandbox_undo,
+    .invert_fault = sandbox_undo_fault,
     .job = &sandbox_exec_job,
-    .assume_setup = assume_setup,
+    .fill_most_capable_header = assume_setup,
     .phrases[PHRASE_OTHER_CLUSTER_HELP] =
         "Type it, with its options: redis --min-replicas-to-write 1",
 };

@@ -10,18 +10,17 @@
 
 /* Sets the counts in setup->assignment from the --config files.  Returns ERR_USAGE for an invalid
  * number. */
-enum err cluster_shape_read_listed(const struct adapter_file *file, struct system_setup *setup,
-                                   struct err_info *info);
+enum err topology_read_config_counts(const struct adapter_file *file, struct system_setup *setup,
+                                     struct err_info *info);
 
 /* Fills in `nodes`, `kinds` and `leaders` where *settings omits them, and checks that the adapter
  * supports them.  Without metadata, everything is supported.  On ERR_USAGE, sets *culprit to the
  * offending setting if it is known. */
-enum err cluster_shape_complete(const struct adapter_file *file, struct settings *settings,
-                                enum setting *culprit, struct err_info *info);
+enum err topology_apply_defaults(const struct adapter_file *file, struct settings *settings,
+                                 enum setting *bad_setting, struct err_info *info);
 
 /* Assigns the --config files to the nodes in `header`.  Returns ERR_USAGE if a file names a
  * nonexistent node or a proxy has no file.  Unless the user chose the number of nodes, it is also
  * an error if a member has no file or is missing from the proxy's file. */
-enum err cluster_shape_assign_files(const struct adapter_file *file,
-                                    const struct trace_header *header, struct settings *settings,
-                                    struct err_info *info);
+enum err topology_assign_files(const struct adapter_file *file, const struct trace_header *header,
+                               struct settings *settings, struct err_info *info);

@@ -5,7 +5,7 @@
  * --config files describe.  "# proxy-file: LETTERS\tNAME" is a haproxy.cfg for those nodes, or else
  * for all proxies.
  */
-#include "systems/subject/session/cluster_shape.h"
+#include "systems/subject/session/topology.h"
 
 #include <string.h>
 
@@ -37,12 +37,13 @@ static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_
         const size_t name = length > 2 && at[1] == '=' ? 2 : 0;
         const enum kind kind = kind_by_name(at + name, length - name);
         if (kind == KIND_COUNT)
-            is_valid = statement_fail(&error, 1, "expected " KINDS_LISTED ", or such as D=witness");
+            is_valid =
+                statement_fail(&error, 1, "expected " KIND_NAMES_TEXT ", or such as D=witness");
         else
             supported[kind] = true;
 
         if (name > 0)
-            text_addf(&defaults, "%.*s ", (int)length, at);
+            text_appendf(&defaults, "%.*s ", (int)length, at);
         at += length + strspn(at + length, " ,");
     }
 
@@ -55,11 +56,11 @@ static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_
 }
 
 static enum err check_supported(const struct adapter_file *file, const bool supported[KIND_COUNT],
-                                const struct kinds *kinds, struct err_info *info) {
+                                const struct declared_kinds *kinds, struct err_info *info) {
     struct text known = text_local(64);
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         if (supported[kind])
-            text_addf(&known, "%s%s", known.length > 0 ? ", " : "", kind_names[kind]);
+            text_appendf(&known, "%s%s", known.length > 0 ? ", " : "", kind_names[kind]);
     }
 
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
@@ -121,8 +122,8 @@ static enum err read_number(const struct adapter_file *file, const char *key, in
                         adapter_file_value(file, "system").data, key, value.data);
 }
 
-enum err cluster_shape_read_listed(const struct adapter_file *file, struct system_setup *setup,
-                                   struct err_info *info) {
+enum err topology_read_config_counts(const struct adapter_file *file, struct system_setup *setup,
+                                     struct err_info *info) {
     int64_t nodes = 0, port = 0, servers = 0;
     enum err err = read_number(file, "config-nodes", &nodes, info);
     if (err == ERR_NONE)
@@ -131,9 +132,9 @@ enum err cluster_shape_read_listed(const struct adapter_file *file, struct syste
         err = read_number(file, "proxy-servers", &servers, info);
 
     struct config_assignment *out = &setup->assignment;
-    out->nodes = (uint8_t)time_min(nodes, UINT8_MAX);
+    out->node_count = (uint8_t)time_min(nodes, UINT8_MAX);
     out->proxy_port = (uint16_t)time_min(port, UINT16_MAX);
-    out->proxy_servers = (uint8_t)time_min(servers, UINT8_MAX);
+    out->proxy_server_count = (uint8_t)time_min(servers, UINT8_MAX);
     out->is_only_proxy = port != 0 && adapter_file_value(file, "assigned").data[0] == '\0';
     return err;
 }
@@ -160,7 +161,7 @@ static struct node_set named_proxies(const struct adapter_file *file) {
     return nodes;
 }
 
-static struct node_set members_of(const struct kinds *kinds, uint8_t count) {
+static struct node_set members_of(const struct declared_kinds *kinds, uint8_t count) {
     return set_minus(set_all(count), kinds_non_members(kinds));
 }
 
@@ -169,7 +170,7 @@ static struct node_set members_of(const struct kinds *kinds, uint8_t count) {
 static enum err add_proxy_nodes(const struct adapter_file *file, struct settings *settings,
                                 struct err_info *info) {
     const struct config_assignment *assignment = &system_setup(settings)->assignment;
-    struct kinds *kinds = &settings->programs.kinds;
+    struct declared_kinds *kinds = &settings->programs.kinds;
     const bool is_count_flexible =
         !has_chosen_count(settings) && adapter_file_value(file, "listed").data[0] == '\0';
     const bool has_proxy = !set_is_empty(kinds->declared[KIND_PROXY]);
@@ -177,7 +178,7 @@ static enum err add_proxy_nodes(const struct adapter_file *file, struct settings
 
     while (is_count_flexible && count <= NODES_MAX &&
            set_count(members_of(kinds, (uint8_t)time_min(count, NODES_MAX))) <
-               assignment->proxy_servers)
+               assignment->proxy_server_count)
         count++;
     if (count + !has_proxy > NODES_MAX)
         return err_describe(info, ERR_USAGE,
@@ -192,8 +193,8 @@ static enum err add_proxy_nodes(const struct adapter_file *file, struct settings
 }
 
 /* Applies the kinds from the member list to the nodes for which the user specified no kind. */
-static void add_listed_kinds(const struct kinds *listed, struct settings *settings) {
-    struct kinds *kinds = &settings->programs.kinds;
+static void add_listed_kinds(const struct declared_kinds *listed, struct settings *settings) {
+    struct declared_kinds *kinds = &settings->programs.kinds;
     const struct node_set undeclared = set_minus(set_all(settings->nodes), kinds_declared(kinds));
     for (enum kind kind = 0; kind < KIND_COUNT; kind++)
         kinds->declared[kind] =
@@ -202,12 +203,12 @@ static void add_listed_kinds(const struct kinds *listed, struct settings *settin
 
 /* Sets the number of nodes, and checks that it suffices for the adapter and the kinds.  `declared`
  * holds the adapter's defaults. */
-static enum err count_nodes(const struct adapter_file *file, const struct settings *declared,
-                            struct settings *settings, struct err_info *info) {
-    const struct kinds *kinds = &settings->programs.kinds;
+static enum err choose_node_count(const struct adapter_file *file, const struct settings *declared,
+                                  struct settings *settings, struct err_info *info) {
+    const struct declared_kinds *kinds = &settings->programs.kinds;
     const uint8_t needed = kinds_nodes_needed(kinds);
     const int named = node_names_list_length(settings->programs.names);
-    const uint8_t listed = system_setup(settings)->assignment.nodes;
+    const uint8_t listed = system_setup(settings)->assignment.node_count;
     const bool uses_list = listed > 0 && !has_chosen_count(settings);
     if (uses_list && listed > NODES_MAX)
         return err_describe(info, ERR_USAGE,
@@ -236,9 +237,9 @@ static enum err count_nodes(const struct adapter_file *file, const struct settin
     return ERR_NONE;
 }
 
-enum err cluster_shape_complete(const struct adapter_file *file, struct settings *settings,
-                                enum setting *culprit, struct err_info *info) {
-    struct programs *programs = &settings->programs;
+enum err topology_apply_defaults(const struct adapter_file *file, struct settings *settings,
+                                 enum setting *bad_setting, struct err_info *info) {
+    struct program_config *programs = &settings->programs;
     struct settings declared = { .nodes = SYSTEM_NODES };
     bool supported[KIND_COUNT] = { false };
 
@@ -251,12 +252,13 @@ enum err cluster_shape_complete(const struct adapter_file *file, struct settings
         return err;
 
     if (!settings_have(settings, SETTING_LEADERS))
-        memcpy(programs->leaders, declared.programs.leaders, sizeof programs->leaders);
-    if (!settings_have(settings, SETTING_KINDS) && system_setup(settings)->assignment.nodes == 0)
+        memcpy(programs->leader_mode, declared.programs.leader_mode, sizeof programs->leader_mode);
+    if (!settings_have(settings, SETTING_KINDS) &&
+        system_setup(settings)->assignment.node_count == 0)
         programs->kinds = declared.programs.kinds;
 
-    if (programs->stable && programs_have_many_leaders(programs)) {
-        *culprit = SETTING_STABLE;
+    if (programs->checks_stability && programs_are_multi_primary(programs)) {
+        *bad_setting = SETTING_STABLE;
         return err_describe(info, ERR_USAGE,
                             "`stable` watches a single leader, and this system has many; try "
                             "`expect stable for 10s` in a scenario");
@@ -268,11 +270,11 @@ enum err cluster_shape_complete(const struct adapter_file *file, struct settings
     if (file->metadata[0] != '\0')
         err = check_supported(file, supported, &programs->kinds, info);
     if (err == ERR_NONE)
-        err = count_nodes(file, &declared, settings, info);
+        err = choose_node_count(file, &declared, settings, info);
     if (err == ERR_NONE && system_setup(settings)->assignment.proxy_port != 0)
         err = add_proxy_nodes(file, settings, info);
     if (err != ERR_NONE && settings_have(settings, SETTING_KINDS))
-        *culprit = SETTING_KINDS;
+        *bad_setting = SETTING_KINDS;
     return err;
 }
 
@@ -296,7 +298,7 @@ static enum err check_scopes(const char *arguments, struct node_set nodes, struc
 static enum err assign_proxy_files(const struct adapter_file *file, struct settings *settings,
                                    struct err_info *info) {
     struct config_assignment *out = &system_setup(settings)->assignment;
-    const struct kinds *kinds = &settings->programs.kinds;
+    const struct declared_kinds *kinds = &settings->programs.kinds;
     const struct node_set named = named_proxies(file), proxies = kinds->declared[KIND_PROXY],
                           members = members_of(kinds, settings->nodes);
     if (!set_is_empty(set_minus(named, proxies)))
@@ -316,34 +318,34 @@ static enum err assign_proxy_files(const struct adapter_file *file, struct setti
     if (!set_is_empty(without_file))
         return err_describe(info, ERR_USAGE, "%s needs a haproxy.cfg, too: --config %s:FILE",
                             node_name(set_first(without_file)), node_name(set_first(without_file)));
-    if (out->proxy_servers == 0 || out->proxy_servers >= set_count(members) ||
-        has_chosen_count(settings) || out->listed[0] != '\0')
+    if (out->proxy_server_count == 0 || out->proxy_server_count >= set_count(members) ||
+        has_chosen_count(settings) || out->listed_kinds[0] != '\0')
         return ERR_NONE;
 
     const struct metadata_value supported = adapter_file_value(file, "kinds");
-    const char *other_kind =
-        text_temp(", or say that a node holds no data, as in --set kinds=%s=%.*s",
-                  node_name(out->proxy_servers), (int)strcspn(supported.data, " "), supported.data);
+    const char *other_kind = text_temp(
+        ", or say that a node holds no data, as in --set kinds=%s=%.*s",
+        node_name(out->proxy_server_count), (int)strcspn(supported.data, " "), supported.data);
     return err_describe(info, ERR_USAGE,
                         "--config: the haproxy.cfg has %d server%s, but %d members would run, and "
                         "any of them can become the leader. Choose their number with -n%s",
-                        out->proxy_servers, plural(out->proxy_servers), set_count(members),
+                        out->proxy_server_count, plural(out->proxy_server_count),
+                        set_count(members),
                         text_starts_with(supported.data, kind_names[KIND_PROXY]) ? "" : other_kind);
 }
 
-enum err cluster_shape_assign_files(const struct adapter_file *file,
-                                    const struct trace_header *header, struct settings *settings,
-                                    struct err_info *info) {
+enum err topology_assign_files(const struct adapter_file *file, const struct trace_header *header,
+                               struct settings *settings, struct err_info *info) {
     struct config_assignment *out = &system_setup(settings)->assignment;
-    const struct kinds *kinds = &header->programs.kinds;
+    const struct declared_kinds *kinds = &header->programs.kinds;
     const struct node_set nodes =
                               set_minus(header_system_nodes(header), kinds->declared[KIND_PROXY]),
                           members = set_minus(nodes, kinds_non_members(kinds));
     struct node_line line;
 
-    out->files[0] = out->same_identity[0] = out->listed[0] = '\0';
+    out->files[0] = out->same_identity[0] = out->listed_kinds[0] = '\0';
     for (const char *at = file->metadata; next_node_line(&at, "listed", set_all(NODES_MAX), &line);)
-        (void)node_lines_add(out->listed, sizeof out->listed, line.nodes, line.text);
+        (void)node_lines_add(out->listed_kinds, sizeof out->listed_kinds, line.nodes, line.text);
     for (const char *at = file->metadata; next_node_line(&at, "assigned", nodes, &line);)
         (void)node_lines_add(out->files, sizeof out->files, line.nodes, line.text);
     for (const char *at = file->metadata; next_node_line(&at, "same-identity", nodes, &line);) {
