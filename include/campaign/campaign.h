@@ -1,6 +1,6 @@
-/* Executes a series of runs.  A campaign supplies the run for each position and consumes the
- * results.  This module handles sharding, repeats, ordering, parallelism, the time limit, signals
- * and progress.
+/* Executes a campaign, which is a series of runs at the positions 0, 1, 2, ...  The campaign's
+ * callbacks supply the run for each position and consume the results.  This module handles
+ * sharding, repeats, ordering, parallelism, the time limit, signals and progress.
  *
  *     static enum campaign_next next(struct campaign *self, struct campaign_run *run) {
  *         run->spec = *(const struct run_spec *)self->context;
@@ -28,7 +28,7 @@ enum { RUN_NAME_BYTES = 256 };
 /* The sort key of a run's result.  All members count from 0. */
 struct run_order {
     uint64_t position; /* index in the whole campaign; determines the shard */
-    uint64_t part;     /* see NEXT_PART */
+    uint64_t part;     /* distinguishes several runs at one position */
     uint64_t repeat;
 };
 
@@ -37,16 +37,16 @@ struct campaign_run {
 
     /* Zeroed initially, and filled in by next(). */
     struct run_spec spec;
-    char name[RUN_NAME_BYTES]; /* unique; the repeat number is appended */
+    char name[RUN_NAME_BYTES]; /* must be unique; the campaign appends the repeat number */
     void *private_data;        /* campaign.private_data_bytes of plain data */
-    int priority;              /* the queued real cluster with the highest starts first */
+    int priority;              /* among queued runs of real clusters, the highest starts first */
     bool is_recorded;          /* write scratch files even for a simulated run */
 
     /* Input to is_needed(). */
-    bool has_worker; /* a worker is executing the run */
+    bool has_worker; /* a worker process is executing the run */
 
     /* Input to execute(). */
-    bool is_rerun; /* a second execution; private_data is left from the first */
+    bool is_rerun; /* executed again for its trace; private_data is preserved */
     struct run_result result;
     struct scratch scratch;
 };
@@ -54,7 +54,7 @@ struct campaign_run {
 enum campaign_next {
     NEXT_RUN,   /* the run at the requested position */
     NEXT_PART,  /* another run for an earlier position; next() has set run->order */
-    NEXT_EXTRA, /* an auxiliary run, as for shrinking; neither repeated nor counted */
+    NEXT_EXTRA, /* an auxiliary run, e.g. for shrinking; not repeated or counted */
     NEXT_SKIP,  /* the position has no run */
     NEXT_NONE,  /* no run available; ends the campaign if no result is pending */
 };
@@ -62,7 +62,8 @@ enum campaign_next {
 enum campaign_mode {
     CAMPAIGN_SEQUENTIAL,
     CAMPAIGN_THREADS, /* for simulated runs */
-    CAMPAIGN_WORKERS, /* forked, for real clusters; their output is printed before on_result() */
+    /* Forked worker processes, for real clusters.  A run's output is printed before on_result(). */
+    CAMPAIGN_WORKERS,
     CAMPAIGN_MODE_COUNT
 };
 
@@ -87,7 +88,8 @@ struct campaign {
      * the last one. */
     enum campaign_next (*next)(struct campaign *self, struct campaign_run *run);
 
-    /* Consumes a finished run.  An interrupted run is delivered only after a signal. */
+    /* Consumes a finished run.  A run that was cut short is delivered only if a signal ended it, or
+     * as inconclusive if its result is_uncertain. */
     void (*on_result)(struct campaign *self, struct campaign_run *run);
 
     /* Optional: calls run_execute() with an observer.  May run on another thread or in another
@@ -118,7 +120,7 @@ struct campaign_limits {
     const struct executor *executors[CAMPAIGN_MODE_COUNT]; /* NULL: execute runs sequentially */
 };
 
-/* Executes the campaign and prints the errors of its runs.  Main thread only. */
+/* Executes the campaign and prints the errors of its runs.  Must be called on the main thread. */
 void campaign_execute(struct campaign *campaign, const struct campaign_limits *limits);
 
 /* Executes one run synchronously, with scratch files, and prints its error.  Uses only

@@ -1,18 +1,20 @@
-/* Renders a results entry as document blocks, for a terminal or a report. */
+/* Renders an entry (the result of one run, see results.h) as blocks of a document, for a terminal
+ * or a report. */
 #pragma once
 
 #include "campaign/results.h"
 #include "report/document.h"
 
 /* Adds "FAIL  name: reason", followed by the metrics, notes, incident summary and repeat command.
- * The legend for the busy-machine marker is left to the caller. */
+ * If the metrics are marked as measured on a busy machine, the caller must add the legend for that
+ * mark. */
 void entry_blocks_add(struct document *document, const struct entry *entry, enum audience audience);
 
 /* Adds results->setup as a list. */
 void entry_blocks_add_setup(struct document *document, const struct results *results);
 
-/* Add an entry as one section of a multi-run report, or as a complete single-run report.  An entry
- * without a record gets no timeline and no settings. */
+/* These add `entry` as one section of a multi-run report, and as a complete single-run report.  If
+ * entry->record is NULL, they omit the timeline and the settings. */
 void entry_blocks_add_section(struct document *document, const struct results *results,
                               const struct entry *entry);
 void entry_blocks_add_report(struct document *document, const struct results *results,

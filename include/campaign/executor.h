@@ -11,7 +11,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 
-/* A run between next() and on_result(). */
+/* A run and its scheduling state, from campaign.next() until campaign.on_result(). */
 struct job {
     struct campaign_run run; /* must be first: a run pointer is cast to its job */
     const struct campaign *campaign;
@@ -21,7 +21,7 @@ struct job {
     struct job *next_queued;
     bool has_result;
     bool is_fatal; /* the job's error would also prevent all other jobs from starting */
-    char *stdout_text, *stderr_text; /* owned, or NULL: stdout and stderr of a worker process */
+    char *stdout_text, *stderr_text; /* output of a worker process; owned; may be NULL */
 
     /* Used by the campaign. */
     struct job *next;
@@ -42,14 +42,15 @@ struct executor {
     /* Borrows a job until collect() returns it. */
     enum err (*add)(void *self, struct job *job, struct err_info *info);
 
-    /* Returns true if another job should be added to the `jobs` undelivered ones. */
+    /* Returns true if the executor can accept another job.  `jobs` is the number of jobs whose
+     * results have not been delivered. */
     bool (*has_capacity)(void *self, const struct campaign *campaign, int jobs);
 
     /* Returns a finished job, or NULL after a short timeout. */
     struct job *(*collect)(void *self);
 
-    /* For executors whose jobs cannot read `is_cancelled`.  cancel() releases a job immediately;
-     * interrupt() makes all jobs end soon. */
+    /* Needed only if a running job cannot read job.is_cancelled.  cancel() releases `job`
+     * immediately.  interrupt() makes all jobs end soon. */
     void (*cancel)(void *self, struct job *job);
     void (*interrupt)(void *self);
 

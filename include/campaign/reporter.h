@@ -26,11 +26,13 @@ struct reporter_request {
     enum audience audience; /* verbosity of RESULTS_TEXT */
     struct shard_number shard;
     struct report_request report;
-    const char *save_path; /* directory for all runs with an entry; NULL: save failures in a new
-                              directory */
+    /* If set, every run with an entry is saved in this directory.  If NULL, only failures are
+     * saved, in a new directory. */
+    const char *save_path;
 
-    /* Optional path for the trace of each group's first run with the worst verdict.  Ignored if the
-     * run wrote spec.trace itself.  A % is replaced with the group name. */
+    /* Optional.  For each entry.group, the trace of the first run with the worst verdict is written
+     * to this path, unless the run already wrote spec.trace.  A % is replaced with the group
+     * name. */
     const char *trace_path;
 };
 
@@ -43,15 +45,17 @@ struct reporter {
     int write_error_exit; /* exit code for a requested file that could not be written */
 };
 
-/* Initializes empty results and checks that the reports are writable.  Returns EXIT_PASS, or prints
- * an error and returns its exit code, in which case there is nothing to close. */
+/* Initializes empty results and checks that the report files are writable.  Returns EXIT_PASS on
+ * success.  On failure, prints an error and returns its exit code, and reporter_close() must not be
+ * called. */
 int reporter_open(struct reporter *self, const struct results_kind *kind,
                   const struct reporter_request *request);
 
-/* Prints the text that precedes the entries, if any.  Set the totals first. */
+/* Prints the text that precedes the entries, if any.  Set results.total first. */
 void reporter_print_header(struct reporter *self);
 
-/* Prints a completed entry and saves the requested files of its run.  Both may be NULL. */
+/* Prints a completed entry and saves the requested files of its run.  `entry` and `run` may be
+ * NULL. */
 void reporter_add(struct reporter *self, struct entry *entry, struct campaign_run *run);
 
 /* Finalizes, writes and frees the results.  Returns the command's exit code. */

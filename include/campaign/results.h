@@ -28,10 +28,10 @@
 
 enum { ENTRY_METRICS_MAX = 24, RESULTS_TOTALS_MAX = 64 };
 
-/* The result of one run or one search. */
+/* The result of one run, or of one search over many runs or states (such as a model check). */
 struct entry {
     const char *name;
-    const char *group; /* table row; a group's entries are adjacent in sort order */
+    const char *group; /* names a row of the results table; a group's entries sort together */
     const char *label; /* follows the group's name in the table */
     struct run_order order;
     uint64_t seed;
@@ -39,18 +39,19 @@ struct entry {
     int exit_code;
     enum run_cause cause;
     bool is_skipped;  /* nothing was tested, and the exit code is ignored */
-    bool is_measured; /* a run that reached a verdict, so its metrics are shown */
+    bool is_measured; /* the run reached a verdict, so its metrics are shown */
     int64_t duration_us;
     int64_t fault_duration_us; /* duration of the run's only fault, or 0 */
     struct summary
-        summary; /* `longest`, `scenario_operand` and private data are not loaded from JSON */
+        /* If loaded from JSON, `longest`, `scenario_operand` and the private data are unset. */
+        summary;
     bool has_store_summary;
-    struct summary store_summary; /* see summary_of_store(); loaded like `summary` */
+    struct summary store_summary; /* metrics of the lock store; see summary_of_store() */
     int64_t metrics[ENTRY_METRICS_MAX];
 
     /* Human-readable text. */
     const char *reason;
-    const char *notes, *details;   /* lines; details are shown with -v */
+    const char *notes, *details;   /* lines; `details` is shown only with -v */
     const char *incident, *advice; /* lines: how the run failed, and how to fix it */
     const char *log_excerpts;      /* lines; see subject_report.quote_logs */
     const char *repeat_command;
@@ -61,10 +62,10 @@ struct entry {
 
     /* For reports and saved runs; not written to JSON.  The pointers may be NULL. */
     struct run_record *record;       /* owned */
-    const struct scenario *scenario; /* borrowed, as are `scenario_operand` and `configuration` */
-    const char *scenario_operand;    /* the operand that names the scenario */
+    const struct scenario *scenario; /* borrowed, as are the next two members */
+    const char *scenario_operand;    /* the command-line operand that names the scenario */
     const char *configuration;       /* the argument of --with */
-    int64_t min_timeline_us;         /* minimum length of the timeline */
+    int64_t min_timeline_us;
     struct unchecked unchecked;
 };
 
@@ -81,21 +82,20 @@ struct results {
 
     struct shard_number shard;
     enum campaign_ending ending;
-    uint64_t runs_executed, runs_remaining; /* numbers of runs, with or without an entry */
+    uint64_t runs_executed, runs_remaining; /* includes runs without an entry */
     const char *missing_shards; /* shards that are missing or incomplete after merging: "2/8 5/8" */
 
     struct entry **entries;
     size_t count;
-    int64_t totals[RESULTS_TOTALS_MAX]; /* never negative */
-    bool has_checked;                   /* results_add_checked() has been called */
-    const char
-        *unchecked_reasons[PROPERTY_COUNT]; /* the reason why no run checked the property, or "" */
-    const char *setup;                      /* lines; see subject_report.describe_setup */
-    const char *notes;                      /* lines */
-    const char *saved_dirs;                 /* lines */
-    const char *show_command;               /* command that replays the first saved failure */
+    int64_t totals[RESULTS_TOTALS_MAX];            /* never negative */
+    bool has_checked;                              /* results_add_checked() has been called */
+    const char *unchecked_reasons[PROPERTY_COUNT]; /* why no run checked each property, or "" */
+    const char *setup;                             /* lines; see subject_report.describe_setup */
+    const char *notes;                             /* lines */
+    const char *saved_dirs;                        /* lines */
+    const char *show_command; /* command that replays the first saved failure */
 
-    /* Set by results_conclude(). */
+    /* The overall verdict, set by results_conclude(). */
     int exit_code;
     const char *reason;
 
@@ -109,7 +109,7 @@ enum audience { FOR_QUIET, FOR_TERMINAL, FOR_VERBOSE, FOR_REPORT };
 /* The command-specific part of the results. */
 struct results_kind {
     const char *name;
-    const char *metric_keys[ENTRY_METRICS_MAX]; /* JSON keys of entry.metric */
+    const char *metric_keys[ENTRY_METRICS_MAX]; /* JSON keys of entry.metrics */
     struct total_info {
         const char *key;
         enum {
@@ -119,7 +119,8 @@ struct results_kind {
         } merge_rule; /* how shards are merged */
     } totals[RESULTS_TOTALS_MAX];
 
-    /* Appends the overall reason.  Returns an exit code, which replaces results->exit if worse. */
+    /* Appends the reason for the overall verdict, and returns an exit code.  The final exit code is
+     * the worse of this code and results->exit_code. */
     int (*conclude)(const struct results *results, struct text *reason);
 
     /* Optional: adds the terminal output that precedes the first entry. */
@@ -145,7 +146,8 @@ const char *results_format_command(struct results *self, const struct command_li
 /* Adds a passing entry without metrics.  Returns NULL if out of memory. */
 struct entry *results_add(struct results *self, const char *name, const char *group);
 
-/* Appends `new_lines` to *lines (such as self->notes), skipping duplicates. */
+/* Appends each of `new_lines` that is not yet in *lines.  `lines` points to a member such as
+ * self->notes. */
 void results_add_lines(struct results *self, const char **lines, const char *new_lines);
 
 /* Copies the first line of *lines to `line` and advances *lines.  Returns false at the end. */
@@ -167,11 +169,11 @@ bool results_is_worst_so_far(const struct results *self, const struct entry *ent
 
 bool results_are_complete(const struct results *self);
 
-/* Return the worst exit code of the entries, and the number of entries with code `exit`.  Both
- * ignore skipped entries. */
+/* These return the worst exit code of the entries, and the number of entries with code `exit`.
+ * Both ignore skipped entries. */
 int results_worst_exit(const struct results *self);
 size_t results_count_exit(const struct results *self, int exit);
 
-/* Sorts the entries and sets `exit` and `reason`.  Incomplete results never pass.  `signal` is the
- * signal that is terminating this process, or 0. */
+/* Sorts the entries and sets `exit_code` and `reason`.  Incomplete results never pass.  `signal` is
+ * the signal that is terminating this process, or 0. */
 void results_conclude(struct results *self, int signal);

@@ -32,29 +32,34 @@
 struct run_spec {
     struct trace_header header;
     const struct scenario *scenario;
-    const char *source_name;        /* file name of the scenario or trace, for messages */
-    struct trace_source *recording; /* an open trace with this header, to recheck without nodes */
+    const char *source_name; /* file name of the scenario or trace, for messages */
+    /* If set, no nodes are started, and this open trace is rechecked instead.  Its header must be
+     * `header`. */
+    struct trace_source *recording;
 
-    int64_t min_duration_us;  /* TIME_NEVER: run until run_end() */
-    bool waits_for_leader;    /* wait for a single leader before ending */
-    bool observes_last_fault; /* see observation.h; false if the caller times the end itself */
-    bool skips_member_check;  /* the caller does its own health check of the members */
-    uint32_t speed_permille;  /* speed of the cluster's clock */
+    int64_t min_duration_us; /* TIME_NEVER: run until run_end() */
+    bool waits_for_leader;   /* wait for a single leader before ending */
+    /* Keep running until the last fault has had its effect (see observation.h).  False if the
+     * caller decides when to end. */
+    bool observes_last_fault;
+    bool skips_member_check; /* the caller checks the health of the cluster members itself */
+    uint32_t speed_permille; /* speed of the cluster's clock */
     uint64_t
-        required_properties; /* properties that must be checked; see unchecked_any_required() */
-    bool collects_details;   /* fill in run_result.details */
-    bool skips_messages;     /* faster; see struct state */
+        /* Bit set of properties that must be checked; see unchecked_any_required(). */
+        required_properties;
+    bool collects_details; /* fill in run_result.details */
+    bool skips_messages;   /* do not track messages, for speed; see struct state */
 
     const char *trace_path; /* the user's trace file; a write error ends the run */
     struct overwrite_policy overwrite;
 
-    /* Set by the campaign. */
-    const char *scratch_trace_path; /* a second trace file; write errors do not end the run */
-    long scratch_bytes_max;         /* a larger scratch trace is discarded; 0: no limit */
-    const char *scratch_log_dir; /* directory for the programs' stderr; see scratch_save_logs() */
-    int64_t deadline_us;         /* on the clock of clock_now_us(); 0: none */
+    /* Set by the campaign.  Scratch files are temporary; see scratch.h. */
+    const char *scratch_trace_path;  /* a second trace file; write errors do not end the run */
+    long scratch_bytes_max;          /* a larger scratch trace is discarded; 0: no limit */
+    const char *scratch_log_dir;     /* directory for the nodes' stderr; see scratch_save_logs() */
+    int64_t deadline_us;             /* on the clock of clock_now_us(); 0: none */
     const atomic_bool *is_cancelled; /* may be set by another thread */
-    bool is_known_to_fail;           /* ignore stop requests until the first failure */
+    bool is_known_to_fail;           /* ignore run_must_stop() until the first failure occurs */
 
     /* Progress callback.  Receives "running" once the cluster has started.  An observer may report
      * other phases, whose names must have static storage. */
@@ -78,7 +83,7 @@ struct run_details {
     struct incident_summary incident;        /* the steps that led to the failures */
     char hint[RUN_LINE_BYTES];               /* see monitor_hint() */
     char ineffective_faults[RUN_LINE_BYTES]; /* warning about faults that had no effect */
-    /* The subject's private data in the final state. */
+    /* The private data of the subject (the system under test) at the end of the run. */
     PRIVATE_STORAGE(sizeof((struct state *)0)->private_data);
 };
 
@@ -86,21 +91,22 @@ struct run_details {
 struct run_result {
     struct verdict verdict; /* exit code, metrics and unchecked properties */
     enum run_cause cause;
-    enum property property; /* violated by the main failure, or PROPERTY_COUNT */
-    enum err err;           /* not always the cause: a violation takes precedence */
+    enum property property; /* the property that the main failure violated, or PROPERTY_COUNT */
+    enum err err;           /* may be set although `cause` is a violation, which takes precedence */
     struct err_info info;
 
-    bool has_started;           /* the cluster has started */
+    bool has_started;
     bool leader_wait_timed_out; /* no single leader emerged in time */
-    bool is_uncertain;          /* missed a limit, possibly because the machine was busy */
-    bool has_scratch_trace;     /* the scratch trace is complete */
-    bool is_trace_too_large;    /* the scratch trace exceeded spec.scratch_bytes_max */
+    bool is_uncertain;          /* a time limit was exceeded, possibly due to a busy machine */
+    bool has_scratch_trace;
+    bool is_trace_too_large; /* the scratch trace exceeded spec.scratch_bytes_max */
     int64_t end_us;
     struct availability availability;
 
     int failure_count; /* total; only the first RUN_FAILURES_MAX are stored */
     struct run_failure failures[RUN_FAILURES_MAX];
-    unsigned unmet_requirements; /* one bit for each extra requirement of the scenario */
+    /* Bit i is set if the requirement scenario->extras[i] was not met. */
+    unsigned unmet_requirements;
     struct run_details details;
 };
 
@@ -108,7 +114,8 @@ struct run_result {
 
 struct run;
 
-/* Optional callbacks.  For a recording, only `before_event` and `on_end` are called. */
+/* Optional callbacks.  When a recording is rechecked, only before_event() and on_end() are
+ * called. */
 struct run_observer {
     void *context;
 
@@ -116,16 +123,16 @@ struct run_observer {
     void (*before_event)(void *context, const struct run *run, const struct event *event);
     void (*after_event)(void *context, struct run *run, const struct event *event);
 
-    /* Called before each step until the nodes are stopped.  Returns the cluster time of the next
-     * call if no event comes first, or TIME_NEVER. */
+    /* Called before each step of the session, until the nodes are stopped.  Returns the cluster
+     * time by which it must be called again, or TIME_NEVER. */
     int64_t (*before_step)(void *context, struct run *run);
 
     /* Called with the result, which it may modify.  Not called if the run could not start. */
     void (*on_end)(void *context, struct run *run, struct run_result *result);
 
-    /* Enables the much faster session_stream_step().  Until the time it requested, before_step()
-     * may then be called only between simulator steps.  after() must not control the run, or rely
-     * on violations or on `seq`. */
+    /* Enables the much faster session_stream_step().  If set, before_step() may be skipped for
+     * events within one simulator step, until the time that it returned.  after_event() must then
+     * not control the run, and must not rely on violations or on event->seq. */
     bool allows_streaming;
 };
 
@@ -149,7 +156,8 @@ void run_result_from_monitor(const struct monitor *monitor, int64_t now_us, stru
 /* Returns the run's session.  For a recording, only `monitor` and `now_us` are valid. */
 const struct session *run_session(const struct run *self);
 
-/* Returns the trace line of the current event, or for a violation the line of its cause. */
+/* Returns the line number of `event` in the trace.  For a violation, returns the line of the event
+ * that caused it. */
 uint64_t run_trace_line(const struct run *self, const struct event *event);
 
 /* Returns the scenario's next narration text, or NULL. */
@@ -158,7 +166,7 @@ const char *run_next_narration(struct run *self);
 /* Switches to `scenario`, which is borrowed, may be NULL, and must be valid for this run. */
 void run_switch_scenario(struct run *self, const struct scenario *scenario);
 
-/* Submits a command, unless a checker's deadline has already passed and fails the run. */
+/* Checks the monitor's deadlines, and then submits `command` unless that check found a failure. */
 void run_submit(struct run *self, const struct command *command);
 
 /* See session_add_expectation(). */

@@ -1,4 +1,4 @@
-/* Converts the result of a run to a results entry. */
+/* Converts the result of a run to an entry of struct results. */
 #pragma once
 
 #include <stdint.h>
@@ -9,8 +9,8 @@
 #include "core/base/text.h"
 #include "runtime/session/session.h"
 
-/* Adds an entry for `run` and records which properties it checked.  Reads only the run's order,
- * name, spec and result.  Returns NULL if out of memory. */
+/* Adds an entry for `run` and records which properties the run checked.  Reads only run->order,
+ * run->name, run->spec and run->result.  Returns NULL if out of memory. */
 struct entry *run_entry_add(struct results *results, const struct campaign_run *run,
                             const char *group);
 
@@ -18,17 +18,18 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 struct entry *run_entry_add_session(struct results *results, struct session *session,
                                     int64_t now_us, const char *name);
 
-/* Adds the run's setup lines to results->setup.  Only needed for a run that gets no entry. */
+/* Adds the description of the run's setup to results->setup.  run_entry_add() already does this. */
 void run_entry_add_setup(struct results *results, const struct campaign_run *run);
 
-/* Appends the subject's advice for a failed run, if any, as a clause. */
+/* Appends the advice that the subject (the system under test) gives for the violated property, if
+ * any.  The text is a clause, for use inside a sentence. */
 void run_describe_advice(const struct campaign_run *run, struct text *out);
-/* Appends the subject's explanation of the run, as lines. */
+/* Appends the subject's explanation of the result, as newline-terminated lines. */
 void run_describe_explanation(const struct campaign_run *run, struct text *out);
 /* Appends the location, time and description of a failure. */
 void run_failure_describe(const struct run_failure *failure, const struct run_spec *spec,
                           struct text *out);
 
-/* Returns the time at which a replay shows the first failure (the next full millisecond), or the
- * end time if there is no failure. */
+/* Returns the time of the first failure, advanced to the next full millisecond so that a replay at
+ * that time shows the failure.  Returns result->end_us if there is no failure. */
 int64_t run_failure_replay_time_us(const struct run_result *result);

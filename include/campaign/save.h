@@ -12,7 +12,8 @@
 #include "runtime/io/output.h"
 
 struct save_dir {
-    const char *requested_path; /* borrowed; NULL: the first unused ringleader-failure-N */
+    /* Borrowed; if NULL, the first unused ringleader-failure-N is used. */
+    const char *requested_path;
     struct overwrite_policy overwrite;
 
     char path[PATH_MAX]; /* "" until the directory is created */
@@ -20,20 +21,22 @@ struct save_dir {
     struct err_info info;
 };
 
-/* Saves a finished run, loads entry->record, and lists the directory in `results`.  If
+/* Saves a finished run, loads entry->record, and adds the directory to results->saved_dirs.  If
  * entry->scenario is NULL, the saved scenario consists of the run's recorded commands. */
 void save_run(struct save_dir *self, struct results *results, struct entry *entry,
               struct campaign_run *run);
 
-/* Creates the directory and lists it in `results`, for a failure that has no trace. */
+/* Creates the directory and adds it to results->saved_dirs.  Used for a failure that has no
+ * trace. */
 void save_create_dir(struct save_dir *self, struct results *results);
 /* Writes the report into the already created directory.  The file name includes the shard, since
  * shards may share a directory. */
 void save_campaign_report(struct save_dir *self, const struct document *report,
                           struct shard_number shard);
 
-/* Load entry->record from the run's trace (unless already set), or copy the trace to `path`.
- * Neither needs the directory.  Errors: as campaign_run_ensure_trace(), plus I/O errors. */
+/* save_load_record() loads entry->record from the run's trace, unless it is already set.
+ * save_trace() copies the trace to `path`.  Both return I/O errors and those of
+ * campaign_run_ensure_trace(). */
 enum err save_load_record(struct entry *entry, struct campaign_run *run, struct err_info *info);
 enum err save_trace(struct campaign_run *run, struct overwrite_policy overwrite, const char *path,
                     struct err_info *info);

@@ -1,5 +1,6 @@
-/* Temporary trace and log files of a run, held until it is known whether to save them.  They are in
- * the launcher's directory, which is removed however the program ends. */
+/* Temporary trace and log files of a run, which exist until it is known whether to save them.  They
+ * are in the temporary directory of the launcher (see launcher.h), which is removed however
+ * ringleader exits. */
 #pragma once
 
 #include "campaign/run.h"
@@ -20,8 +21,8 @@ void scratch_reserve(struct scratch *self);
 /* Points `spec` at the scratch files, if a name was reserved.  The paths include the process ID. */
 void scratch_prepare(struct scratch *self, struct run_spec *spec);
 
-/* Copies the programs' stderr to spec->scratch_log_dir, before another run reuses their processes.
- * The directory is created only if there is output. */
+/* Copies the stderr of the node programs to spec->scratch_log_dir.  Call this before another run
+ * reuses their processes.  The directory is created only if there is output. */
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine);
 
 /* Copies a file.  Errors: ERR_READ, ERR_WRITE. */

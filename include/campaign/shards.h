@@ -1,4 +1,5 @@
-/* Reads saved results and merges the shards of one campaign.
+/* Reads saved results and merges the shards of one campaign.  A shard is the share of the runs that
+ * one command executed with --shard.
  *
  *     struct shards shards = { .kinds = kinds };
  *     err = shards_read(&shards, &file, &info);          for each file
@@ -17,9 +18,9 @@ struct shards {
 };
 
 /* Reads all results in `file`, skipping other text such as progress lines or the partial output of
- * a killed shard.  If a shard occurs twice, the copy with more failures wins, then the more
- * complete one.  Errors: as lines_next(), and ERR_TRACE if the results are invalid or belong to
- * another campaign. */
+ * a killed shard.  If a shard occurs twice, the results with more failures are used, or on a tie
+ * the more complete ones.  Returns the errors of lines_next(), or ERR_TRACE if the results are
+ * invalid or belong to another campaign. */
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info);
 
 /* Moves the merged results to *out, which must not own memory.  Returns ERR_TRUNCATED if no results

@@ -1,4 +1,5 @@
-/* Groups concluded results and renders them as a table of metrics.
+/* Renders results as a table of metrics, with one row for each group of entries (see entry.group).
+ * Call results_conclude() first.
  *
  *     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
  *         entry_blocks_add(document, group.worst, audience);
@@ -17,7 +18,8 @@
 struct entry_group {
     struct entry *const *entries;
     size_t count;
-    /* First entry with the worst verdict; a skipped one only if all are. */
+    /* The first entry with the worst verdict.  A skipped entry is chosen only if all entries were
+     * skipped. */
     const struct entry *worst;
 };
 
@@ -30,7 +32,7 @@ bool table_group_is_interrupted(const struct entry_group *group);
  * still ongoing ranks above all finished ones. */
 int64_t table_rank(const struct entry *entry, enum summary_metric metric);
 
-/* Formats entry.fault_us as shown next to the lost writes: "35 s". */
+/* Formats the duration of a fault for the lost writes column: "35 s". */
 struct short_text table_format_fault_duration(int64_t us);
 
 /* Columns that follow those of enum summary_metric. */
@@ -47,9 +49,9 @@ enum table_column {
 struct table_style {
     const char *heading; /* heading of the name column */
     bool has_verdicts;
-    bool omits_interrupted; /* see table_group_is_interrupted() */
+    bool omits_interrupted; /* omit the groups for which table_group_is_interrupted() */
 
-    /* Optional: an extra column for entry.metric[extra_metric], where higher is worse. */
+    /* Optional: an extra column for entry.metrics[extra_metric], where higher is worse. */
     const char *extra_heading;
     int extra_metric;
     struct short_text (*format_extra)(int64_t value);
@@ -59,16 +61,17 @@ struct table_style {
     int name_width;           /* width of the name column, including labels */
 };
 
-/* Adds the table: for each group a row of medians and, if it has several runs, a row of worst
- * values.  With an even count, the median is the worse of the middle two.  Columns without
- * measurements are omitted.  A second table lists the groups whose store was affected, and a legend
- * follows. */
+/* Adds the table.  Each group gets a row of medians and, if it has several runs, a row of worst
+ * values.  For an even number of runs, the median is the worse of the middle two.  Columns without
+ * measurements are omitted.  A second table lists the groups in which the lock store was affected,
+ * and a legend follows. */
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style);
 
-/* Add the same table incrementally, for a terminal.  A row is added when the last of its `runs`
- * entries arrives; the entries need not be sorted.  table_stream_end() needs concluded results, and
- * first adds the rows that have fewer entries. */
+/* These add the same table incrementally, for a terminal.  `runs` is the expected number of entries
+ * per group.  A row is added when its last entry arrives, and the entries need not be sorted.
+ * table_stream_end() adds the incomplete rows and the legend, and must be called after
+ * results_conclude(). */
 void table_stream_header(struct document *document, const struct table_style *style);
 void table_stream_entry(struct document *document, const struct results *results,
                         const struct table_style *style, const struct entry *entry, size_t runs);

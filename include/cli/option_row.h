@@ -1,5 +1,6 @@
-/* Option definitions.  Commands read options by name with options_has(), options_text() and
- * options_value(); only the last applies defaults. */
+/* Option definitions.  Each command has tables of struct option_row.  Commands read options by name
+ * with options_has(), options_text() and options_value().  Only options_value() applies
+ * default_value. */
 #pragma once
 
 #include <stdbool.h>
@@ -14,19 +15,19 @@
 /* The type of an option's argument, which selects the member of struct option_value. */
 enum option_type {
     TAKES_TEXT,       /* a flag if `argument` is "" */
-    TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */
+    TAKES_TEXTS,      /* repeatable; the values go to options.repeated */
     TAKES_NUMBER,     /* from min to max */
     TAKES_RANGE,      /* A..B or A, from min to max */
     TAKES_SHARD,      /* I/N */
     TAKES_SIZE,       /* WxH */
     TAKES_DURATION,   /* microseconds, at least min */
-    TAKES_SPEED,      /* permille */
+    TAKES_SPEED,      /* thousandths of real-time speed */
     TAKES_BYTES,      /* 512M or 4G, as bytes */
     TAKES_CHOICE,     /* one of `choices`, stored as its index */
     TAKES_CHOICES,    /* repeatable; one bit per choice */
-    TAKES_PROPERTIES, /* repeatable: a bit for each enum property; "all" is PROPERTY_COUNT */
+    TAKES_PROPERTIES, /* repeatable; bit n is enum property n, and "all" sets bit PROPERTY_COUNT */
     TAKES_SETTINGS,   /* only for --set */
-    TAKES_SETTING,    /* only for parse.c; `min` holds the enum setting */
+    TAKES_SETTING,    /* a run setting, whose row is generated; `min` holds its enum setting */
 };
 
 struct option_row {
@@ -38,18 +39,18 @@ struct option_row {
     bool is_setting; /* given as `--set NAME=VALUE`, and listed by `list settings` */
     uint64_t min, max;
     const char *const *choices; /* NULL-terminated */
-    /* Computed alternative to `choices`; returns NULL past the last. */
+    /* Alternative to `choices`: returns choice `i`, or NULL past the last choice. */
     const char *(*choice_at)(int i);
     /* The default as it would be typed, or NULL.  It is appended to the help automatically, so
      * `help` must not repeat it. */
     const char *default_value;
-    const char *program_default; /* the default when the nodes are programs, or NULL */
+    const char *program_default; /* the default when the nodes are node programs, or NULL */
 
-    /* Conditions for using the option.  Violating one is a usage error. */
-    unsigned needs; /* NEEDS() bits, all of which must be met */
+    /* NEEDS() bits.  Using the option while any of them is unmet is a usage error. */
+    unsigned needs;
     /* At least one of these options must also be given; may be NULL. */
     const char *const *requires_one_of;
-    const char *conflicts_with; /* may be NULL */
+    const char *conflicts_with; /* name of an option that must not be given too, or NULL */
     bool is_repeatable;         /* may be given several times; implied by the repeatable types */
 };
 
@@ -91,7 +92,8 @@ enum { JOBS_MAX = 256 };
 /* Returns choice `i` of --require: "all", then each property name, then NULL. */
 const char *property_choice(int i);
 
-/* Run settings (setting.h) are also options.  Each command lists the ones that it accepts. */
+/* Run settings (setting.h) are also options.  This mask selects all that can be given as
+ * options. */
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
 
 enum { OPTION_CHOICES_MAX = 64 }; /* TAKES_CHOICES has a bit for each */
@@ -99,7 +101,7 @@ _Static_assert((int)SETTING_CHOICES_MAX <= (int)OPTION_CHOICES_MAX, "a setting i
 
 /* Returns the row's prefix on the command line: "--" or "--set ". */
 const char *option_row_prefix(const struct option_row *row);
-/* Returns the row's choice `i`, or NULL past the last. */
+/* Returns choice `i` of `row`, or NULL past the last choice. */
 const char *option_row_choice(const struct option_row *row, int i);
 /* Stores the allowed values of an option or setting in `choices`, and returns their number. */
 int option_row_get_choices(const struct option_row *row, const char *choices[OPTION_CHOICES_MAX]);

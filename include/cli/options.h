@@ -43,7 +43,7 @@ struct options {
     int value_count;
     struct option_value values[OPTIONS_MAX]; /* all other options that were given */
     int repeated_count;
-    const char *repeated[OPTIONS_REPEATED_MAX]; /* the values of the command's repeatable option */
+    const char *repeated[OPTIONS_REPEATED_MAX]; /* the values of the command's TAKES_TEXTS option */
     int given_count;
     /* All options and settings, in command-line order. */
     struct parsed_option given[PARSED_OPTIONS_MAX];
@@ -58,20 +58,21 @@ bool options_has(const struct options *self, const char *name);
 /* Returns the value as it was typed, or NULL if the option was not given. */
 const char *options_text(const struct options *self, const char *name);
 
-/* Return the value, or `fallback` if the option was not given.  The option must have the matching
- * type.  Use options_value() for other types and for a row's default. */
+/* These return the option's value, or `fallback` if the option was not given.  The option must have
+ * the matching type.  Use options_value() for other types, or to apply the option's
+ * default_value. */
 uint64_t options_number(const struct options *self, const char *name, uint64_t fallback);
 int64_t options_duration_us(const struct options *self, const char *name, int64_t fallback);
 uint64_t options_choice_bits(const struct options *self, const char *name, uint64_t fallback);
 
-/* Sets the only operand to the demo scenario for the chosen nodes. */
+/* Replaces the operands with a demo scenario: "leader-dies" if a program was given, otherwise
+ * "demo". */
 void options_choose_demo(struct options *self);
 /* Returns true if the option was given with `value`. */
 bool options_is(const struct options *self, const char *name, const char *value);
 
-/* ---- requests for the lower layers; the results point into the command line ---- */
+/* ---- conversions (the results borrow strings from the command line) ---- */
 
 /* Returns the overwrite policy from --force, the operands, --keys and --trace. */
 struct overwrite_policy options_overwrite_policy(const struct options *self);
-/* Returns the dashboard's options. */
 struct tui_options options_tui(const struct options *self);

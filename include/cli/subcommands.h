@@ -10,21 +10,25 @@
 #include "runtime/io/print.h"
 
 struct subcommand {
-    const char *name;     /* "" for the dashboard */
-    const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
-    const char *summary;  /* one line */
+    const char *name; /* "" for the dashboard */
+    /* Syntax of the operands: "", "FILE", "[FILE]", "FILE..." or "[FILE...]".  The parser checks
+     * the number of operands against it. */
+    const char *operands;
+    const char *summary;                 /* one line */
     const struct option_row *options[4]; /* the command's table, then shared tables */
-    uint64_t settings;                   /* SETTING_BIT()s */
+    uint64_t settings;                   /* SETTING_BIT() mask of the accepted settings */
     struct {
         uint64_t settings;
         unsigned needs;
-    } restricted;       /* settings that this command accepts only if `operands_help` is met */
-    bool takes_program; /* after `--` */
+        /* Settings that this command accepts only if the NEEDS() bits in `needs` are met. */
+    } restricted;
+    bool takes_program; /* accepts a program after `--` */
     bool has_verdict;   /* --help lists the exit codes */
-    /* Description and example of the operands, for the error when they are missing.  NULL: use
-     * `operands`. */
+    /* Description and example of the operands, for the error message when they are missing.  If
+     * operands_help is NULL, `operands` is shown. */
     const char *operands_help, *example;
-    /* Gets allowed operand value `nth`; returns false past the last.  May be NULL. */
+    /* Gets the allowed operand value number `nth` (from 0) and its description.  Returns false past
+     * the last value.  May be NULL. */
     bool (*operand_choice)(int nth, const char **word, const char **help);
     /* Sets the defaults that differ for this command.  May be NULL. */
     void (*override_defaults)(struct settings *out);
@@ -35,20 +39,19 @@ struct subcommand {
 /* The commands of the minimal build (`make run`). */
 extern const struct subcommand cmd_dashboard, cmd_run, cmd_course, cmd_help;
 
-/* The commands of one build.  Nothing else refers to the commands, so only these are linked. */
+/* The commands of one build.  The linker drops commands that are not listed. */
 struct command_set {
     const struct subcommand *const *list;     /* the dashboard first; NULL-terminated */
-    const struct executor *threads, *workers; /* NULL: runs are sequential */
-    const char *unknown_hint; /* advice for a name that this build does not know, or NULL */
+    const struct executor *threads, *workers; /* for parallel runs; NULL if runs are sequential */
+    const char *unknown_hint; /* advice for a name that is missing from this build, or NULL */
 };
 
 /* The commands of this build.  main() sets it before parsing. */
 extern struct command_set command_set;
 
-/* Returns the option row for a run setting. */
 const struct option_row *option_of_setting(enum setting setting);
 
-/* Returns the command of this name, or NULL. */
+/* Returns the command called `name`, or NULL. */
 const struct subcommand *subcommand_find(const char *name);
 
 /* Returns the command as it is typed, such as "ringleader run". */
@@ -59,7 +62,7 @@ int subcommand_get_options(const struct subcommand *self,
                            const struct option_row *rows[OPTIONS_MAX]);
 /* Returns the option or setting called `name`, or NULL. */
 const struct option_row *subcommand_find_row(const struct subcommand *self, const char *name);
-/* Returns the option for "--name" or "-x", or NULL. */
+/* Returns the option for a `word` such as "--name" or "-x", or NULL. */
 const struct option_row *subcommand_find_option(const struct subcommand *self, const char *word);
 /* Returns a "did you mean" hint for a misspelt operand.  The command must have operand_choice. */
 struct line_text subcommand_suggest(const struct subcommand *self, const char *word);

@@ -1,4 +1,5 @@
-/* The list of subjects.  Each main() selects those of its build. */
+/* The list of subjects, the kinds of system under test.  Each main() registers the subjects of its
+ * build. */
 #pragma once
 
 #include <stddef.h>

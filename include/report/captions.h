@@ -15,7 +15,7 @@ void caption_append_command(const struct command *command, const struct trace_he
 void caption_describe_command(const struct command *command, const struct command_context *context,
                               const struct trace_header *header, struct text *out);
 
-/* ---- helpers for subjects ---- */
+/* ---- helpers for subject_report.caption ---- */
 
 /* Appends "A (the leader) and C", followed by `effect`.  If `nodes` is empty, appends that the
  * command had no effect. */

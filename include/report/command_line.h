@@ -14,7 +14,7 @@ struct parsed_option {
     const char *value; /* borrowed from argv; "" for a flag */
     bool has_value;
     bool is_setting; /* passed through --set */
-    unsigned needs;  /* see report/option_needs.h */
+    unsigned needs;  /* bit mask of enum option_need */
 };
 
 struct command_line {
@@ -26,7 +26,8 @@ struct command_line {
     char *const *program; /* the arguments after `--`, or NULL */
 };
 
-/* For example { .without = { "time" }, .with = { { "only", "kill" } } }. */
+/* Changes to a command line, for example { .without = { "time" }, .with = { { "only", "kill" } }
+ * }. */
 struct command_line_edits {
     const char *without[COMMAND_LINE_EDITS_MAX]; /* names of options to remove */
     struct {
@@ -35,7 +36,8 @@ struct command_line_edits {
         /* Options to add, each replacing those of the same name.  Entries with a NULL name are
          * ignored. */
     } with[COMMAND_LINE_EDITS_MAX];
-    unsigned unmet_needs;           /* options with one of these needs are removed */
+    /* Bit mask of enum option_need; options with one of these needs are removed. */
+    unsigned unmet_needs;
     const char *operand;            /* replaces all operands; may be NULL */
     const struct settings *options; /* settings to add as options; may be NULL */
     const struct settings *program; /* supplies the program if the line has none; may be NULL */

@@ -16,7 +16,7 @@
 enum block_kind {
     BLOCK_TITLE,
     BLOCK_VERDICT, /* two cells: a word such as FAIL, which may be empty, and the reason */
-    BLOCK_RESULT,  /* the same, but a single line on a terminal, for scripts */
+    BLOCK_RESULT,  /* like BLOCK_VERDICT, but a single line on a terminal, for scripts */
     BLOCK_LINES,   /* lines below a result; never wrapped */
     BLOCK_METRIC,  /* three cells: a name, a value and its definition */
     BLOCK_HEADING,
@@ -60,8 +60,8 @@ struct block_column {
 };
 
 /* Stores the columns of a table, and returns their number.  Columns that are empty in all rows are
- * omitted, unless there are no rows.  A hidden first character in a heading selects the style: >
- * for numbers, ~ for notes. */
+ * omitted, unless there are no rows.  A heading that starts with `>` selects COLUMN_NUMBER, and one
+ * that starts with `~` selects COLUMN_NOTE.  That character is stripped. */
 int block_columns(const struct block *table, struct block_column out[BLOCK_CELLS_MAX]);
 /* Returns true if `block`, which may be NULL, is a row. */
 bool block_is_row(const struct block *block);
@@ -72,11 +72,12 @@ struct document {
     struct block *last;
     bool marks_new_blocks_minor; /* set by the caller to mark new blocks as minor */
     bool is_ascii;               /* set by the caller to force ASCII regardless of the locale */
-    bool has_busy_note;          /* a block already explains the busy-machine mark */
+    /* A block already explains the mark on results measured under machine load. */
+    bool has_busy_note;
     bool is_out_of_memory;
 };
 
-/* Adds a block of at most 8 KiB. */
+/* Adds a block of formatted text, truncated to 16 KiB. */
 void document_add(struct document *self, enum block_kind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Like document_add(), with a tone. */
@@ -85,8 +86,8 @@ void document_add_with_tone(struct document *self, enum block_kind kind, enum to
 /* Adds a block of any length.  Tabs and newlines in `text` are taken as separators. */
 void document_add_text(struct document *self, enum block_kind kind, enum tone tone,
                        const char *text);
-/* Adds a timeline and any close-ups that it needs.  The timeline is borrowed until the document is
- * freed. */
+/* Adds a timeline, and close-ups (enlarged parts) from timeline_find_close_ups().  The timeline is
+ * borrowed until the document is freed. */
 void document_add_plots(struct document *self, struct timeline_window whole);
 
 /* Frees the blocks, and leaves an empty document. */

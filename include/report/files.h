@@ -17,12 +17,12 @@ bool document_format_of(const char *path, enum document_format *out);
  * caller checks `out` for write errors. */
 bool document_write(const struct document *document, enum document_format format, FILE *out);
 
-/* Writes the document to a file that has passed report_files_check().  For the file that
- * $GITHUB_STEP_SUMMARY names, appends Markdown.  Fails with ERR_WRITE or ERR_NO_MEMORY. */
+/* Writes the document to a file that has passed report_files_check().  If `path` is the file named
+ * by $GITHUB_STEP_SUMMARY, appends Markdown instead.  Fails with ERR_WRITE or ERR_NO_MEMORY. */
 enum err report_file_write(struct overwrite_policy policy, const char *path,
                            const struct document *document, struct err_info *info);
 
-/* All pointers are borrowed. */
+/* The --report options of a command.  All pointers are borrowed. */
 struct report_request {
     const char *paths[PARSED_OPTIONS_MAX]; /* the files to write, all different */
     int path_count;

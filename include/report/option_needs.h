@@ -1,8 +1,8 @@
 /* The preconditions ("needs") under which an option takes effect.
  *
- * Each option lists its needs in its row (cli/option_row.h), and each subcommand determines which
- * needs are unmet.  An option with an unmet need is a usage error, and is omitted from the commands
- * that are printed to reproduce a failure.
+ * Each option lists its needs in its definition (cli/option_row.h), and each subcommand determines
+ * which needs are unmet.  An option with an unmet need is a usage error, and is omitted from the
+ * commands that are printed to reproduce a failure.
  */
 #pragma once
 

@@ -20,37 +20,38 @@ void reproduce_add_command(struct document *document, const char *command,
 /* Adds a note on how exactly a run with this header can be reproduced. */
 void reproduce_add_note(struct document *document, const struct trace_header *header);
 
-/* Adds a command that reissues the recorded commands at their times, or the reason why there is
- * none. */
+/* Adds a shell command that injects the recorded faults again at their original times.  If that is
+ * impossible, adds the reason instead. */
 void reproduce_add_recorded(struct document *document, const struct run_record *record);
 
-/* Appends the command line for one scenario, one --with configuration (or NULL), and one seed.
- * `program` is as in struct command_line_edits. */
+/* Appends the command line that runs the scenario `source` with `seed` and one --with
+ * `configuration`, which may be NULL.  `program` is as in struct command_line_edits. */
 void reproduce_format_seed_command(const struct command_line *line, const char *source,
                                    const char *configuration, uint64_t seed,
                                    const struct settings *program, struct text *out);
-/* Adds the command of reproduce_format_seed_command() with the scenario's text, or with its steps
- * if it is built in. */
+/* Adds the command line that reruns `scenario`.  A built-in scenario is referred to by name, and
+ * its steps are listed.  Any other scenario is embedded. */
 void reproduce_add_scenario(struct document *document, const struct command_line *line,
                             const char *source, const char *configuration,
                             const struct scenario *scenario, const struct trace_header *header);
 
 /* ---- scenario files ---- */
 
-/* Converts a time in the run to scenario time, which begins when the cluster is ready.  Except in
- * the simulator, the result is rounded down to milliseconds. */
+/* Converts a time in the run to scenario time, which begins at EVENT_READY (the end of warm-up).
+ * Except in the simulator, the result is rounded down to milliseconds. */
 int64_t reproduce_scenario_us(const struct state *state, const struct trace_header *header,
                               int64_t t_us);
 
 /* Returns why the recorded commands would not reproduce the run, or NULL if they would. */
 const char *reproduce_unavailable_reason(const struct run_record *record);
 
-/* Print a scenario with all settings of a run, and either the original statements or the recorded
- * commands.  The first returns false if memory runs out. */
+/* Print a scenario file with all settings of a run.  reproduce_print_scenario() prints the original
+ * statements, and returns false if memory runs out.  reproduce_print_recorded() prints the recorded
+ * commands. */
 bool reproduce_print_scenario(FILE *out, const struct scenario *scenario,
                               const struct trace_header *header);
 void reproduce_print_recorded(FILE *out, const struct run_record *record);
 
-/* Appends the command that runs such a file for at least `duration_us`. */
+/* Appends the command line that runs the scenario file `path` for at least `duration_us`. */
 void reproduce_format_file_command(const struct trace_header *header, const char *path,
                                    int64_t duration_us, struct text *out);

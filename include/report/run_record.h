@@ -1,5 +1,5 @@
-/* The data that a report needs about one run: its timeline, its commands and checks, and all
- * incident steps.
+/* The data that a report needs about one run: its timeline, its actions (commands, expectations and
+ * violations), and all incident steps.
  *
  * A record is built from events alone, so a live run and its trace give the same result.  Its
  * memory is bounded: a long list retains only its beginning and its end.
@@ -24,7 +24,7 @@ enum { RECORD_LIST_MAX = 2000 }; /* fewer than the lines of a scenario */
 /* A chronological list. */
 struct record_list {
     struct buffer items;
-    uint64_t dropped_count; /* items dropped after the first RECORD_LIST_MAX / 2 */
+    uint64_t dropped_count; /* items dropped from the middle, after the first RECORD_LIST_MAX / 2 */
 };
 
 /* The state of the nodes when a command was issued, and which of them it affected. */
@@ -35,7 +35,7 @@ struct command_context {
     struct node_set running;  /* neither down nor paused */
     struct node_set wiped;    /* will start with an empty disk */
     struct node_set affected; /* e.g. a kill does not affect a node that is down */
-    /* `revive`, `resume`: nodes that were only partly down or paused. */
+    /* For `revive` and `resume`: nodes in which only some processes were down or paused. */
     struct node_set partly_affected;
 };
 
@@ -46,14 +46,16 @@ struct run_record {
     struct incident incident; /* the current incident */
     struct role_tracker tracker;
     struct timeline timeline;
-    struct record_list actions;  /* of struct event: commands, expectations and violations */
+    struct record_list actions;  /* of struct event */
     struct record_list contexts; /* of struct command_context, one for each action */
     struct record_list steps;    /* of struct incident_step */
-    int64_t from_us;             /* 0, unless the earliest events are unknown */
+    int64_t from_us;             /* time of the earliest known event; 0 if no events are missing */
     struct summary summary;      /* after run_record_finish() */
 
     enum lane_state
-        polled_state[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
+        /* LANE_STARTING or LANE_UNKNOWN if the last poll of the node returned no role; otherwise
+         * LANE_NONE. */
+        polled_state[NODES_MAX];
 };
 
 /* Returns an empty record, or NULL if memory runs out.  The header is copied. */
@@ -69,10 +71,10 @@ void run_record_handle_event(struct run_record *self, const struct event *event)
  * is NULL. */
 void run_record_finish(struct run_record *self, int64_t now_us);
 
-/* Returns the lane state for a node's role at `now_us`. */
+/* Returns the timeline state for a node's role at `now_us`. */
 enum lane_state run_record_lane_state(const struct run_record *self, uint8_t node, int64_t now_us);
 
-/* Return the items of the two lists, and their number in *count. */
+/* Return the items of self->actions or self->steps, and their number in *count. */
 const struct event *run_record_actions(const struct run_record *self, int *count);
 const struct incident_step *run_record_steps(const struct run_record *self, int *count);
 /* Returns the context of the action with this index, which is empty unless the action is a

@@ -1,5 +1,5 @@
-/* The report part of a subject: callbacks that extend a run's report, and the result that `run`
- * prints. */
+/* Callbacks with which a subject (a kind of system under test) extends a run's report, and the
+ * result that `ringleader run` prints. */
 #pragma once
 
 #include <stdbool.h>
@@ -22,8 +22,10 @@
 struct finished_run {
     const struct trace_header *header;
     const struct summary *summary;
-    const struct summary *store; /* as in struct verdict; counts no writes if there is no store */
-    /* The state's private data at end_us; zeroes if the run could not start. */
+    /* The lock store's metrics; they count no writes if there is no lock store. */
+    const struct summary *store;
+    /* The subject's private data in `struct state`, at end_us.  All zero if the run could not
+     * start. */
     const void *private_state;
     int64_t end_us;
     int exit_code;
@@ -60,26 +62,28 @@ struct subject_report {
 
     /* ---- the result ---- */
 
-    /* Appends lines to show below the metrics; empty lines are dropped.  `details` receives the
-     * lines for -v, and is NULL without -v. */
+    /* Appends lines to `notes`, to be shown below the metrics.  Empty lines are dropped.  `details`
+     * receives the lines for -v, and is NULL without -v. */
     void (*describe_result)(const struct finished_run *run, struct text *notes,
                             struct text *details);
-    /* Appends lines on the run's setup.  A campaign prints each distinct line once. */
+    /* Appends lines on the run's setup.  For a series of runs, each distinct line is printed
+     * once. */
     void (*describe_setup)(const struct finished_run *run, struct text *out);
     /* Appends complete sentences that always accompany the verdict. */
     void (*explain)(const struct finished_run *run, struct text *out);
     /* Appends the node log lines that are relevant to a run that did not pass.  Each may be
      * followed by a line of advice that starts with QUOTE_ADVICE_INDENT. */
     void (*quote_logs)(const struct finished_run *run, struct text *out);
-    /* Appends a clause on how to avoid the violation, if there is a way. */
+    /* Appends a hint on how to avoid the violation, if there is one, as a clause without a full
+     * stop. */
     void (*append_advice)(const struct finished_run *run, enum property violated, struct text *out);
     /* Adds fields to the run's JSON object. */
     void (*write_result)(const struct finished_run *run, struct writer *out);
-    /* Omit role-based outages from the JSON, because they would be misleading. */
+    /* Omit the outages derived from node roles from the JSON, because they would be misleading. */
     bool omits_role_outages;
 };
 
-/* Returns the subject's report part, or an empty one. */
+/* Returns subject->report, or an empty struct if that is NULL. */
 static inline const struct subject_report *subject_report_of(const struct subject *subject) {
     static const struct subject_report empty;
     return subject->report != NULL ? subject->report : &empty;

@@ -1,5 +1,5 @@
-/* Renders a document as plain text for 80 columns.  Lines break only at blanks, so a longer word
- * overflows.  Code is never wrapped, and timelines are omitted. */
+/* Renders a document as plain text for 80 columns.  Lines break only at blanks, so a word wider
+ * than the line overflows.  Code is never wrapped, and timelines are omitted. */
 #pragma once
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
-/* The data of a report's timeline: each node's state over time, the faults, the acknowledged
- * writes, and the application's throughput.
+/* The data of a report's timeline.  A lane is one horizontal track, such as a node's role over
+ * time.  A mark is a fault or a failed check.  Bins count the acknowledged writes and the
+ * throughput of the user's application (--app).
  *
  * Memory is bounded, however long the run is.  When a buffer fills up, its resolution is reduced:
  * short intervals and nearby marks are merged, and writes are counted in wider bins.  Times are
@@ -25,7 +26,7 @@ enum lane_state {
     LANE_CANDIDATE,
     LANE_PRE_CANDIDATE,
     LANE_FOLLOWER,
-    LANE_CUSTOM, /* subject-defined, up to LANE_CUSTOM_LAST */
+    LANE_CUSTOM, /* first of the states that the system under test may define */
     LANE_CUSTOM_LAST = LANE_CUSTOM + 3,
     LANE_STARTING,
     LANE_PAUSED,
@@ -68,12 +69,12 @@ enum { TIMELINE_INTERVALS_MAX = 4096, TIMELINE_MARKS_MAX = 2048, TIMELINE_BINS =
 struct lane_interval {
     int64_t from_us;
     enum lane_state state;
-    uint32_t detail; /* a leader's term or TERM_NONE; for a partition, one side's node bits */
+    /* LANE_LEADER: the term, or TERM_NONE.  LANE_PARTITION: the node bits of one side. */
+    uint32_t detail;
 };
 
 enum mark_kind { MARK_FAULT, MARK_FAILURE };
 
-/* An event at one instant. */
 struct timeline_mark {
     int64_t t_us;
     enum mark_kind kind;
@@ -91,7 +92,8 @@ struct rate_bin {
 
 /* Maps the times of a log-file timeline to calendar time. */
 struct wall_clock {
-    int64_t origin_us; /* time 0, since 1970 in the time zone of the logs */
+    /* Calendar time of time 0, in microseconds since 1970 in the logs' time zone. */
+    int64_t origin_us;
     bool has_year;
     struct short_text zone;
     uint8_t node; /* the node whose clock is used */
@@ -102,7 +104,7 @@ struct timeline {
     struct wall_clock wall_clock;      /* only for log files */
     struct names names;
     const char *term_name;              /* the system's name for a term; borrowed */
-    int64_t end_us;                     /* set by the owner when the run is over */
+    int64_t end_us;                     /* set by the caller when the run is over */
     struct buffer lane[TIMELINE_LANES]; /* of struct lane_interval, chronological */
     struct buffer marks;                /* of struct timeline_mark, chronological */
     int64_t bin_us;                     /* the width of a bin; the first begins at time 0 */
@@ -111,20 +113,20 @@ struct timeline {
     int writes_per_s_max;             /* upper bound on the write rate; 0 if unknown */
     uint64_t app_total[SERIES_COUNT]; /* totals over all bins */
     int64_t app_from_us;              /* time of the first application sample */
-    double app_baseline_per_s; /* success rate before any fault, set by the owner; 0 if unknown */
+    double app_baseline_per_s; /* success rate before any fault, set by the caller; 0 if unknown */
     bool is_out_of_memory;
 };
 
 /* Initializes an empty timeline of a run.  The header is borrowed. */
 void timeline_init(struct timeline *self, const struct trace_header *header);
-/* Frees the timeline's buffers. */
 void timeline_free(struct timeline *self);
 
 /* Appends a time in the run or, for log files, the time of day, with the date if the timeline spans
  * several days. */
 void timeline_append_time(const struct timeline *self, int64_t t_us, struct text *out);
 
-/* Starts a new interval in a lane.  A start time before the lane's last interval is clamped. */
+/* Starts a new interval in a lane.  If interval.from_us is not after the start of the lane's last
+ * interval, it replaces that interval. */
 void timeline_begin_interval(struct timeline *self, int lane, struct lane_interval interval);
 /* Adds a mark, which must not be earlier than the last.  A long label is shortened. */
 void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind, const char *label);
@@ -132,7 +134,7 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
  * counted as acknowledged. */
 void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_us, uint32_t count,
                          bool lost);
-/* Counts successes or errors of the application at t_us. */
+/* Adds `count` successes or errors of the application at `t_us`. */
 void timeline_add_app_count(struct timeline *self, enum app_series series, int64_t t_us,
                             uint32_t count);
 

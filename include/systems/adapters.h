@@ -1,5 +1,5 @@
-/* The files from src/adapters that are embedded in the program, and the scenarios for real
- * systems. */
+/* The files from src/adapters that are embedded in ringleader.  An adapter is a Python class that
+ * runs a real system (a database or server cluster) or a lock store. */
 #pragma once
 
 #include "runtime/io/builtin.h"
@@ -8,7 +8,7 @@
 extern const struct builtin python_files[];
 
 /* The names and titles of the adapter classes.  These entries have no content. */
-extern const struct builtin systems[]; /* the real systems */
+extern const struct builtin systems[]; /* real systems */
 extern const struct builtin stores[];  /* servers that are only used as a lock store */
 extern const int system_count;
 
@@ -16,8 +16,8 @@ extern const int system_count;
  * run. */
 extern const struct builtin system_scenarios[];
 
-/* Returns the real system named by the first word of `command`, or NULL. */
+/* Returns the entry of `systems` that the first word of `command` names, or NULL. */
 const struct builtin *system_find(const char *command);
 
-/* Returns the store named by the first word of `command`, or NULL. */
+/* Returns the entry of `stores` that the first word of `command` names, or NULL. */
 const struct builtin *store_find(const char *command);

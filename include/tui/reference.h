@@ -1,9 +1,9 @@
-/* The dashboard's part of the help and the man page. */
+/* Generates the parts of the help and the man page that describe the dashboard. */
 #pragma once
 
 #include "runtime/io/manual.h"
 
-/* Returns choice `i` of --view, or NULL past the last. */
+/* Returns the name of page `i` for --view, or NULL past the last page. */
 const char *reference_view_name(int i);
-/* Lists the keys of every page. */
+/* Prints the key bindings of every page. */
 void reference_print_keys(struct manual *out);

@@ -1,7 +1,7 @@
-/* The hooks through which a subject customizes the dashboard.
+/* The hooks through which a subject (a kind of system under test) customizes the dashboard.
  *
- * The subject supplies text and symbols, and the dashboard lays them out.  A `view` and `now_us`
- * parameter refer to the displayed time, which may be in the past.
+ * The subject supplies text and symbols, and the dashboard lays them out.  The parameters `view`
+ * and now_us refer to the displayed time, which may be in the past.
  */
 #pragma once
 
@@ -29,7 +29,8 @@
 #define PHRASES(X)                                                                                 \
     X(LEADER, "leader")                                                                            \
     X(ELECTION, "election")                                                                        \
-    X(BECOMES_LEADER, NULL) /* follows a node's name; NULL: as in a trace */                       \
+    /* Follows a node's name in the event list; NULL uses the trace's text. */                     \
+    X(BECOMES_LEADER, NULL)                                                                        \
     X(NO_LEADER_TO_KILL, "there is no leader to kill")                                             \
     X(NONE_ELECTED, "no leader was elected")                                                       \
     X(NONE_ELECTABLE, "no leader can be elected any more")                                         \
@@ -49,35 +50,37 @@ enum tui_phrase {
 struct node_appearance {
     enum node_status status;
     struct appearance appearance;
-    bool is_leaderless;   /* running, but neither leads nor reaches a working leader */
+    bool is_leaderless;   /* running, but is not a leader and cannot reach a working one */
     const char *role;     /* role name, or NULL for the default */
-    const char *log_name; /* name of its log, or NULL if it only has stderr */
+    const char *log_name; /* name of the node's log, or NULL if it only has stderr */
 };
 
-/* The names of a run.  The pointers point into its header. */
+/* The names under which a run is shown.  The pointers point into the run's trace_header. */
 struct run_title {
     const char *product;         /* the software under test, or "" */
     char name[STRIP_TEXT_BYTES]; /* the product as shown in the title bar, or "" */
-    struct short_text size_text; /* cluster size as text; "": show the number of nodes */
+    struct short_text size_text; /* the cluster size; if "", the number of nodes is shown */
     const char *command;         /* the part of the node command that `name` does not cover */
     const char *verdict_name;    /* name in the final verdict, or "" */
 };
 
 /* The nodes that the fault keys target. */
 struct key_targets {
-    uint8_t leader;           /* target of K; may be NODE_NONE */
-    struct node_set minority; /* the side that p partitions off */
-    /* A leader can be elected without a repair, so these keys may wait for one. */
+    uint8_t leader;           /* the node that the K key kills; may be NODE_NONE */
+    struct node_set minority; /* the side that the p key partitions off */
+    /* True if a leader can be elected without a repair.  K and p may then wait for a leader. */
     bool can_elect_leader;
 };
 
 /* Extra parameters for saving a run as a scenario. */
 struct saved_run_params {
-    int64_t overlap_us;  /* a limit that the run's split brain exceeded; 0: no split brain */
+    /* If the run had a split brain, an overlap limit that it exceeded.  Otherwise 0. */
+    int64_t overlap_us;
     bool expects_leader; /* expect a leader at the end */
 };
 
-/* A prompt command, "WORD NODE TEXT", that starts a job and shows its output in a sheet. */
+/* A prompt command of the form "WORD NODE TEXT".  It starts a background job in a node, and the
+ * dashboard shows the job's output. */
 struct node_job {
     const char *word, *syntax, *help;
     const char *usage; /* shown if the node or the text is missing */
@@ -97,13 +100,14 @@ struct subject_tui {
     /* Adds lines to a node's panel, above the standard ones: panel_add_line(panel, STYLE_PLAIN,
      * "hello"). */
     void (*add_panel_lines)(struct panel *panel);
-    /* Appends newline-terminated lines above the standard headline.  Returns the style of the
-     * first. */
+    /* Appends newline-terminated lines above the standard headline in the middle of the ring.
+     * Returns the style of the first line. */
     enum style (*append_headline)(const struct view *view, int64_t now_us, struct text *out);
-    /* Adds items to the status line, after the standard ones.  The leader item has weight 20. */
+    /* Adds items to the status line, after the standard ones.  For reference, the leader item has
+     * priority 20. */
     void (*add_status)(const struct view *view, int64_t now_us, struct strip *strip);
-    /* Hides the standard lines and items, and everything else about terms, votes and leadership
-     * claims. */
+    /* If true, the dashboard omits its standard panel lines, headline and status items, and
+     * everything else about terms, votes and leadership claims. */
     bool hides_election;
 
     /* These may modify *out, which holds the defaults.  `cols` is the width of the title bar. */
@@ -112,31 +116,32 @@ struct subject_tui {
     void (*describe_title)(const struct trace_header *header, int cols, struct run_title *out);
     void (*describe_bars)(const struct view *view, struct bars *out);
 
-    const struct glyph *glyphs;        /* one for each row of subject_trace.events */
-    const char *phrases[PHRASE_COUNT]; /* NULL: the default */
+    const struct glyph *glyphs;        /* one for each element of subject_trace.events */
+    const char *phrases[PHRASE_COUNT]; /* NULL selects the default in PHRASES */
     const struct builtin *help; /* sections that replace those of assets/dashboard-help.txt */
 
     /* ---- keys ---- */
 
-    /* Chooses the targets of K and p, if they do not follow from the roles. */
+    /* Chooses the targets of the K and p keys.  If NULL, they follow from the nodes' roles. */
     struct key_targets (*choose_targets)(const struct state *state, int64_t now_us,
                                          uint8_t selected);
-    /* Adds entries to the fault menu beyond those of the fault table.  NULL: offer the subject's
-     * commands. */
+    /* Adds entries to the fault menu, in addition to the standard fault templates.  If NULL, the
+     * subject's commands that take only a node are added. */
     void (*offer_faults)(const struct fault_menu *menu);
     /* Sets *out to the command that undoes a subject-specific fault (key z).  Returns false if
      * there is none. */
     bool (*invert_fault)(const struct command *fault, struct command *out);
     /* Fills in the zeroed *out when the run is saved (key w).  `state` is the final state. */
     void (*describe_saved_run)(const struct state *state, struct saved_run_params *out);
-    /* Fills a header that has only the subject with the most capable setup.  The examples menu runs
-     * a scenario on the subject if that header supports it. */
+    /* Given a header with only `subject` set, fills in the setup that supports the most features.
+     * The examples menu keeps this subject for a scenario only if the scenario is valid for that
+     * header. */
     void (*fill_most_capable_header)(struct trace_header *header);
 
     const struct node_job *job;
 };
 
-/* Returns the subject's dashboard hooks, or an empty set. */
+/* Returns the subject's dashboard hooks, or a zeroed struct if it has none. */
 static inline const struct subject_tui *subject_tui_of(const struct subject *subject) {
     static const struct subject_tui empty;
     return subject->tui != NULL ? subject->tui : &empty;

@@ -23,7 +23,7 @@ struct tui_options {
     bool begins_course;        /* start at the first unfinished lesson */
     const char *scenario_text; /* an inline scenario */
     struct settings settings;  /* override the scenario's settings */
-    const char *compare;       /* the comparison cluster, in the syntax of comparison_parse() */
+    const char *compare; /* the second cluster of --compare, in the syntax of comparison_parse() */
 
     /* Initial position. */
     bool has_at;
@@ -39,17 +39,17 @@ struct tui_options {
     /* Behaviour. */
     bool has_speed;
     uint32_t speed_permille;  /* 0: automatic */
-    size_t history_bytes_max; /* memory limit of the history; 0: HISTORY_BYTES_MAX */
+    size_t history_bytes_max; /* memory limit of the event history; 0 selects HISTORY_BYTES_MAX */
     bool readonly;            /* disable the keys that change the cluster */
-    const char *key_script;   /* key script file */
+    const char *key_script;   /* --keys: a file of scripted key presses */
     bool no_terminal;         /* run the key script without a terminal */
 
     /* Output. */
     const char *trace_path;
-    const char *log_dir;       /* a directory for the nodes' logs */
-    const char *record_path;   /* an asciicast of the screen */
-    const char *progress_path; /* overrides the default progress file */
-    bool force;                /* allow overwriting files of another type */
+    const char *log_dir;       /* --keep: where the nodes' logs are saved */
+    const char *record_path;   /* --record: an asciicast of the screen */
+    const char *progress_path; /* overrides the default file of finished lessons */
+    bool force;                /* --force: allow overwriting existing files of any type */
 };
 
 /* Returns the overwrite policy for the dashboard's outputs. */

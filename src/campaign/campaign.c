@@ -20,7 +20,8 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
-/* A real cluster occasionally fails to start; this many failures are not chance. */
+/* A real cluster occasionally fails to start.  The campaign ends after this many failed starts,
+ * unless a cluster has started. */
 enum { FAILED_STARTS_MAX = 3 };
 
 struct scheduler {
@@ -33,14 +34,13 @@ struct scheduler {
     int job_count;
     struct job *next_repeat; /* the next repeat of the last run, or NULL */
 
-    bool has_started; /* at least one cluster has started */
+    bool has_started;
     int failed_starts;
     struct err_info last_error;
 };
 
 /* ---- jobs ---- */
 
-/* Returns a new job with a copy of `run` (zeroed if `run` is NULL), or NULL if out of memory. */
 static struct job *job_new(const struct campaign *campaign, const struct campaign_run *run) {
     struct job *self = calloc(1, sizeof *self + campaign->private_data_bytes);
     if (self == NULL)
@@ -89,7 +89,6 @@ struct campaign_run *campaign_execute_one(const struct campaign *self,
     return &job->run;
 }
 
-/* Executes a simulated run again to fill its scratch files. */
 static enum err rerun_to_record(struct campaign_run *run, struct err_info *info) {
     struct job *rerun = job_new(((struct job *)run)->campaign, run);
     if (rerun == NULL)
@@ -191,7 +190,6 @@ static struct job *request_job(struct scheduler *self) {
     return job;
 }
 
-/* Returns the next repeat of the last run, or else a new run, or NULL. */
 static struct job *next_job(struct scheduler *self) {
     struct job *job = self->next_repeat != NULL ? self->next_repeat : request_job(self);
     if (job == NULL || job->is_extra || self->limits.repeats == 1)
@@ -345,7 +343,8 @@ static void print_output(struct scheduler *self, const struct job *job) {
     }
 }
 
-/* A run that missed a limit is not dropped, because the campaign could then pass without it. */
+/* Marks an interrupted run that had exceeded a time limit on a busy machine.  Dropping the run
+ * instead could let the campaign pass. */
 static void mark_inconclusive(struct run_result *result) {
     result->cause = result->verdict.cause = CAUSE_BUSY_MACHINE;
     result->verdict.exit = EXIT_INCONCLUSIVE;
@@ -373,7 +372,6 @@ static void deliver_result(struct scheduler *self, struct job *job) {
     cancel_unneeded(self);
 }
 
-/* Unlinks and returns the next job that is ready for delivery, or NULL. */
 static struct job *pop_ended(struct scheduler *self) {
     struct job **link = &self->jobs;
     while (self->campaign->accepts_any_order && *link != NULL && !(*link)->has_ended)

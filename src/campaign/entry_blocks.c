@@ -18,7 +18,7 @@ static void add_lines(struct document *document, const char *lines) {
         document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
 }
 
-/* Adds a block with the metrics of the entry's store, if it has one. */
+/* Adds a block with the metrics of the lock store, if `entry` has them. */
 static void add_store_metrics(struct document *document, enum block_kind kind,
                               const struct entry *entry) {
     if (!entry->is_measured || !entry->has_store_summary)

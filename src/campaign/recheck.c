@@ -27,7 +27,8 @@ static void expect_violation(struct monitor *monitor, const struct event *violat
         monitor->expected_violations |= UINT32_C(1) << violation->property;
 }
 
-/* Accepts a recorded livelock as is, because only the model checker's state graph can show one. */
+/* Accepts a recorded livelock without checking it, because a livelock can only be detected in the
+ * model checker's state graph. */
 static void adopt_livelock(struct monitor *monitor, const struct event *event) {
     if (event->kind != EVENT_VIOLATION || monitor->header.engine != ENGINE_CHECK)
         return;

@@ -15,6 +15,6 @@ struct recheck {
     uint64_t event_count; /* events read, including recorded violations */
 };
 
-/* Checks the trace to its end.  Errors: as trace_source_next(), and ERR_TRACE if the counts in the
- * last line show that lines were lost or added. */
+/* Checks the rest of the trace.  Returns the errors of trace_source_next(), or ERR_TRACE if the
+ * counts in the trace's last line show that lines were lost or added. */
 enum err recheck_all(struct recheck *self, struct err_info *info);

@@ -54,7 +54,6 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
     return EXIT_PASS;
 }
 
-/* Prints a document, and frees it. */
 static void print_document(struct reporter *self, struct document *document) {
     FILE *out = self->request.out;
     self->results.is_out_of_memory |= document->is_out_of_memory;
@@ -88,7 +87,7 @@ static void print_entry(struct reporter *self, const struct entry *entry) {
     print_document(self, &document);
 }
 
-/* Supplies --trace and --report with the worst run of a group so far. */
+/* Exports `run`, the worst of its group so far, for --trace and --report. */
 static enum err export_run(const struct reporter_request *request, struct entry *entry,
                            struct campaign_run *run, struct err_info *info) {
     const enum err err =

@@ -59,7 +59,6 @@ static void put_xml_lines(FILE *out, const char *lines) {
         put_xml(out, "", line.data, "\n");
 }
 
-/* Ends a tag with the attribute `time`, which is in seconds. */
 static void end_tag_with_time(FILE *out, int64_t us) {
     print(out, " time=\"%" PRId64 ".%06" PRId64 "\">\n", us / US_PER_S, us % US_PER_S);
 }

@@ -1,6 +1,6 @@
-/* Writes concluded results as JUnit XML or TAP for CI systems, one test case per entry.  A final
- * "conclusion" case is added if the results are incomplete or the entries alone do not account for
- * the exit code. */
+/* Writes results as JUnit XML or TAP for CI systems, with one test case per entry.  Call
+ * results_conclude() first.  A final "conclusion" case is added if the results are incomplete, or
+ * if the entries alone do not explain the exit code. */
 #pragma once
 
 #include <stdio.h>

@@ -29,8 +29,8 @@ enum { STRING_BYTES = 32768, EXIT_MAX = 255 };
 /* ---- the fields ---- */
 
 enum saved_type {
-    SAVED_FLAG,     /* bool */
-    SAVED_EXIT,     /* int */
+    SAVED_FLAG,
+    SAVED_EXIT,
     SAVED_ENUM,     /* written as one of `names` */
     SAVED_COUNT,    /* non-negative 64-bit integer */
     SAVED_MEASURED, /* like SAVED_COUNT; SUMMARY_UNMEASURED is null */
@@ -354,7 +354,7 @@ void results_json_add_members(struct results *results, struct entry *entry,
 
 struct results_reader {
     struct results *results;
-    const char *invalid_key; /* the first invalid key, or NULL */
+    const char *invalid_key;
 };
 
 static void check_key(struct results_reader *self, const char *key, bool is_valid) {
@@ -461,8 +461,8 @@ static void read_fields(struct results_reader *self, const char *object,
     }
 }
 
-/* Copies a JSON object.  Tabs and CRs become spaces, because they would be escaped on output, which
- * is valid only inside strings. */
+/* Copies a JSON object, replacing tabs and CRs with spaces.  Otherwise they would be escaped on
+ * output, and escapes are valid only inside strings. */
 static const char *copy_object(struct results *results, const char *object) {
     char *json = strndup(object, json_length(object));
     if (json == NULL) {
@@ -478,7 +478,7 @@ static const char *copy_object(struct results *results, const char *object) {
     return copy;
 }
 
-/* `object` is an entry, or its store. */
+/* `object` is the JSON object of an entry, or its "store" member. */
 static void read_summary(struct results_reader *self, const char *object, struct summary *out) {
     const char *summary = member_of(object, "summary");
     read_fields(self, member_of(object, "told"), display_summary_fields, out);

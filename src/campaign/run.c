@@ -44,7 +44,7 @@ struct run {
     struct recheck recheck;
     struct incident_collector incident_collector;
     struct trace_file scratch;
-    bool has_plain_failure; /* other than an extra requirement or an unexecutable line */
+    bool has_plain_failure; /* a violation, or a failed ordinary expectation */
     bool is_interrupted;
     struct session session; /* must be last: it is large, and run_execute() does not zero it */
 };
@@ -213,7 +213,8 @@ void run_result_from_monitor(const struct monitor *monitor, int64_t now_us,
     fill_details(monitor, now_us, &out->details);
 }
 
-/* A real cluster starts up from time 0; node programs start before time 0. */
+/* Returns true if machine load explains a failed start.  A real cluster starts up after time 0,
+ * whereas node programs start before time 0. */
 static bool was_too_busy_to_start(const struct run *self) {
     const struct missed_limit miss = {
         .from_us = self->spec->header.subject->has_startup ? 0 : -RESPONSE_INIT_TIMEOUT_NS / 1000,

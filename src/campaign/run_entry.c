@@ -53,7 +53,6 @@ static struct finished_run finished_run_of(const struct campaign_run *run) {
     };
 }
 
-/* Terminates the last line, unless it is empty. */
 static void end_line(struct text *out) {
     if (out->length > 0 && out->data[out->length - 1] != '\n')
         text_append_char(out, '\n');
@@ -101,7 +100,8 @@ int64_t run_failure_replay_time_us(const struct run_result *result) {
     return (result->failures[0].event.t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
-/* Lost writes are already reported in the reason or a note, so these failures go in the details. */
+/* Returns true for a violation that means data loss.  The reason or a note already reports lost
+ * writes, so such failures are listed only in the details. */
 static bool is_data_loss(const struct run_failure *failure) {
     return failure->cause == CAUSE_VIOLATION &&
            (property_info(failure->event.property)->traits & GUARDS_DATA) != 0;

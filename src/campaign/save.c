@@ -36,7 +36,7 @@ enum { FILE_STEM_BYTES = NAME_MAX - sizeof ".jsonl" };
 
 /* ---- files ---- */
 
-/* Writes DIR/NAME and the suffix to `out`, and returns `out`. */
+/* Joins `dir`, `name` and `suffix` into the path `out`, and returns `out`. */
 static const char *join_path(char out[PATH_MAX], const char *dir, const char *name,
                              const char *suffix) {
     struct text path = text_init(out, PATH_MAX);

@@ -29,7 +29,6 @@ static const char *heading_of(const struct results *results) {
     return results->totals[SCENARIO_CONFIGURATIONS] > 0 ? "configuration" : "scenario";
 }
 
-/* Returns true if the results consist of exactly one run. */
 static bool is_single(const struct results *results) {
     return results->count == 1 && results->runs_remaining == 0 &&
            results->missing_shards[0] == '\0' && !is_series(results);
@@ -94,7 +93,7 @@ static void describe_entry(const struct results *results, const struct entry *en
         entry_blocks_add(out, entry, audience);
 }
 
-/* A series that may be missing runs does not pass. */
+/* Adds the verdict of one series.  A series that may be missing runs does not pass. */
 static void add_series_verdict(const struct results *results, const struct entry_group *group,
                                struct document *out) {
     const struct entry *shown = group->worst;
@@ -133,8 +132,8 @@ static void add_busy_line(const struct results *results, struct document *out) {
     }
 }
 
-/* The last verdict printed must be that of the whole command.  Returns false if the verdict of the
- * only run or series already is. */
+/* Returns true if a line with the overall verdict is needed.  It is not needed if the only run or
+ * series already printed the same verdict. */
 static bool needs_total(const struct results *results) {
     if (is_single(results))
         return results->exit_code != results->entries[0]->exit_code;
@@ -152,7 +151,7 @@ static void add_ending(const struct results *results, enum audience audience,
     else
         add_busy_line(results, out);
 
-    /* A narrated run has already named the subject. */
+    /* If the run was narrated, the narration has already named the system under test. */
     const bool was_narrated =
         audience != FOR_QUIET && !is_series(results) && results->command_line != NULL;
     if (results->totals[SCENARIO_REAL_RUNS] > 0 && !was_narrated)

@@ -116,8 +116,9 @@ static const char *find_results(const char *line, const char *end) {
     return last != NULL && json_validate(last, (size_t)(end - last), &error_offset) ? last : NULL;
 }
 
-/* Collects the lines of a pretty-printed object, whose outer braces are not indented, in *joined.
- * If this line completes an object with results, sets *out to it, valid until the next call. */
+/* Collects in *joined the lines of a pretty-printed object whose outer braces are not indented.  If
+ * `line` completes a results object, points *out to that object, which is valid until the next
+ * call. */
 static enum err join_line(struct buffer *joined, const char *line, const char *end,
                           const char **out) {
     const char first = *line;

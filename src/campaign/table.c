@@ -87,7 +87,7 @@ struct ranked_entry {
 struct table_builder {
     const struct table_style *style;
     struct ranked_entry *ranked; /* has capacity for all entries */
-    bool is_store_table;         /* the current table shows entry.store */
+    bool is_store_table;         /* the table shows the metrics of the lock store */
     unsigned visible_columns;    /* one bit per visible column */
 
     /* Markers that the legend must explain. */
@@ -95,7 +95,8 @@ struct table_builder {
         has_unmeasured_runs, has_fault_duration;
 };
 
-/* Return the summary and the metric that a column up to APP_DOWNTIME_COLUMN shows. */
+/* These return the summary and the metric that `column` shows.  `column` must be at most
+ * APP_DOWNTIME_COLUMN. */
 static struct summary column_summary(const struct table_builder *self, const struct entry *entry,
                                      int column) {
     const struct summary *summary = self->is_store_table ? &entry->store_summary : &entry->summary;

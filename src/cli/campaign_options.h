@@ -1,5 +1,5 @@
-/* Options shared by the commands that produce results, and their conversion to the requests of
- * src/campaign.  The returned structs point into the command line. */
+/* Options shared by the commands that produce results, and their conversion to the request structs
+ * of src/campaign.  The returned structs borrow strings from the command line. */
 #pragma once
 
 #include "campaign/campaign.h"

@@ -78,7 +78,7 @@ static bool needs_screen(const struct options *options) {
     return options->operand_count > 0 || options_has(options, "scenario");
 }
 
-/* Sets request->recorded if the first source is a trace.  A pipe can be read only once, so it is
+/* Sets request->is_replay if the first source is a trace.  A pipe can be read only once, so it is
  * assumed to be a trace.  Returns false if out of memory. */
 static bool detect_trace(struct tui_options *request) {
     const char *path = request->sources[0];

@@ -19,8 +19,8 @@
 
 enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
 
-/* Gets the name and summary of topic `index` (from 0): manual pages first, then commands.  Returns
- * false past the last topic. */
+/* Gets the name and summary of topic `index`: manual pages first, then commands.  Returns false
+ * past the last topic. */
 static bool get_topic(int index, const char **name, const char **summary) {
     if (index < manual_page_count) {
         *name = manual_pages[index].name;
@@ -55,7 +55,6 @@ static bool print_property(struct manual *out, const char *word) {
     return false;
 }
 
-/* Calls `search` on every manual page.  Returns true if any call found something. */
 static bool search_pages(struct manual *out, const char *word,
                          bool (*search)(FILE *, const struct builtin *, const char *)) {
     bool is_found = false;

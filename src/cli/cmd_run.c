@@ -60,7 +60,6 @@ static int rows_per_scenario(const struct options *options) {
     return options->repeated_count > 0 ? options->repeated_count : 1;
 }
 
-/* Returns 1 without --seeds. */
 static uint64_t count_seeds(const struct options *options) {
     const struct number_range seeds = options_value(options, "seeds").range;
     return seeds.last - seeds.first + 1;
@@ -85,7 +84,7 @@ static void make_name_unique(const struct scenario_row rows[], struct scenario_r
         text_format(row->name + end, sizeof row->name - end, "-%d", number);
 }
 
-/* This function and the following ones print their errors and warnings, and return an exit code. */
+/* Fills in row->spec.  Prints errors and warnings, and returns an exit code. */
 static int make_spec(const struct options *options, const struct settings *settings,
                      struct scenario_row *row) {
     struct diagnostics diagnostics;
@@ -109,7 +108,8 @@ static int make_spec(const struct options *options, const struct settings *setti
     return diagnostics_print(&diagnostics);
 }
 
-/* Applies one --with configuration.  Precedence: configuration, then options, then scenario. */
+/* Applies one --with configuration.  It overrides the other options, which override the scenario's
+ * settings.  Returns an exit code. */
 static int configure_row(const struct options *options, const char *with,
                          struct scenario_row *row) {
     struct settings overrides, merged = options->settings;
@@ -139,7 +139,8 @@ static int configure_row(const struct options *options, const char *with,
                : code;
 }
 
-/* Loads one scenario and fills in its rows.  The first row owns the scenario. */
+/* Loads one scenario and fills in its rows.  The first row owns the scenario.  Returns an exit
+ * code. */
 static int load_rows(const struct options *options, const char *operand,
                      struct scenario_row rows[]) {
     struct diagnostics diagnostics;

@@ -120,7 +120,7 @@ static bool is_routine(const struct event *event, const struct timers *timers) {
     if (kind == EVENT_LEADER_WRITE)
         return (event->write_number - 1) % writes_per_line(timers) != 0;
     if (kind == EVENT_ERROR)
-        return true; /* its violation is printed */
+        return true; /* the resulting violation is printed instead */
     if (kind == EVENT_COMMAND && (command_is_note(&event->command, NOTE_TIME) ||
                                   command_has_trait(&event->command, IS_IMPLICIT)))
         return true;
@@ -222,7 +222,7 @@ static void print_if_selected(struct event_printer *self, const struct event *ev
     track_candidates(self, event);
 }
 
-/* Prints a node's vote for another node, unless it already regards some node as the leader. */
+/* Prints a node's vote for another node, unless the voter already knows a leader. */
 static void print_vote(const struct event_printer *self, const struct event *follow) {
     const struct state *state = &self->state;
     if (follow->leader == NODE_NONE || follow->leader == follow->node ||

@@ -19,8 +19,8 @@ struct event_printer {
     FILE *out;                  /* borrowed */
     enum print_level level;
     const struct trace_header *header; /* borrowed */
-    struct state state;                /* after the events so far */
-    /* Has announced that it is a candidate since it last knew a leader. */
+    struct state state;                /* cluster state after the events so far */
+    /* True if the node was printed as a candidate and has not learned of a leader since. */
     bool is_candidate[NODES_MAX];
     uint8_t reported_leader[NODES_MAX]; /* the leader that each node last reported, or NODE_NONE */
 };
@@ -28,5 +28,5 @@ struct event_printer {
 /* Initializes the printer and prints the run's setup: engine, nodes, policy, seed and timers. */
 void event_printer_begin(struct event_printer *self, FILE *out, enum print_level level,
                          const struct trace_header *header);
-/* Prints the event if the level includes it, and flushes. */
+/* Prints `event` if self->level includes it, and flushes the stream. */
 void event_printer_handle_event(struct event_printer *self, const struct event *event);

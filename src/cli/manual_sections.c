@@ -38,7 +38,6 @@ static bool next_block(const struct builtin *page, struct page_block *self) {
     return self->begin < page_end;
 }
 
-/* Normalizes a character for comparison. */
 static int fold_char(char c) {
     return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
 }

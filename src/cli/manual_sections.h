@@ -12,7 +12,7 @@
 
 /* Prints the sections of `page` called `name` (singular or plural).  Returns true if there are any.
  * A section's names are its heading, the comma-separated parts of the heading, and the aliases in a
- * comment below it:
+ * comment below the heading:
  *
  *     ### pause, resume
  *     <!-- also: stall, freeze -->

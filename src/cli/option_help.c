@@ -17,7 +17,6 @@
 
 /* ---- settings ---- */
 
-/* Appends a setting's value without its name. */
 static void append_value(const struct settings *settings, enum setting setting, struct text *out) {
     struct text line = text_local(100);
     setting_print(settings, setting, &line);

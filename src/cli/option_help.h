@@ -8,8 +8,8 @@
 
 enum { OPTION_HELP_BYTES = 500 };
 
-/* Appends a row's help (or its allowed values if it has none) and its default.  For a setting,
- * shows the default in `command`; if that is NULL, shows the general default and each command's
- * override. */
+/* Appends row->help and the option's default.  If row->help is NULL, the allowed values take its
+ * place.  For a setting, the default is the one that `command` uses.  If `command` is NULL, appends
+ * the general default and each command's override. */
 void option_help_append(const struct subcommand *command, const struct option_row *row,
                         struct text *out);

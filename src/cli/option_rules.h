@@ -13,9 +13,10 @@ enum err options_check_duplicate(const struct options *self, const struct option
 /* Returns ERR_USAGE if the options violate a `requires_one_of` or a `conflicts_with`. */
 enum err options_check_pairs(const struct options *self, struct err_info *info);
 
-/* Returns the NEEDS() bits that `subject` and the chosen --format do not meet. */
+/* Returns the NEEDS() bits that are unmet, given the subject (the system under test) and
+ * --format. */
 unsigned options_unmet_needs(const struct options *self, const struct subject *subject);
 
-/* Prints an error and returns EXIT_USAGE if an option has one of the `unmet` needs.  Otherwise
- * returns EXIT_PASS. */
+/* If a given option needs one of the NEEDS() bits in `unmet`, prints an error and returns
+ * EXIT_USAGE.  Otherwise returns EXIT_PASS. */
 int options_check_needs(const struct options *self, unsigned unmet);

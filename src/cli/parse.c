@@ -50,7 +50,6 @@ static bool read_pair(const char *text, const char *separator, uint64_t min, uin
            *right >= min && *right <= max;
 }
 
-/* Parses a number into *out.  Returns false unless it is within the row's bounds. */
 static bool read_number(const struct option_row *row, const char *text, uint64_t *out) {
     return text_parse_uint(text, strlen(text), out) && *out >= row->min && *out <= row->max;
 }
@@ -95,7 +94,7 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     int choice = 0;
     char *end;
 
-    /* If the row has choices, the text must be one of them; `word` becomes its index. */
+    /* If the row has choices, the text must be one of them; `choice` becomes its index. */
     while (option_row_choice(row, choice) != NULL &&
            !text_equal(option_row_choice(row, choice), text)) {
         if (option_row_choice(row, ++choice) == NULL)
@@ -149,7 +148,6 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     UNREACHABLE();
 }
 
-/* Returns ERR_USAGE with a message that says which values the option accepts. */
 static enum err reject_value(const struct option_row *row, const char *text,
                              struct err_info *info) {
     const char *choices[OPTION_CHOICES_MAX];
@@ -201,7 +199,6 @@ struct option_value options_value(const struct options *self, const char *name) 
     return value;
 }
 
-/* Parses a comma-separated list of choices into value->choice_bits. */
 static enum err parse_list(const struct option_row *row, struct option_value *value,
                            struct err_info *info) {
     for (const char *at = value->text;; at++) {
@@ -498,8 +495,8 @@ static enum err parse_options(struct options *self, const struct subcommand *com
 
 /* ---- the subject ---- */
 
-/* Returns ERR_USAGE if a ringleader option follows the name of a catalog entry, which would receive
- * it and fail to start. */
+/* Returns ERR_USAGE if a ringleader option follows the name of a catalog entry (a built-in system).
+ * The entry would receive the option and fail to start. */
 static enum err check_entry_options(char *const *arguments, int count, struct err_info *info) {
     if (catalog_find(arguments[0]) == NULL)
         return ERR_NONE;
@@ -515,7 +512,6 @@ static enum err check_entry_options(char *const *arguments, int count, struct er
     return ERR_NONE;
 }
 
-/* Sets the node program to the `count` strings in `arguments`. */
 static enum err set_program(struct options *self, char *const *arguments, int count,
                             struct err_info *info) {
     /* One extra byte, so that an overlong command is rejected rather than truncated. */
@@ -687,7 +683,6 @@ static enum err check_required(enum property property, const struct subject *sub
                         name);
 }
 
-/* Returns ERR_USAGE if a --require does not apply to the subject. */
 static enum err check_required_properties(const struct options *self, struct err_info *info) {
     const struct subject *subject = subject_select(&self->settings);
     const uint64_t required = options_choice_bits(self, "require", 0);
@@ -702,8 +697,9 @@ static enum err check_required_properties(const struct options *self, struct err
 
 /* ---- the whole command line ---- */
 
-/* Returns ERR_USAGE unless the number of operands matches the command's syntax ("..." allows many,
- * "[" allows none).  A command that reads traces or logs defaults to "-" if stdin has input. */
+/* Returns ERR_USAGE unless the number of operands matches command->operands, where "..." allows
+ * many and "[" allows none.  For a command that reads traces or logs, the operand defaults to "-"
+ * if stdin has input. */
 static enum err check_operands(struct options *self, const struct subcommand *command,
                                struct err_info *info) {
     static char dash[] = "-", *const only_stdin[] = { dash };
@@ -754,7 +750,6 @@ static bool remove_headless(int *argc, char **argv) {
     return *argc < before;
 }
 
-/* Returns ERR_USAGE if the parsed options and operands are inconsistent. */
 static enum err check_command_line(struct options *self, const struct subcommand *command,
                                    struct err_info *info) {
     enum err err = options_check_pairs(self, info);

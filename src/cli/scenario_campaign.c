@@ -1,5 +1,4 @@
-/* Implements the campaign of `run`.  Positions enumerate the seeds of the first row, then of the
- * second, and so on. */
+/* Implements the campaign of `run`.  Runs are numbered by row, then by seed. */
 #include "cli/scenario_campaign.h"
 
 #include <inttypes.h>
@@ -138,7 +137,6 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     reporter_add(&self->reporter, entry, run);
 }
 
-/* Sets results->subject to the distinct subject names. */
 static void set_subject_names(const struct scenario_request *request, struct results *results) {
     const char *lines = "";
     for (int i = 0; i < request->row_count; i++) {

@@ -1,4 +1,4 @@
-/* The campaign of `run`: runs each scenario row with each seed. */
+/* The campaign (batch of runs) of the `run` command: runs each scenario row with each seed. */
 #pragma once
 
 #include <limits.h>
@@ -11,13 +11,13 @@
 #include "cli/event_printer.h"
 #include "core/scenario/scenario.h"
 
-/* A scenario with its settings. */
+/* One scenario with one configuration of settings. */
 struct scenario_row {
-    char name[RUN_NAME_BYTES]; /* unique */
-    const char *operand;       /* borrowed */
-    const char *configuration; /* borrowed: its --with, or NULL */
+    char name[RUN_NAME_BYTES]; /* unique among the rows */
+    const char *operand;       /* borrowed; the scenario's path or name on the command line */
+    const char *configuration; /* borrowed; the value of the row's --with option, or NULL */
     struct scenario *scenario;
-    struct run_spec spec;      /* with the first seed */
+    struct run_spec spec;      /* spec.header.seed is the first seed */
     char trace_path[PATH_MAX]; /* the expanded --trace path, or "" */
 };
 

@@ -25,7 +25,6 @@ static bool is_adapter(const char *path) {
            strstr(head, "\n# system:") != NULL;
 }
 
-/* Classifies the files that `command` mentions. */
 static enum file_class classify_files(const char *command) {
     enum file_class found = FILES_NONE;
     for (const char *at = command; *at != '\0'; at += strspn(at, " ")) {

@@ -1,5 +1,6 @@
-/* Placeholder for the subjects that the minimal build omits.  It matches and rejects their commands
- * and traces, so that they are not mistaken for node programs. */
+/* Placeholder for the subjects (kinds of system under test) that the minimal build omits.  It
+ * recognizes and rejects their commands and traces, which would otherwise be mistaken for those of
+ * node programs. */
 #pragma once
 
 #include "core/trace/subject.h"

@@ -18,7 +18,6 @@ static const char *const tone_styles[] = { [TONE_PLAIN] = "plain",
                                            [TONE_BAD] = "bad",
                                            [TONE_STRONG] = "strong" };
 
-/* Writes text between two pieces of markup. */
 static void put_between(FILE *out, const char *before, const char *text, const char *after) {
     print_lines(out, before);
     escape_html(out, text);

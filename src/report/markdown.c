@@ -30,14 +30,12 @@ static const struct detail {
     { 20, MARKDOWN_BYTES_MAX / 8, false },
 };
 
-/* Writes text between two pieces of markup. */
 static void put_between(FILE *out, const char *before, const char *text, const char *after) {
     print_lines(out, before);
     escape_markdown(out, text);
     print_lines(out, after);
 }
 
-/* Writes a cell of a table, and the bar after it. */
 static void put_cell(FILE *out, const char *text, bool is_bold) {
     /* The asterisks must touch the text. */
     is_bold &= text[0] != '\0' && text[strlen(text) - 1] != ' ';

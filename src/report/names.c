@@ -1,4 +1,4 @@
-/* Shortens member names while keeping them distinct.  The common parts are dropped first:
+/* Shortens node names while keeping them distinct.  The common parts are dropped first:
  * "etcd-1.example" becomes "etcd-1", then "…1".  Lengths and positions count characters, not
  * bytes. */
 #include "report/names.h"
@@ -37,7 +37,6 @@ static void index_name(struct indexed_name *out, const char *name) {
     out->at[out->count] = (uint8_t)at;
 }
 
-/* Returns the code point of the name's character i. */
 static uint32_t code_point_at(const struct indexed_name *name, int i) {
     return text_decode_char(name->text + name->at[i], (size_t)(name->at[i + 1] - name->at[i]));
 }
@@ -150,7 +149,6 @@ void names_shorten(struct names *out, const struct names *full, int cols) {
     const int count = full->count;
     REQUIRE(count >= 1);
 
-    /* NAME_COLS_MIN is 3: one character and "#3". */
     if (cols < NAME_COLS_MIN)
         cols = NAME_COLS_MIN;
     *out = (struct names){ .count = full->count };

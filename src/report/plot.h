@@ -1,5 +1,6 @@
-/* Layout shared by the SVG and text renderings of a timeline: a time window is divided into
- * columns, which are pixels or characters. */
+/* Layout shared by the SVG and text renderings of a timeline.  A time window is divided into
+ * columns, which are pixels or characters.  A lane is one horizontal track, such as the roles of
+ * one node. */
 #pragma once
 
 #include <stdbool.h>
@@ -63,21 +64,21 @@ int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_T
 /* Appends a caption for the time axis. */
 void plot_describe_axis(const struct plot *self, struct text *out);
 
-/* Returns the duration of bars that are at least `columns` wide.  Not for timelines of log files,
- * which have no bins. */
+/* Returns the duration of one bar in a rate chart whose bars are at least `columns` wide.  Do not
+ * call for timelines of log files, which have no rates. */
 int64_t plot_bar_us(const struct plot *self, int columns);
-/* Returns the rate in the bar of this width that contains t_us. */
+/* Returns the write rate in the bar of duration `bar_us` that contains `t_us`. */
 struct plot_rate plot_write_rate(const struct plot *self, int64_t bar_us, int64_t t_us);
 /* Returns the highest rate of acknowledged writes among the bars in the window. */
 double plot_highest_write_rate(const struct plot *self, int64_t bar_us);
 
-/* The bars of one series of the application. */
+/* A bar chart of the successes or errors of the user's application (--app). */
 struct plot_series {
     enum app_series series;
     const char *name; /* "app ok/s"; static */
     int64_t bar_us;
-    double highest_per_s;  /* maximum of the bars in the window and the baseline */
-    double baseline_per_s; /* 0 if none */
+    double highest_per_s;  /* max(highest bar in the window, baseline_per_s) */
+    double baseline_per_s; /* the application's normal rate; 0 if unknown */
 };
 
 /* Stores the run's application series, with bars at least `columns` wide, and returns their number.

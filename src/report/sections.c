@@ -153,7 +153,6 @@ void sections_add_busy_note(struct document *document, enum block_kind kind,
     document->has_busy_note = true;
 }
 
-/* Adds one metric with its definition. */
 static void add_metric(struct document *document, const struct summary *summary,
                        enum summary_metric metric, const char *title, const char *meaning) {
     struct text value = text_local(100);
@@ -278,7 +277,6 @@ static void add_gap(struct document *document, const struct record_list *list, i
                      short_count(list->dropped_count).data);
 }
 
-/* Returns true for a failed expectation or an unexpected violation. */
 static bool is_failure(const struct event *action) {
     return (action->kind == EVENT_EXPECT && !action->met) ||
            (action->kind == EVENT_VIOLATION && !action->expected);

@@ -141,7 +141,6 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
 
 /* ---- writes ---- */
 
-/* Makes the bins twice as wide. */
 static void widen_bins(struct timeline *self) {
     for (int i = 0; i < TIMELINE_BINS; i++) {
         const struct rate_bin narrow = self->bin[i];

@@ -1,5 +1,6 @@
 /* Implements a real system or a service as a node kind.  This file runs the cluster's thread, takes
- * its lock, and routes lines, frames and commands between these parts:
+ * its lock, and routes lines, frames and commands between these parts.  A member is one sandbox
+ * with its processes (node/member.h).
  *
  *     node/      the members: their sandboxes, processes, roles and startup
  *     network/   their Ethernet frames, and the faults of links, ports and interfaces
@@ -342,7 +343,8 @@ static void tick(struct system *self) {
 
 /* ---- the thread ---- */
 
-/* Freezes the members that are paused, or all while the clock is stopped, and thaws the others. */
+/* Pauses the sandboxes of paused nodes, or all sandboxes while the run's clock is stopped, and
+ * resumes the others. */
 static void sync_pause_state(struct network *network) {
     struct system *self = system_of(network);
     /* The cluster clock is also paused before time begins, which must not freeze the members.

@@ -83,8 +83,8 @@ static bool lesson_accept_key(struct dashboard *d, int *code) {
     return true;
 }
 
-/* Offers a key to the lesson like lesson_accept_key(), unless a sheet or dialog is open.  If the
- * user has strayed from the lesson, Enter returns to it. */
+/* Offers a key to the lesson like lesson_accept_key(), unless an overlay is open.  If the user has
+ * left the lesson's view, Enter returns to it. */
 static bool offer_to_lesson(struct dashboard *d, int *code) {
     if (d->overlay_count > 0)
         return false;
@@ -96,8 +96,8 @@ static bool offer_to_lesson(struct dashboard *d, int *code) {
     return true;
 }
 
-/* Finishes a key that the lesson accepted.  If the page requested it, the resulting view becomes
- * the one that the lesson expects. */
+/* Finishes a key that the lesson accepted.  If the lesson's page requested the key, the resulting
+ * view becomes the lesson's expected view. */
 static void finish_lesson_key(struct dashboard *d) {
     if (d->lesson.is_handling_key)
         lesson_adopt_view(d);
@@ -105,8 +105,8 @@ static void finish_lesson_key(struct dashboard *d) {
     d->lesson.is_handling_key = false;
 }
 
-/* Calls the handler of `key`, which may be NULL, unless it changes the cluster and that is not
- * allowed. */
+/* Calls the handler of `key`, which may be NULL.  A key that changes the cluster is ignored if
+ * action_prepare() fails. */
 static void call_handler(struct dashboard *d, const struct key_binding *key, int code) {
     /* Handlers bound to several keys read d->key. */
     d->last_key = code;
@@ -133,8 +133,8 @@ static void press_key(struct dashboard *d, const struct key_binding *key, int co
         finish_lesson_key(d);
 }
 
-/* Handles a click on a cell.  The open pages get it first, from the top down; otherwise it selects
- * a node, seeks to a time, or presses the key shown there. */
+/* Handles a click on a cell.  The open pages receive the click first, from the top down.  If none
+ * consumes it, the click selects a node, seeks to a time, or presses the key shown there. */
 static void click_at(struct dashboard *d, int row, int col) {
     /* Event lines are thin, so also accept a click one row above or below. */
     struct click click = cells_get_click(d->cells, row, col);

@@ -53,7 +53,7 @@ enum { KEYS_PER_ITERATION = 512 };
 
 static struct {
     bool needs_repaint; /* the terminal was not ready for the last frame */
-    int64_t opening_us; /* see loop_run(); -1 once reached, or after a key */
+    int64_t opening_us; /* at_us of loop_run(); -1 once reached, or after a key press */
 } loop;
 
 /* ---- events ----------------------------------------------------------------------------- */
@@ -98,8 +98,8 @@ static void handle_keys(struct dashboard *d) {
 
 /* ---- frames ----------------------------------------------------------------------------- */
 
-/* Sets the size of the screen.  A script's `resize` takes precedence over --size, and that over
- * the display's own size. */
+/* Sets the screen size.  The order of precedence is a key script's `resize`, --size, and the
+ * display's size. */
 static void update_size(struct dashboard *d) {
     display_get_size(&d->rows, &d->cols);
 
@@ -167,12 +167,9 @@ static int wait_ms(const struct dashboard *d) {
     if (due_us == TIME_NEVER)
         return -1;
 
-    /* Round up, to avoid waking early. */
     return (int)((time_max(due_us - d->real_now_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
-/* Runs one iteration: waits, handles signals, events and keys, draws, and advances the key
- * script. */
 static void iterate(struct dashboard *d) {
     const bool keys = display_wait(wait_ms(d));
     d->real_now_us = clock_now_us();
@@ -189,7 +186,6 @@ static void iterate(struct dashboard *d) {
     if (d->should_exit)
         return;
 
-    /* Get new events from the recording, by seeking, or from the running cluster. */
     if (d->is_loading) {
         ingest_events(d);
         go_to_opening(d);

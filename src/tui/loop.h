@@ -11,9 +11,10 @@
 
 /* Initializes a dashboard without opening the display.  Returns false if out of memory. */
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next);
-/* Runs the dashboard until it exits, then restores the terminal.  A recording opens at at_us (0:
- * just before the first violation).  Shows `warning` first unless it is "".  Records to `cast`
- * unless it is NULL.  Returns the exit code; the caller reports a failed session. */
+/* Runs the dashboard until it exits, then restores the terminal.  A recorded trace opens at at_us,
+ * or just before the first violation if at_us is 0.  Shows `warning` first unless it is "".
+ * Records the screen to `cast` unless that is NULL.  Returns the exit code.  The caller must report
+ * a failed session. */
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asciicast *cast);
-/* Frees the history and the comparison cluster.  The caller still owns the session. */
+/* Frees the history and the second cluster of --compare.  The caller still owns the session. */
 void loop_close(struct dashboard *d);

@@ -67,7 +67,6 @@ static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least
 
 /* ---- parsing ---- */
 
-/* Reads the names of keys up to the end of the line into `codes`. */
 static bool read_keys(struct reader *in) {
     do {
         const struct reader before = *in;
@@ -118,7 +117,6 @@ static bool read_typed(struct reader *in) {
     return true;
 }
 
-/* Reads a duration above 0, in microseconds. */
 static bool read_duration(struct reader *in, int64_t *us) {
     const struct reader before = *in;
     if (!reader_duration(in, us))
@@ -157,7 +155,6 @@ static bool read_size(struct reader *in) {
  * `step`. */
 static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
-    /* Try each statement's word in turn; if none matches, `kind` ends as KINDS. */
     step = (struct script_step){ 0, reader_column(in), .timeout_us = script.timeout_us };
     while (step.kind < KINDS && !reader_word(in, statements[step.kind]))
         step.kind++;
@@ -350,7 +347,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     case SCREEN:
         return !d->needs_redraw && write_screen(d, step.text);
     case RESIZE:
-        /* The frame loop draws at this size from now on; 0 means the terminal's. */
+        /* The main loop draws at this size from now on; 0 means the terminal's size. */
         d->script_rows = step.row;
         d->script_cols = step.col;
         key.code = CODE_RESIZE;

@@ -1,10 +1,11 @@
-/* Fast-forwards a simulation to the time of --at, or to a lesson's checkpoint. */
+/* Fast-forwards a simulation to the time of --at, or to the checkpoint of a lesson's journal
+ * (journal.h). */
 #pragma once
 
 #include "tui/model/dashboard.h"
 
-/* Consumes a run's first events.  In the first run, starts seeking to --at and opens the page of
- * --view on arrival.  After a lesson experiment, starts replaying the journal. */
+/* Consumes a run's first events.  In the first run, starts seeking to --at, and opens the page of
+ * --view when done.  If a journal replay was requested, starts that replay. */
 void seek_begin(struct dashboard *d);
 /* Seeks for one iteration of the main loop, so that keys stay responsive.  Requires
  * d->is_seeking. */

@@ -166,8 +166,8 @@ static bool has_verdict(void) {
            verdict_expectation_count(&session.monitor.verdict) > 0;
 }
 
-/* Opens the outputs of the open session, and shows it until the dashboard is over.  `warning` is
- * shown first, unless it is "".  Returns an exit code. */
+/* Opens the outputs of the open session, and shows the session until the dashboard exits.
+ * `warning` is shown first, unless it is "".  Returns an exit code. */
 static int show_session(const char *warning, struct asciicast *cast) {
     const struct tui_options *options = &next.options;
     /* The recording arrives on stdin, so read keys from the terminal instead. */
@@ -228,7 +228,6 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
     return has_verdict() ? exit_code_most_severe(closed, session.monitor.verdict.exit) : closed;
 }
 
-/* Loads the key script into `script`, and shows one run after another.  Returns an exit code. */
 static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX],
                      struct asciicast *cast) {
     const char *keys = options->key_script;

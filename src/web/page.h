@@ -19,17 +19,17 @@
 /* Waits up to `ms` (-1: no limit) for a key.  The stack is unwound meanwhile (--asyncify in
  * web.mk), so no caller may be reached through a function pointer. */
 JS_IMPORT("wait") void page_wait(int ms);
-/* Reads the NUL-terminated name of the next key (key_code_names, or "Click").  Returns false if
- * there is none. */
+/* Reads the NUL-terminated name of the next key, which is a result of key_code_name() or "Click".
+ * Returns false if no key is queued. */
 JS_IMPORT("key") bool page_key(char *name, size_t bytes, int *row, int *col);
 /* Gets the size of the screen, in cells. */
 JS_IMPORT("size") void page_size(int *rows, int *cols);
 /* Queries a user preference: "light", "contrast", "forced" (colours), "calm" (reduced motion) or
  * "touch". */
 JS_IMPORT("prefers") bool page_prefers(const char *preference, size_t length);
-/* Returns true if the page has shown the last frame. */
+/* Returns true if the page has displayed the last frame, so that it can accept another. */
 JS_IMPORT("ready") bool page_is_ready(void);
-/* Sends a frame; see frame_write() in web_display.c. */
+/* Sends a frame (one rendered screen, as JSON); see frame_write() in web_display.c. */
 JS_IMPORT("frame") void page_frame(const char *json, size_t length);
 
 /* ---- parts of a frame (web_controls.c) ---- */
@@ -44,6 +44,7 @@ JS_IMPORT("frame") void page_frame(const char *json, size_t length);
  *                means that the key belongs to an open view or dialog */
 void buttons_write(struct dashboard *d, struct writer *json);
 
-/* Writes "says": sentences about the current state.  A screen reader announces the new ones, so
- * none changes with time alone.  The page's description is updated only after a key press. */
+/* Writes the frame's "says" member: sentences about the current state.  A screen reader announces
+ * each new sentence, so none may change merely because time passes.  The description of the
+ * dashboard's top page is updated only after a key press. */
 void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct writer *json);

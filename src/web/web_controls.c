@@ -40,8 +40,9 @@
  * button. */
 enum { BUTTON_COUNT = 4 };
 
-/* Of the rows for a page and slot, the first useful one is shown, or else the last, disabled.  A
- * page without rows gets its first keys.  The last slot defaults to Esc. */
+/* Of the entries for one page and slot, the first whose key is currently useful is shown.  If none
+ * is, the last is shown disabled.  A page without entries gets its first keys.  The last slot
+ * defaults to Esc. */
 static const struct button {
     const struct page *page;
     int slot, code;
@@ -88,9 +89,9 @@ struct shown_button {
     bool useful;
 };
 
-/* Returns whether the key with this code deserves a button now.  On the main page, the keys that
- * step (.) and start the clock (space) replace the kill button only if the run is stuck without
- * them.  Every other key deserves one. */
+/* Returns true if the key `code` should have a button now.  On the main page, the keys that step
+ * (.) and start the clock (space) replace the kill button only if the run cannot proceed without
+ * them. */
 static bool should_show_button(const struct dashboard *d, int code) {
     if (page_on_top(d) != &main_page)
         return true;
@@ -123,7 +124,6 @@ static struct shown_button button_for(const struct dashboard *d, int code, const
     return (struct shown_button){ code, label, useful && should_show_button(d, code) };
 }
 
-/* Chooses the button in each slot for the top page, according to the table `buttons`. */
 static void place_buttons(const struct dashboard *d, struct shown_button shown[BUTTON_COUNT]) {
     const struct page *page = page_on_top(d);
     bool placed = false;
@@ -138,7 +138,6 @@ static void place_buttons(const struct dashboard *d, struct shown_button shown[B
         placed = true;
     }
 
-    /* A page without rows in the table gets its first keys. */
     for (int i = 0; !placed && page->keys != NULL && i < BUTTON_COUNT - 1; i++) {
         int codes[KEY_CODES_MAX];
         if (page->keys[i].label == NULL || key_get_codes(&page->keys[i], codes) == 0)
@@ -210,7 +209,7 @@ static struct lesson_buttons adapt_to_lesson(const struct dashboard *d,
         return (struct lesson_buttons){ .requested = -1 };
 
     shown[BUTTON_COUNT - 1] = (struct shown_button){ CODE_ENTER, LESSON_CONTINUE, true };
-    /* If the screen is not as the lesson expects, Enter has to lead back first. */
+    /* If the screen is not in the state that the lesson expects, Enter must restore it first. */
     if (!dashboard_scenario_step(d, &page) || lesson_is_off_track(d))
         return (struct lesson_buttons){ .requested = -1 };
 
@@ -235,16 +234,15 @@ static struct lesson_buttons adapt_to_lesson(const struct dashboard *d,
 static bool is_listed(const struct dashboard *d, const struct key_binding *key) {
     if (key->footer_text == NULL && key->help == NULL)
         return false;
-    /* Digits select a node as a click does, and input_keys edit a line
-     * of text. */
+    /* Digits select a node, as a click does, and input_keys edit a line of text. */
     if (text_starts_with(key->label, "1-9") || key == &input_keys[0] || key == &input_keys[1])
         return false;
 
     return keymap_footer_code(d, key) != CODE_NONE;
 }
 
-/* Returns whether a key belongs to the page on top itself, and that is not the main page.  A
- * page's own keys have rank 0. */
+/* Returns true if `key` belongs to the top page, unless that is the main page.  A page's own keys
+ * have rank 0. */
 static bool is_page_key(const struct dashboard *d, const struct key_binding *key) {
     return page_on_top(d) != &main_page && key->rank == 0;
 }
@@ -280,8 +278,8 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
         writer_begin(json, NULL, '[');
 
-        /* The keys in its label, as names between blanks.  The label "arrows" has its keys in
-         * `also`. */
+        /* The label lists the names of the keys, separated by blanks.  The label "arrows" has its
+         * keys in `aliases`. */
         const char *at = keys[i]->label;
         if (strcmp(at, "arrows") == 0)
             at = keys[i]->aliases;
@@ -316,7 +314,6 @@ static void append_rows(const struct cells *cells, int from, int to, struct text
     for (int at = from * cells->cols; at < to * cells->cols; at++) {
         const struct cell *cell = &cells->cell[at / cells->cols][at % cells->cols];
         const uint32_t rune = cell->rune;
-        /* The start of a row separates words, too. */
         gap |= at % cells->cols == 0;
 
         if (rune == ' ' || (rune >= 0x2500 && rune < 0x25a0)) {

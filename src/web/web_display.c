@@ -35,8 +35,8 @@
 
 /* ---- a screen as JSON, for src/web/browser/screen.js ----------------------------------------- */
 
-/* Returns whether a cell has foreign text or begins a character of double width.  A column
- * beyond the row has neither. */
+/* Returns true if a cell has foreign text (characters of uncertain width) or begins a double-width
+ * character.  Returns false for a column beyond the row. */
 static bool is_foreign(const struct cells *cells, int row, int col) {
     if (col >= cells->cols)
         return false;
@@ -173,7 +173,6 @@ enum { REDUCED_MOTION_FRAME_US = 2000000 }; /* between frames, with reduced moti
 
 static bool was_key_pressed = true; /* since the last frame */
 
-/* Returns whether the browser reports a preference of the user's, such as "light" or "calm". */
 static bool prefers(const char *preference) {
     return page_prefers(preference, strlen(preference));
 }
@@ -308,7 +307,7 @@ struct term_key display_read_key(void) {
     if (!page_key(name, sizeof name, &key.row, &key.col))
         return key;
 
-    /* A key that has no code of ours must not look like no key at all. */
+    /* An unknown key must be distinguishable from no key. */
     key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : key_code_by_name(name, strlen(name));
     if (key.code == CODE_NONE)
         key.code = CODE_OTHER;
@@ -316,7 +315,7 @@ struct term_key display_read_key(void) {
     return key;
 }
 
-/* ---- what only a terminal needs ------------------------------------------------------------ */
+/* ---- no-ops, needed only for a terminal ---- */
 
 void display_close(void) {}
 void display_invalidate(void) {}

@@ -23,7 +23,6 @@ static const struct subcommand *const commands[] = { &cmd_dashboard, &cmd_run, &
 
 static const struct subject *const subjects[] = { COMMON_SUBJECTS };
 
-/* Prints a failed assertion, and how to report the bug. */
 static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
           text);
@@ -55,9 +54,8 @@ int main(int argc, char **argv) {
     if (command == &cmd_run)
         return output_end(command->main(&options));
 
-    /* The dashboard waits for keys, and meanwhile Asyncify unwinds the call stack.  That is
-     * built to follow direct calls only, so tui_main() must not be reached through
-     * command->main. */
+    /* While the dashboard waits for keys, Asyncify unwinds the call stack.  It is configured to
+     * follow only direct calls, so tui_main() must not be reached through command->main. */
     const struct tui_options tui_options = options_tui(&options);
     return tui_main(&tui_options);
 }

@@ -1,4 +1,4 @@
-/* The browser's replacement for the operating system (threads/sys.h), which has only a clock. */
+/* The browser's replacement for threads/sys.h.  Only the clocks are supported. */
 #include <errno.h>
 #include <poll.h>
 #include <time.h>
@@ -30,7 +30,6 @@ int64_t sys_wall_clock_us(void) {
 }
 
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
-    /* Nothing is ever ready; the timeout just advances sys_real_ns(). */
     for (unsigned i = 0; i < count; i++)
         fds[i].revents = 0;
     if (timeout_ns > 0)

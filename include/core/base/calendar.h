@@ -28,5 +28,5 @@ void calendar_append_date(struct text *out, int64_t us, enum date_style style);
 /* Appends "22:03:11" with 0 to 6 decimals, rounded down. */
 void calendar_append_time(struct text *out, int64_t us, int decimals);
 
-/* Appends a time zone, given in seconds east of UTC: "UTC", "+01:00". */
+/* Appends a UTC offset, which is positive east of Greenwich: "UTC", "+01:00". */
 void calendar_append_zone(struct text *out, int32_t utc_offset_s);

@@ -43,7 +43,6 @@ enum err {
     ERR_COUNT
 };
 
-/* A detailed error message for stderr. */
 struct err_info {
     char text[480];
 };
@@ -53,10 +52,8 @@ struct err_info {
 /* Sets the message and evaluates to `err`: return err_describe(info, ERR_WRITE, "cannot write"); */
 #define err_describe(self, err, ...) (err_info_set(self, __VA_ARGS__), (err))
 
-/* Returns a short static description of the error. */
 const char *err_text(enum err err);
 
-/* Returns the exit code that corresponds to the error. */
 enum exit_code err_exit_code(enum err err);
 /* Returns the more severe exit code, or `a` on a tie.  From most to least severe: 1, signals, 4, 2,
  * 3, 0. */

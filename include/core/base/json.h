@@ -17,7 +17,6 @@ enum { JSON_DEPTH_MAX = 32 };
  * *error_offset to the first invalid byte, or to `length` if the text ends too early. */
 bool json_validate(const char *text, size_t length, size_t *error_offset);
 
-/* Returns true if the NUL-terminated string is a valid JSON object. */
 bool json_is_object(const char *string);
 
 enum json_type {
@@ -54,8 +53,6 @@ bool json_string_equals(const char *string, const char *expected);
 /* Compares a JSON string with `expected`, ignoring case and underscores (leader_id, LeaderID). */
 bool json_name_matches(const char *string, const char *expected);
 
-/* Returns the length of a value's source text in bytes. */
 size_t json_length(const char *value);
 
-/* Appends a value's source text to `out`. */
 void json_copy_raw(const char *value, struct text *out);

@@ -52,11 +52,11 @@ static inline uint8_t set_pop(struct node_set *set) {
     set->bits &= (uint16_t)(set->bits - 1u);
     return first;
 }
-/* Returns the set with `node` added.  Requires node < NODES_MAX. */
+/* Requires node < NODES_MAX. */
 static inline struct node_set set_with(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits | 1u << node) };
 }
-/* Returns the set with `node` removed.  Requires node < NODES_MAX. */
+/* Requires node < NODES_MAX. */
 static inline struct node_set set_without(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits & ~(1u << node)) };
 }
@@ -66,7 +66,6 @@ static inline struct node_set set_intersect(struct node_set a, struct node_set b
 static inline struct node_set set_union(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits | b.bits) };
 }
-/* Returns the nodes of `a` that are not in `b`. */
 static inline struct node_set set_minus(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits & ~b.bits) };
 }

@@ -8,7 +8,7 @@ struct number_range {
     uint64_t first, last;
 };
 
-/* Shard I of N, written I/N.  The index is 1-based. */
+/* One of `count` parts of a divided workload, written INDEX/COUNT.  The index is 1-based. */
 struct shard_number {
     uint64_t index, count;
 };

@@ -1,4 +1,4 @@
-/* A word-by-word parser for one line of a scenario, the prompt or a script.
+/* A word-by-word parser for one line of a scenario, a key script or the dashboard's command prompt.
  *
  * Each reader_x() either consumes an x and returns true, or records that an x was expected and
  * returns false.  The expected items are used for error messages and tab completion.  After an
@@ -51,7 +51,7 @@ struct reader {
  * not UTF-8 or contains control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes);
 
-/* Returns true if a word is left.  This and the next three functions consume nothing. */
+/* Returns true if a word is left.  Does not consume input, nor do the next three functions. */
 bool reader_has_word(const struct reader *self);
 
 /* Returns the 1-based column of the current word, in characters. */
@@ -63,9 +63,9 @@ bool reader_starts_with_any(const struct reader *self, const char *characters);
 /* Reads a literal word or a space-separated phrase ("no leader").  Once the first word matches, the
  * others are mandatory. */
 bool reader_word(struct reader *self, const char *phrase);
-/* Returns the index, or -1. */
+/* Reads one of `words`.  Returns its index, or -1 if none matches. */
 int reader_choice(struct reader *self, const char *const *words, int count);
-/* Returns the length, or 0 if no word is left. */
+/* Reads any word and points *word at it.  Returns its length, or 0 if no word is left. */
 size_t reader_any_word(struct reader *self, const char **word);
 
 /* Reads a node letter.  Fails if the node is already in `used_nodes`. */
@@ -74,7 +74,7 @@ bool reader_node(struct reader *self, uint8_t *out);
 /* Reads a duration such as "200ms", of at most STATEMENT_DURATION_MAX_US. */
 bool reader_duration(struct reader *self, int64_t *out_us);
 
-/* Reads a duration that may also be a multiple of a protocol timer, such as "2P". */
+/* Reads a duration that may also be a multiple of a protocol timer (struct duration). */
 bool reader_symbolic_duration(struct reader *self, struct duration *out);
 /* Reads an absolute time ("2s") or a relative time ("+200ms"). */
 bool reader_time(struct reader *self, struct duration *out, bool *relative);

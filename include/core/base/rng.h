@@ -13,7 +13,6 @@ struct rng {
 /* Seeds the generator.  Any seed is valid, including 0. */
 void rng_init(struct rng *self, uint64_t seed);
 
-/* Returns the next 64 random bits. */
 uint64_t rng_next(struct rng *self);
 /* Returns a value in [0, bound).  Requires bound > 0. */
 uint32_t rng_below(struct rng *self, uint32_t bound);

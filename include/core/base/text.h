@@ -76,7 +76,8 @@ struct short_text short_letters(struct node_set set); /* "ABC", "" */
 struct short_text short_set(struct node_set set);     /* "A B C", "nobody" */
 struct short_text short_names(struct node_set set);   /* "A, B and C", "nobody" */
 struct short_text short_duration(int64_t us);         /* exact: "0s", "1500ms", "250us" */
-struct short_text short_symbolic_duration(struct duration duration); /* "1500ms", "0.5H" */
+/* "1500ms", or a multiple of a timer: "0.5H". */
+struct short_text short_symbolic_duration(struct duration duration);
 /* Formats a number with thousands separators: "6,665". */
 struct short_text short_count(uint64_t count);
 /* Formats a time as "16.0 s". */
@@ -89,7 +90,7 @@ struct short_text short_decimal(int64_t value, int64_t unit);
 
 /* ---- untrusted text ---- */
 
-enum { ESCAPED_CHAR_BYTES = 13 }; /* one escaped character and its NUL */
+enum { ESCAPED_CHAR_BYTES = 13 }; /* size of one escaped character, including the NUL */
 
 /* Returns true for controls, direction marks, line separators and other invisible characters. */
 bool text_is_unprintable(uint32_t code);
@@ -106,8 +107,8 @@ void text_append_posix_quoted(struct text *self, const char *argument);
 /* Returns the display width of a string after escaping.  A character unknown to the locale counts
  * as 1. */
 int text_columns(const char *string);
-/* Returns the length in bytes of the longest prefix that fits in `columns`, including combining
- * marks. */
+/* Returns the length in bytes of the longest prefix that fits in `columns`.  The prefix includes
+ * the combining marks of its last character. */
 size_t text_fitting_length(const char *string, int columns);
 /* Like text_fitting_length(), but breaks only before a space, so a single long word may exceed
  * `columns`. */
@@ -134,7 +135,6 @@ const char *text_closest_match(const char *word, const char *const *words, size_
  * past a NUL. */
 size_t text_char_length(const char *string, size_t length);
 uint32_t text_decode_char(const char *character, size_t bytes); /* returns the code point */
-/* Returns true for a UTF-8 continuation byte. */
 static inline bool text_is_continuation(char c) {
     return ((unsigned char)c & 0xC0u) == 0x80u;
 }
@@ -147,7 +147,8 @@ bool text_parse_duration(const char *string, size_t length, int64_t *out_us); /*
 /* The duration syntax, for help and error messages. */
 #define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"
 bool text_parse_symbolic_duration(const char *string, size_t length,
-                                  struct duration *out); /* also "2P" */
+                                  /* Also accepts a multiple of a timer: "2P". */
+                                  struct duration *out);
 /* Parses a signed duration, whose unit may also be h or d (days): "+1h", "-90s". */
 bool text_parse_offset(const char *string, size_t length, int64_t *out_us);
 /* Parses a percentage from 0 to 100 ("12.5", "12%") into parts per million. */

@@ -3,9 +3,9 @@
 
 #include <stdint.h>
 
-/* Node-local time and cluster time are stored in different structs; both start near 0. */
-#define TIME_DISTANT_PAST INT64_MIN /* minus infinity: unset or already expired */
-#define TIME_NEVER INT64_MAX        /* plus infinity: no deadline */
+/* Node-local time and cluster time both start near 0.  They are stored in different structs. */
+#define TIME_DISTANT_PAST INT64_MIN /* before every time: has not happened, or already expired */
+#define TIME_NEVER INT64_MAX        /* after every time: no deadline */
 #define US_PER_MS INT64_C(1000)
 #define US_PER_S INT64_C(1000000)
 #define US_PER_DAY (86400 * US_PER_S)
@@ -35,7 +35,8 @@ static inline int64_t time_max(int64_t a, int64_t b) {
     return a > b ? a : b;
 }
 
-/* A scenario may give a duration as a multiple of a protocol timer: d, TH, H, L, P, E or R. */
+/* A scenario may give a duration as a multiple of a protocol timer.  election/timers.h defines the
+ * timers and their symbols (d, TH, H, L, P, E and R). */
 enum duration_unit {
     DURATION_US,
     DURATION_HOP,

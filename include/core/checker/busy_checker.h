@@ -1,4 +1,5 @@
-/* Decides which failures of a run may have been caused by an overloaded machine. */
+/* Decides which failures of a run may have been caused by an overloaded machine.  A failure is
+ * "certain" if machine load cannot explain it. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,7 +10,8 @@
 
 struct monitor;
 
-/* The most significant failure of a run; see main_failure_rank() in monitor.c. */
+/* A failure and its rank.  The failure with the highest rank is the run's main failure; see
+ * main_failure_rank() in monitor.c. */
 struct ranked_failure {
     int rank; /* 0: nothing has failed */
     bool is_violation;
@@ -28,26 +30,27 @@ enum overdue_kind {
     OVERDUE_SPLIT_BRAIN_TOTAL, /* total time with two active leaders */
 };
 
-/* A failure that depends on timing within an interval. */
+/* A failure that depends on timing during the interval in missed_limit. */
 struct timed_failure {
     struct ranked_failure failure;
     struct missed_limit missed_limit;
     enum overdue_kind overdue;
-    int64_t initial_total_us; /* for a total: its value before the limit applied */
+    /* OVERDUE_SPLIT_BRAIN_TOTAL: the total when the limit began to apply. */
+    int64_t initial_total_us;
 };
 
-/* An empty interval: machine load cannot explain the failure. */
+/* A timed failure with an empty interval, which machine load cannot explain. */
 #define TIMED_FAILURE_CERTAIN ((struct timed_failure){ .overdue = OVERDUE_UNTRACKED })
 /* Returns the timed failure for a limit of limit_us that expired at until_us. */
 struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us,
                                               enum overdue_kind overdue);
 
-enum { TIMED_FAILURES_MAX = 16 }; /* older failures are classified for good */
+enum { TIMED_FAILURES_MAX = 16 }; /* an older failure is classified permanently and evicted */
 
 /* Part of struct monitor; zero-initialized. */
 struct busy_checker {
-    struct ranked_failure certain; /* main failure that load cannot explain */
-    /* Main failure that load explains, of those evicted from `timed`. */
+    struct ranked_failure certain; /* highest-ranked certain failure that is not in `timed` */
+    /* highest-ranked uncertain failure evicted from `timed` */
     struct ranked_failure uncertain;
     int64_t error_from_us, error_until_us; /* interval of the last EVENT_ERROR */
     int timed_count;
@@ -57,12 +60,13 @@ struct busy_checker {
 /* Records an EVENT_EXPECT or EVENT_VIOLATION that fails the run. */
 void busy_checker_add_failure(struct monitor *monitor, const struct event *event,
                               const struct ranked_failure *failure);
-/* Handles an event already applied to the state.  Returns true if the classification may have
- * changed. */
+/* Handles an event already applied to the state.  Returns true if the certainty of a failure may
+ * have changed. */
 bool busy_checker_handle_event(struct monitor *monitor, const struct event *event);
-/* Returns until when the run should continue, to compensate limits that started by planned_end_us
- * for time lost to machine load.  Returns TIME_DISTANT_PAST if there is no need. */
+/* Returns the time until which the run must continue to make up for delays caused by machine load.
+ * Considers only time limits that started by planned_end_us.  Returns TIME_DISTANT_PAST if no
+ * extension is needed. */
 int64_t busy_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
-/* Sets *out to the main failure, preferring a certain one.  Returns true if it is certain, meaning
- * that machine load cannot explain it.  Requires at least one failure. */
+/* Sets *out to the main failure, preferring a certain one.  Returns true if *out is certain.
+ * Requires at least one failure. */
 bool busy_checker_main_failure(const struct monitor *monitor, struct ranked_failure *out);

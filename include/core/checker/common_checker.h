@@ -1,4 +1,5 @@
-/* Checks the properties that apply to every subject. */
+/* Checks the channel and downtime limit properties, which apply to every subject (system under
+ * test). */
 #pragma once
 
 #include <stdbool.h>
@@ -15,7 +16,7 @@ struct channel_checker {
     uint32_t in_flight_count, ended_count;
     struct in_flight_message {
         uint64_t id;
-        uint32_t generation; /* link generation at send time */
+        uint32_t generation; /* the link's cut count (cuts.generation) at send time */
         uint8_t from, to;
         bool reordered;
         bool ended;             /* delivered or lost, but not yet compacted away */
@@ -24,12 +25,12 @@ struct channel_checker {
 
 struct monitor;
 
-/* Monitor hooks.  They add violations to monitor->found. */
+/* Hooks called by the monitor (monitor.h).  They add violations to monitor->found. */
 
 /* Checks an event before it is applied to the state. */
 void common_checker_before_event(struct monitor *monitor, const struct event *event);
 /* Checks the deadlines up to now_us.  Outages count only once the cluster has started. */
 void common_checker_handle_time(struct monitor *monitor, int64_t now_us);
-/* Returns until when the run must continue to decide an outage that began by planned_end_us, or
- * TIME_DISTANT_PAST. */
+/* If an outage that began by planned_end_us may still exceed `max-downtime`, returns its deadline.
+ * The run must continue until then.  Otherwise returns TIME_DISTANT_PAST. */
 int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);

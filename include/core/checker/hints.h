@@ -14,6 +14,6 @@ bool hint_misnamed_role(const struct monitor *monitor, struct text *out);
 /* Explains how to specify the voters, if non-voting nodes may be the reason that no leader was
  * elected. */
 bool hint_non_voters(const struct monitor *monitor, struct text *out);
-/* Writes the first hint that applies.  As a last resort, lists the message types that were sent, if
- * no node reported a role or sent the type given by --set leader-sends. */
+/* Writes the first hint that applies to a node program.  If none applies and no node reported a
+ * role or sent the message type of --set leader-sends, lists the message types that were sent. */
 bool hint_for_program(const struct monitor *monitor, struct text *out);

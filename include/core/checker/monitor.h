@@ -28,32 +28,36 @@
 
 struct monitor {
     struct event_sink sink; /* for engines: calls monitor_handle_event() */
-    /* Borrowed, or NULL; receives each event before `state` changes. */
+    /* Receives each event before `state` changes.  Borrowed; may be NULL. */
     struct event_sink *downstream;
 
-    /* Settings; change them after monitor_init().  Bit i is enum property i. */
+    /* Settings, which the caller may change after monitor_init().  In the two masks, bit i is enum
+     * property i. */
     uint32_t checked_properties;  /* violations of other properties are dropped; default: all */
     uint32_t expected_violations; /* properties that the scenario expects to be violated */
-    struct node_set may_exit;     /* may exit without violating the node protocol property */
-    bool strict_liveness;         /* liveness violations also fail a run on threads */
+    struct node_set may_exit; /* nodes that may exit without violating the node protocol property */
+    bool strict_liveness;     /* liveness violations also fail a run on the threads engine */
 
-    uint64_t seq;                 /* of the last event */
+    uint64_t seq;                 /* sequence number of the last event */
     struct trace_verdict verdict; /* always up to date */
     struct ranked_failure main_failure;
     bool is_failure_uncertain; /* machine load can explain every failure so far */
     struct busy_checker busy;
     bool has_expected_violation;
-    bool has_error, error_is_exit; /* these and the next two describe the last EVENT_ERROR */
+    bool has_error, error_is_exit; /* error_* describe the last EVENT_ERROR */
     uint8_t error_node;
     int64_t error_us;
     char warning[NOTE_BYTES];        /* see NOTE_WARNING */
     char gave_up_reason[NOTE_BYTES]; /* the text of a NOTE_GAVE_UP, or "" */
     int64_t gave_up_us;              /* the time of that note */
     struct node_set
-        disk_damaged;        /* may exit because of disk damage; set by the subject's checker */
-    int64_t exempt_until_us; /* earlier downtime is not counted; set by the subject's checker */
-    PRIVATE_STORAGE(1024);   /* for the subject's checker */
-    struct state state;      /* after all events so far */
+        /* Nodes that may exit because of disk damage.  Set by the subject's checker
+         * (subject_checker.h). */
+        disk_damaged;
+    /* Downtime before this time is not counted.  Set by the subject's checker. */
+    int64_t exempt_until_us;
+    PRIVATE_STORAGE(1024); /* for the subject's checker */
+    struct state state;    /* after all events so far */
 
     /* Private to the checkers. */
     struct trace_header header;
@@ -80,20 +84,20 @@ void monitor_add_violation(struct monitor *self, const struct violation *violati
  * trace. */
 void monitor_replay_event(struct monitor *self, const struct event *event);
 
-/* Returns until when a run must continue, without new commands, to decide the checks pending at
- * planned_end_us, such as a leader overlap that has just begun.  Returns TIME_DISTANT_PAST if none
- * is pending.  Call it again after each event. */
+/* Returns the time until which a run must continue, without new commands, to decide the checks
+ * pending at planned_end_us.  An example is a leader overlap that has just begun.  Returns
+ * TIME_DISTANT_PAST if no check is pending.  Call it again after each event. */
 int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end_us);
 /* Returns the properties that could not be checked in a run ending at now_us, with the reasons. */
 struct unchecked monitor_unchecked(const struct monitor *self, int64_t now_us);
-/* Returns true if this EVENT_VIOLATION fails the run.  An expected violation does not.  Nor does a
- * liveness violation of the built-in election on threads, which depends on machine load, unless
- * strict_liveness is set. */
+/* Returns true if this EVENT_VIOLATION fails the run.  An expected violation does not.  On the
+ * threads engine, a liveness violation of the built-in election depends on machine load, so it
+ * fails the run only if strict_liveness or an explicit recovery limit is set. */
 bool monitor_violation_fails_run(const struct monitor *self, const struct event *violation);
 /* Writes a likely cause of a failure, such as a misnamed role.  Returns false if there is no
  * hint. */
 bool monitor_hint(const struct monitor *self, struct text *out);
-/* Returns true if any node has sent a message of this subject-defined type. */
+/* Returns true if any node has sent a message whose message_type is `type`. */
 bool monitor_has_sent(const struct monitor *self, const char *type);
 /* Returns true for events that only annotate the run.  They violate nothing, but do advance
  * time. */

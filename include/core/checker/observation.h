@@ -1,10 +1,11 @@
 /* The observation period: how long a run must continue for its last fault to take effect.
  *
- * Let P be the vote timeout, or the allowed failover time of a real system.  For every subject, the
- * period lasts until
- *  - 2P after a fault: P for the nodes to detect it, and P for the consequences;
- *  - P after a repair;
- *  - P after the cluster has reacted, because its real timeouts may be longer than P.
+ * The unit is the vote timeout, which for a real system is the allowed failover time.  The period
+ * ends at the latest of these times:
+ * - two timeouts after a fault: one to detect the fault, and one for the consequences;
+ * - one timeout after a repair;
+ * - one timeout after the nodes have reacted (noticed the fault and failed over), because their
+ *   real timeouts may be longer.
  * A reaction is awaited for at most state.wait_timeout_us after the last fault or repair.
  */
 #pragma once
@@ -17,9 +18,9 @@
 
 /* All zero until the first fault.  Times are cluster time. */
 struct observation {
-    int64_t earliest_end_us;      /* end according to the first two rules */
-    int64_t until_us;             /* the end, if no reaction is pending */
-    int64_t reaction_deadline_us; /* for a reaction */
+    int64_t earliest_end_us; /* end according to the first two rules */
+    int64_t until_us;        /* the end, if no reaction is pending */
+    int64_t reaction_deadline_us;
     bool awaits_reaction;
 };
 

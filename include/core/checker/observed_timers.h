@@ -12,14 +12,16 @@
 struct observed_timers {
     int64_t heartbeat_us;        /* longest gap between two messages from a leader to one node */
     int64_t election_timeout_us; /* shortest time from losing the leader until a node acted */
-    uint64_t last_id;            /* of the last message of any node */
+    uint64_t last_id;            /* ID of the last message sent by any node */
 
     struct observed_node {
-        /* Its messages up to this ID were sent before it stopped leading. */
+        /* The node's messages up to this ID were sent before it stopped leading. */
         uint64_t last_leader_id;
-        int64_t sent_us[NODES_MAX]; /* last send to each node during its current leadership */
-        int64_t leader_contact_us;  /* arrival of its last message, if that came from a leader */
-        bool timer_fired;           /* since its last received message */
+        /* Time of the last send to each node during the current leadership. */
+        int64_t sent_us[NODES_MAX];
+        /* Arrival time of the last message if a leader sent it, otherwise 0. */
+        int64_t leader_contact_us;
+        bool timer_fired; /* a timer has fired since the last message arrived */
     } node[NODES_MAX];
 };
 

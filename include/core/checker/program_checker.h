@@ -1,4 +1,5 @@
-/* Checks external programs, based on what they report. */
+/* Checks the properties of external programs (any subject but the built-in election), based on the
+ * roles, terms, leases and leaders that they report. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,68 +13,71 @@
 #include "core/trace/event.h"
 #include "core/trace/overlap_sum.h"
 
-/* Two leaders overlap for about one hop when the highest-priority node returns; real machines are
- * slower. */
+/* The default limit for two leaders without terms is max(OVERLAP_HOPS * hop time, OVERLAP_MIN_US).
+ * Two leaders overlap for about one hop when the highest-priority node returns, and real machines
+ * are slower. */
 enum { OVERLAP_HOPS = 3 };
 #define OVERLAP_MIN_US (25 * US_PER_MS)
 
-enum { CLAIMS_MAX = 32 }; /* open claims; further ones are not checked */
+enum { CLAIMS_MAX = 32 }; /* maximum open follow_claims; further ones are not checked */
 
 struct program_checker {
     int64_t max_overlap_us; /* maximum time with two leaders that have no terms */
     bool has_reports;       /* some node has reported its state or stored a value */
-    bool reports_term;      /* a durable term */
+    bool reports_term;      /* some node has reported a durable term */
     bool reports_lease, reports_leader;
     struct node_set lost_data;            /* nodes that may have lost their data at some time */
     char misnamed_role[EVENT_WORD_BYTES]; /* a role that probably means `leader` */
     int64_t last_fault_us;                /* the last fault, start or stop */
-    int64_t leaderless_from_us;      /* since when no leader serves a majority, or TIME_NEVER */
+    int64_t leaderless_from_us;      /* since when no leader has served a majority, or TIME_NEVER */
     int64_t reported_leaderless_us;  /* start of the last reported leaderless period */
     bool could_elect;                /* cached state_can_elect() */
     int64_t can_elect_since_us;      /* when a voter change last made an election possible */
     bool reports_candidate;          /* some node has been a candidate */
     struct node_set past_candidates; /* nodes that have ever been candidate or leader */
     struct node_set suspected_non_voters; /* see hint_non_voters() */
-    bool elects_without_majority;         /* a node led before receiving from a majority */
-    bool overlap_was_partitioned;         /* two overlapping leaders could not reach each other */
+    bool elects_without_majority; /* a node led before it had received messages from a majority */
+    bool overlap_was_partitioned; /* two overlapping leaders could not reach each other */
     enum {
         STUCK_NONE,
         STUCK_ONE_WAY,
         STUCK_PARTIAL
-    } stuck_partition; /* at the last recovery violation */
+    } stuck_partition; /* kind of partition at the last recovery violation */
     /* The periods with two leaders to which max_overlap_us applies. */
     struct overlap_tracker {
         struct overlap_sum sum;
         int64_t fault_us;
         int64_t from_us, until_us; /* the latest overlap */
-        bool is_reported;          /* since fault_us */
+        bool is_reported;          /* a violation was reported since the last fault (fault_us) */
     } overlap;
     int claim_count;
-    /* A node reports following a leader that has not yet reported leading (known leader
-     * property). */
+    /* A follower's report that it follows `leader`, which has not yet reported being leader.  Used
+     * for the known leader property. */
     struct follow_claim {
         uint8_t follower, leader;
         uint8_t other_leader; /* another node that has led the term, or NODE_NONE */
         uint32_t term;        /* or TERM_NONE */
         int64_t claimed_us, due_us;
-        uint64_t last_id;       /* the last message sent before the claim */
-        uint32_t inbound_count; /* how many of those are still in flight to the leader */
+        uint64_t last_id;       /* ID of the last message sent before the claim */
+        uint32_t inbound_count; /* messages up to last_id still in flight to the leader */
         bool may_be_lost;       /* the message that would inform the leader may be lost */
     } claim[CLAIMS_MAX];
-    uint64_t last_id; /* of all messages sent so far */
+    uint64_t last_id; /* ID of the last message sent by any node */
     struct program_checker_node {
         uint32_t term;         /* last durable term reported, or TERM_NONE */
-        uint32_t min_term;     /* the term must not fall below this; or TERM_NONE */
+        uint32_t min_term;     /* lower bound for the term, or TERM_NONE */
         int64_t confirm_at_us; /* when a polled report is confirmed, or TIME_NEVER */
         bool has_disk_fault;
         bool has_stored;
-        bool disk_failed; /* since its last store */
-        bool restarted;   /* and has reported no term since */
+        bool disk_failed; /* the disk has failed since the node last stored a value */
+        bool restarted;   /* restarted, and has not reported a term since */
         bool is_hung,
-            hung_after_send; /* blocked on its disk; after sending a message in the same response */
-        bool ever_led;       /* with or without a term */
+            /* is_hung: the node is blocked on its disk.  hung_after_send: it blocked after sending
+             * a message in the same response (its output for one input). */
+            hung_after_send;
+        bool ever_led;       /* has been leader, with or without a term */
         bool maybe_ever_led; /* crashed during a response, perhaps before reporting leadership */
-        bool maybe_led_any_term;         /* the same, and its last message had no term */
+        bool maybe_led_any_term; /* like maybe_ever_led, and the node's last message had no term */
         struct term_set maybe_led_terms; /* terms that it may have led without reporting */
         int64_t sent_us;                 /* when it sent its last message */
         uint32_t sent_term;              /* the term in that message */
@@ -89,25 +93,24 @@ struct program_checker {
 struct monitor;
 struct subject_checker;
 
-/* The hooks below, with the hints of checker/hints.h. */
+/* The hooks below, combined with hint_for_program(). */
 extern const struct subject_checker program_checker_ops;
 
 /* Records that a node may have lost its data, so that its terms may start over. */
 void program_checker_handle_data_loss(struct monitor *monitor, uint8_t node_id);
 
-/* Monitor hooks.  They add violations to monitor->found. */
+/* Hooks called by the monitor (monitor.h).  They add violations to monitor->found. */
 
-/* Initializes monitor->programs. */
 void program_checker_init(struct monitor *monitor);
 /* Checks the deadlines up to now_us.  Does nothing while the cluster is starting. */
 void program_checker_handle_time(struct monitor *monitor, int64_t now_us);
-/* Checks an event already applied to the state, including for stability. */
+/* Checks an event already applied to the state.  Also runs the stability checker. */
 void program_checker_handle_event(struct monitor *monitor, const struct event *event);
-/* Returns the interval on which a violation depends. */
+/* Returns the interval in which machine load could have caused the violation. */
 struct timed_failure program_checker_timed_failure(const struct monitor *monitor,
                                                    const struct event *violation);
-/* Returns until when the run must continue to decide the checks pending at planned_end_us, or
- * TIME_DISTANT_PAST. */
+/* Returns the time until which the run must continue to decide the checks pending at
+ * planned_end_us, or TIME_DISTANT_PAST if there are none. */
 int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Returns the properties that could not be checked in a run ending at now_us, with the reasons. */
 struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_t now_us);

@@ -18,14 +18,14 @@
 
 struct safety_checker_node {
     uint32_t term;
-    uint8_t vote;                      /* its vote in `term`, or NODE_NONE */
-    uint8_t last_voted_for;            /* or NODE_NONE */
-    int64_t vote_until_us;             /* expiry of that vote */
-    int64_t lease_until_us;            /* lease expiry; TIME_DISTANT_PAST: no lease */
+    uint8_t vote;                      /* the node's vote in `term`, or NODE_NONE */
+    uint8_t last_voted_for;            /* the node's latest vote in any term, or NODE_NONE */
+    int64_t vote_until_us;             /* expiry of the vote for last_voted_for */
+    int64_t lease_until_us;            /* TIME_DISTANT_PAST if the node has no lease */
     uint32_t lease_term;               /* the fencing token that its writes must carry */
     struct node_set members;           /* the membership when its lease was granted */
     struct node_set reported_overlaps; /* leaders already reported as overlapping with it */
-    bool is_uncovered_reported;        /* a lease within votes violation was reported */
+    bool is_uncovered_reported;        /* this lease was reported as outlasting its votes */
     struct term_set led_terms;
     struct term_set heartbeat_terms;
     struct term_set write_terms;           /* fencing tokens of its writes */
@@ -37,11 +37,15 @@ struct safety_checker {
     enum quorum_policy policy;
     struct node_set members;
     uint32_t membership_version;
-    uint32_t granted_term;     /* the highest granted so far */
-    uint8_t granted_node;      /* its holder; NODE_NONE before the first grant */
-    uint32_t fence_token;      /* the highest fencing token accepted */
-    uint8_t fence_node;        /* its writer; NODE_NONE if none, or if no other node can reuse it */
-    struct node_set rescaling; /* after `drift`: awaiting VOTE and LEASE events with new times */
+    uint32_t granted_term; /* highest term in which a lease was granted */
+    uint8_t granted_node;  /* holder of that lease; NODE_NONE before the first grant */
+    uint32_t fence_token;  /* the highest fencing token accepted */
+    /* The node that wrote with fence_token.  NODE_NONE if there is none, or if no other node can
+     * reuse the token. */
+    uint8_t fence_node;
+    /* Nodes whose clock rate a `drift` command has just changed.  Their next EVENT_VOTE and
+     * EVENT_LEASE only restate the expiry times. */
+    struct node_set rescaling;
     struct safety_checker_node node[NODES_MAX];
 };
 

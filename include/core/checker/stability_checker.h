@@ -1,5 +1,11 @@
-/* Checks the stability property from what nodes report, if the setting `stable` is on.  See
- * stability_checker.c for the terms "supporter", "settled" and "tainted". */
+/* Checks the stability property from what nodes report, if the setting `stable` is on: a leader
+ * with supporters must stay leader.
+ *
+ * A follower is *settled* once past faults can no longer affect its timers.  A message from an
+ * unsettled node is *tainted*, because it may legitimately depose the leader later.  The
+ * *supporters* are a settled majority that includes the leader.  stability_checker.c has the exact
+ * rules.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -13,12 +19,13 @@
 struct stability_checker {
     uint8_t leader;             /* the tracked leader, or NODE_NONE */
     uint32_t term;              /* its term, or TERM_NONE */
-    bool is_exempt;             /* a `tell` or `resign` command allows it to step down */
-    struct node_set supporters; /* undisturbed majority, with the leader; empty: it may step down */
+    bool is_exempt;             /* a `tell` or `resign` command allows the leader to step down */
+    struct node_set supporters; /* if empty, the leader may step down */
     int64_t supported_since_us;
-    bool was_checked;       /* some leader has had supporters */
-    struct node_set absent; /* down when support began, and no term reported since */
-    struct node_set faulty; /* have a fault, locally or on the link to the leader */
+    bool was_checked; /* some leader has had supporters */
+    /* Nodes that were down at supported_since_us and have not reported a term since. */
+    struct node_set absent;
+    struct node_set faulty; /* nodes with a fault, locally or on the link to the leader */
     struct node_set voters; /* as of the last event */
     struct node_set bad_disks;
     struct node_set unresponsive; /* polled nodes that are starting, stopping or not responding */
@@ -36,25 +43,26 @@ struct stability_checker {
         int64_t fault_free_since_us; /* or TIME_DISTANT_PAST */
         int64_t delay_us;            /* injected round-trip delay to the leader */
         uint32_t term;               /* as last reported */
-        int64_t term_since_us;       /* when it entered that term */
-        bool is_passive_follower;    /* follows the leader and has sent nothing on a timer since */
-        uint8_t last_sender;         /* of the last message that it received */
+        int64_t term_since_us;
+        bool is_passive_follower; /* follows the leader and has sent nothing on a timer since */
+        uint8_t last_sender;      /* sender of the last message that the node received */
         int64_t
-            received_us; /* arrival of that message; TIME_DISTANT_PAST once its timer has fired */
+            /* Arrival time of the last message; TIME_DISTANT_PAST once a timer of the node has
+             * fired. */
+            received_us;
         bool gets_heartbeats;     /* the leader has sent it a heartbeat */
         int heartbeat_count;      /* heartbeats received since it became fault-free */
-        uint64_t heartbeat_id;    /* the next heartbeat to count, in flight; or 0 */
+        uint64_t heartbeat_id;    /* ID of the in-flight heartbeat to count next, or 0 */
         int64_t heartbeat_us;     /* send time of the last counted heartbeat */
-        uint32_t in_flight_count; /* its messages in flight */
-        uint32_t tainted_count;   /* how many of those are tainted */
-        uint64_t last_tainted_id; /* its messages up to this ID are tainted */
-        uint64_t last_id;         /* of its last message */
+        uint32_t in_flight_count; /* messages from this node */
+        uint32_t tainted_count;   /* tainted messages among in_flight_count */
+        uint64_t last_tainted_id; /* the node's messages up to this ID are tainted */
+        uint64_t last_id;         /* ID of the node's last message */
     } node[NODES_MAX];
 };
 
 struct monitor;
 
-/* Initializes monitor->stability. */
 void stability_checker_init(struct monitor *monitor);
 /* Checks an event already applied to the state, and adds any violation to monitor->found. */
 void stability_checker_handle_event(struct monitor *monitor, const struct event *event);

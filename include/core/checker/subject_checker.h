@@ -1,4 +1,4 @@
-/* The hooks through which a subject checks its properties.
+/* The hooks through which a subject (system under test, trace/subject.h) checks its properties.
  *
  * The monitor itself checks only the channel and downtime limit properties.  The hooks add
  * violations to monitor->found and may store data in monitor->private_data.  A subject that only

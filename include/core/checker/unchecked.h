@@ -60,8 +60,8 @@ struct unchecked {
 const char *unchecked_reason_text(enum unchecked_reason reason);
 /* Like unchecked_reason_text(), but also accepts UNCHECKED_CUSTOM. */
 const char *unchecked_text(const struct unchecked *self, enum unchecked_reason reason);
-/* Returns true if a required property is unchecked.  `required` has one bit per property; bit
- * PROPERTY_COUNT means all. */
+/* Returns true if a required property is unchecked.  In `required`, bit i is enum property i, and
+ * bit PROPERTY_COUNT requires all properties. */
 bool unchecked_any_required(const struct unchecked *self, uint64_t required);
 /* Lists the properties with this reason, if any: "single leader: no node reports a lease". */
 void unchecked_describe_reason(const struct unchecked *self, enum unchecked_reason reason,

@@ -21,8 +21,9 @@ enum { VERDICT_REASON_BYTES = 240 };
     X(PASSED, "held")                                                                              \
     X(VIOLATION, "violation")                                                                      \
     X(EXPECTATION, "expectation")                                                                  \
-    X(EXTRA_REQUIREMENT, "extra-demand") /* the only failure, so the nodes may be correct */       \
-    X(UNEXECUTABLE, "unplayable")        /* a fault matched no node, or a `wait` failed */         \
+    /* Only a subject's extra requirement failed, so the nodes may be correct. */                  \
+    X(EXTRA_REQUIREMENT, "extra-demand")                                                           \
+    X(UNEXECUTABLE, "unplayable") /* a fault matched no node, or a `wait` failed */                \
     X(GAVE_UP, "gave-up")                                                                          \
     X(NOT_CHECKED, "not-checked")                                                                  \
     X(BUSY_MACHINE, "busy-machine")                                                                \
@@ -46,7 +47,7 @@ struct verdict {
     struct trace_verdict counts;
     struct summary summary;
     bool has_store;
-    struct summary store; /* see summary_of_store() */
+    struct summary store; /* metrics of a service's lock store; see summary_of_store() */
     struct unchecked unchecked;
 
     /* Further inputs of verdict_reason(). */

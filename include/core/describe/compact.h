@@ -29,5 +29,5 @@ struct short_text compact_ago(int64_t us);
 /* Returns "A, B and C" or "nobody"; more than five nodes are only counted: "7 nodes". */
 struct short_text compact_node_names(struct node_set set);
 
-/* Returns how many of the voters are in `set`: "2 of 5". */
+/* Formats the number of voters in `set` and the total number of voters: "2 of 5". */
 struct short_text compact_votes(const struct state *state, struct node_set set);

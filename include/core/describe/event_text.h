@@ -1,6 +1,6 @@
-/* Formats events as sentences, for the narrator, counterexamples, reports and the dashboard.
- * Subject-specific events are formatted by the describe() callback of their row.  See incident.h
- * for whole incidents, and explanation_event.h for explanations. */
+/* Formats events as sentences, for the narrator, counterexamples, reports and the dashboard.  An
+ * EVENT_CUSTOM is formatted by event->custom_info->describe().  See incident.h for whole incidents,
+ * and explanation_event.h for explanations. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,26 +11,27 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Appends a sentence such as "B votes for A in term 1 (valid for 270 ms)".  `elect` supplies the
- * run's timers for expectations, and its broken rules, so that no skipped check is mentioned. */
+/* Appends a sentence such as "B votes for A in term 1 (valid for 270 ms)".  elect->timers is used
+ * to format expectations.  elect->broken is used to omit checks that --break has disabled. */
 void event_describe(const struct event *event, const struct elect_config *elect, struct text *out);
 
-/* Appends the node's announcement of the event, such as "I am the leader!", or nothing if nothing
- * has changed.  Returns false for events that nodes do not announce. */
+/* Appends the node's first-person announcement of the event, such as "I am the leader!".  Appends
+ * nothing if the node's status is unchanged.  Returns false for events that nodes do not
+ * announce. */
 bool event_describe_announcement(const struct event *event, const struct state *before,
                                  struct text *out);
 
-/* Appends the first few short fields of a program's message that event_describe() omits, such as ",
- * granted false".  Appends nothing if the body was truncated. */
+/* Appends up to three short JSON fields of a node program's message, such as ", granted false".
+ * Skips `type` and `term`.  Appends nothing if the body was truncated. */
 void event_append_body(const struct event *send, struct text *out);
-/* Appends that a node of the built-in election grants a pre-vote, or denies its vote to a
- * heartbeat. */
+/* Appends a node's reply in the built-in election: it grants a pre-vote, or forwards a heartbeat
+ * without voting. */
 void event_describe_reply(const struct event *send, struct text *out);
 /* Appends one sentence for a message sent to all `receivers`.  In the built-in election, the
  * message must be a direct one. */
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
                               const struct state *state, struct text *out);
 
-/* Returns the article for a role that a program reports.  Only known nouns get one: "is a follower"
- * and "is an observer", but "is starting". */
+/* Returns "a ", "an " or "" to precede a role name that a node reports.  Only known nouns get an
+ * article: "is a follower", but "is starting". */
 const char *role_article(const char *role);

@@ -1,8 +1,8 @@
 /* Explanations of why an event happened, or why a node leads or does not.
  *
- * The protocol records the reason for each decision in its event.  An explanation looks the reason
- * up and fills in the numbers from the state before the event; it never re-evaluates the decision.
- * For external programs, whose rules are unknown, it repeats what they report.
+ * The built-in election records the reason for each decision in its event.  An explanation looks
+ * the reason up and fills in the numbers from the state before the event.  It never re-evaluates
+ * the decision.  For external programs, whose rules are unknown, it repeats what they report.
  */
 #pragma once
 
@@ -11,13 +11,14 @@
 #include "core/base/text.h"
 #include "core/election/rules.h"
 
-/* The kinds of line in an explanation: X(symbol, sort order, label). */
+/* The kinds of line in an explanation: X(symbol, sort order, label).  A guard is a condition that a
+ * protocol rule tests. */
 #define EXPLANATION_KINDS(X)                                                                       \
     X(SUMMARY, 0, "")        /* what happened, in one sentence */                                  \
     X(RULE, 1, "rule")       /* the rule that fired */                                             \
     X(WHEN, 2, "when")       /* what triggers that rule */                                         \
     X(HELD, 4, "yes")        /* a guard that held: the condition, then the facts */                \
-    X(FAILED, 4, "no")       /* a guard that did not */                                            \
+    X(FAILED, 4, "no")       /* a guard that failed */                                             \
     X(BROKEN, 4, "but")      /* a relevant rule that --break disabled */                           \
     X(EFFECT, 5, "so")       /* a consequence */                                                   \
     X(WHAT_IF, 6, "what if") /* what would have changed the outcome */                             \
@@ -54,9 +55,10 @@ struct explanation {
     struct explanation_line line[EXPLANATION_LINES_MAX];
 };
 
-/* Reduces an explanation of the built-in election to the form that is shown first: whole sentences,
- * without labels or detail lines. */
+/* Reduces an explanation of the built-in election to its default display form: whole sentences,
+ * without the is_detail lines. */
 void explanation_simplify(struct explanation *self);
 
-/* Appends the facts of the deciding guards, and the deliberately broken rules. */
+/* Appends a one-line form: the facts of each guard that is not is_minor, and the rules disabled by
+ * --break. */
 void explanation_append_short(const struct explanation *explanation, struct text *out);

@@ -9,15 +9,16 @@
 #include "core/describe/incident.h"
 #include "core/trace/state.h"
 
-/* The last election, which outlives its incident.  All zero if there was none. */
+/* The latest election.  It is saved here because `struct incident` is reset by the next incident.
+ * All zero if there was no election. */
 struct last_election {
     bool has_happened, has_fault;
     int64_t won_us;
     struct incident_step fault;
     uint8_t winner;
-    uint8_t predecessor;      /* or NODE_NONE */
-    bool votes_expired;       /* the votes for the predecessor */
-    struct node_set eligible; /* the nodes on the winner's side that could have won */
+    uint8_t predecessor; /* the previous winner, or NODE_NONE */
+    bool votes_expired; /* the votes for `predecessor` expired between the fault and the election */
+    struct node_set eligible; /* the nodes in the winner's partition that could have won */
 };
 
 /* Records the election if the current event has added one to `incident`.  `before` is the state

@@ -20,15 +20,16 @@ void explanation_add_labeled(struct explanation *out, enum explanation_kind kind
 #define explanation_add_reference(out, ...) explanation_add(out, EXPLANATION_REFERENCE, __VA_ARGS__)
 #define explanation_add_fact(out, label, ...)                                                      \
     explanation_add_labeled(out, EXPLANATION_NOTE, label, __VA_ARGS__)
-/* Adds a guard.  Its text is the condition, phrased as if it held, then a colon and the facts.  The
- * facts must be a complete sentence, since the simplified form shows nothing else. */
+/* Adds a guard (a condition that a rule tests).  The text has the form "CONDITION: FACTS", with
+ * CONDITION phrased as if it held.  FACTS must be a complete sentence, since explanation_simplify()
+ * drops CONDITION. */
 #define explanation_add_guard(out, held, ...)                                                      \
     explanation_add(out, (held) ? EXPLANATION_HELD : EXPLANATION_FAILED, __VA_ARGS__)
 
 /* Adds the protocol rule that fired, and where it is documented. */
 void explanation_add_rule(enum protocol_rule rule, struct explanation *out);
 
-/* Returns true if the run breaks `rule`, and then adds a line saying so (at most once).  Call
+/* If --break has disabled `rule`, adds a line saying so (at most once) and returns true.  Call
  * wherever `rule` makes a difference. */
 bool explanation_add_if_broken(const struct state *state, enum rule rule, struct explanation *out);
 

@@ -1,10 +1,11 @@
 /* Summarizes the latest incident in five to ten steps.
  *
- * An incident begins with a cause and ends when a node leads steadily again: "partition: AB | CDE,
- * heartbeat lost, A's lease expires, a vote for A expires, C starts a pre-vote, C requests votes, C
- * leads term 2".  Each step states a fact about a point in time, and lists the events that are its
- * evidence; tests/oracles/output/incident.py checks every step against the trace.
- * describe/incident_text.h formats the steps.  An incident can be copied by assignment.
+ * An incident begins with a cause, such as an injected fault, and ends when there is a steady
+ * leader again: "partition: AB | CDE, heartbeat lost, A's lease expires, a vote for A expires, C
+ * starts a pre-vote, C requests votes, C leads term 2".  Each step states a fact about a point in
+ * time, and lists the events that are its evidence.  tests/oracles/output/incident.py checks every
+ * step against the trace.  describe/incident_text.h formats the steps.  An incident can be copied
+ * by assignment.
  */
 #pragma once
 
@@ -21,11 +22,11 @@
 enum incident_flag {
     IS_CAUSE = 1,         /* an injected command, or a node's failure */
     IS_REPAIR = 2,        /* a cause that ends a fault */
-    IS_DAMAGE = 4,        /* never begins or prolongs an incident */
+    IS_DAMAGE = 4,        /* a violation or loss; never begins or prolongs an incident */
     IS_CONTEXT = 8,       /* also relevant to later incidents */
     IS_HIGHLIGHTED = 16,  /* highlighted in reports */
     IS_WORST_DAMAGE = 32, /* retained before any other damage when condensing */
-    IS_QUOTATION = 64,    /* truncated rather than abbreviated when space is short */
+    IS_QUOTATION = 64,    /* quotes text, which is truncated rather than abbreviated */
 };
 #define INCIDENT_FAULT_FLAGS (IS_CAUSE | IS_CONTEXT)
 #define INCIDENT_REPAIR_FLAGS (IS_CAUSE | IS_REPAIR | IS_CONTEXT)
@@ -79,7 +80,7 @@ enum incident_style {
     X(HEARTBEAT, "heartbeat-lost", "✗", BAD, 0)                                                    \
     X(NO_MAJORITY, "heartbeat-without-quorum", "✗", BAD, 0)                                        \
     X(LEASE_EXPIRED, "lease-expired", "☆", WARN, 0)                                                \
-    X(NO_LEASE, "no-lease", "☆", WARN, 0) /* a program claims to lead without a lease */           \
+    X(NO_LEASE, "no-lease", "☆", WARN, 0) /* a node program claims to lead without a lease */      \
     X(NEW_LEASE, "new-lease", "★", LEADER, 0)                                                      \
     X(VOTE_EXPIRED, "vote-expired", "·", FOLLOWER, 0)                                              \
     X(NO_QUORUM, "no-quorum", "✗", BAD, 0)                                                         \
@@ -89,7 +90,7 @@ enum incident_style {
     X(REQUEST_VOTES, "requests-votes", "◉", HEARTBEAT, 0)                                          \
     X(CANDIDATE, "candidate", "◆", CANDIDATE, 0)                                                   \
     X(CANDIDATE_AGAIN, "candidate-again", "◆", CANDIDATE, 0)                                       \
-    X(NO_CANDIDATE, "no-candidate", "✗", BAD, 0) /* when a check fails for lack of a leader */     \
+    X(NO_CANDIDATE, "no-candidate", "✗", BAD, 0) /* a check failed because there was no leader */  \
     X(CUSTOM_ROLE, "own-role", "·", FOLLOWER, 0)                                                   \
     X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
     X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \
@@ -100,7 +101,7 @@ enum incident_style {
     X(PRIMARIES_SPLIT, "primaries-apart", "!", WARN, 0) /* TWO_LEADERS with multiple primaries */  \
     X(FOLLOW, "follows", "●", FOLLOWER, 0)                                                         \
     X(STEP_DOWN, "stepped-down", "☆", WARN, IS_CONTEXT)                                            \
-    X(NO_RESPONSE, "no-answer", "☆", WARN, IS_CONTEXT) /* a polled leader */                       \
+    X(NO_RESPONSE, "no-answer", "☆", WARN, IS_CONTEXT) /* a leader stops responding to polls */    \
     X(TWO_LEADERS, "claim-to-lead", "!", WARN, 0)      /* possibly unable to commit */             \
     X(SPLIT_BRAIN, "split-brain", "!", BAD, IS_CONTEXT | IS_HIGHLIGHTED)                           \
     X(SECOND_LEADER, "second-leader", "!", BAD, 0) /* only from incident_condense() */             \
@@ -122,8 +123,9 @@ extern const struct incident_step_info {
     enum incident_style style;
     unsigned flags;
 
-    /* Only for subject-defined kinds, which need either patterns (`full` may be NULL) or a function
-     * that writes the whole sentence.  See describe/incident_text.h. */
+    /* Only for kinds that a subject (the system under test) defines.  Set either the
+     * sentence_expand() patterns, of which `full` may be NULL, or `describe`, which appends the
+     * whole sentence. */
     const char *brief, *full;
     void (*describe)(const struct sentence *sentence);
 } incident_step_info[INCIDENT_CUSTOM];
@@ -142,21 +144,22 @@ enum incident_reason {
 
 enum { INCIDENT_TEXT_BYTES = 74, INCIDENT_EVIDENCE_MAX = NODES_MAX + 2 };
 
-/* One step of an incident.  A member comment that starts with step kinds applies to those kinds;
- * subject-defined kinds may use the members freely.  Steps are zeroed and have no padding, so they
- * can be compared with memcmp(). */
+/* One step of an incident.  A field comment that starts with step kinds applies only to those
+ * kinds.  Subject-defined kinds may use the fields freely.  Steps are zeroed and have no padding,
+ * so they can be compared with memcmp(). */
 struct incident_step {
     int64_t t_us;              /* the time that the step describes */
     int64_t first_us, last_us; /* first and last occurrence, on any of its nodes */
     uint64_t first_event,
-        /* Range of event numbers, from 0.  For a timeout, the number of the next event. */
+        /* Range of event numbers, counted from 0.  A timeout has no event, and uses the number of
+         * the next one. */
         last_event;
     union {
         int64_t amount;  /* LINK_FAULT, DRIFT, CLOCK: see command_amount(); 0 ends the fault */
         int64_t disk_us; /* DISK: the delay, 0 if repaired, or INCIDENT_DISK_* */
     };
     union {
-        /* Describes a subject-defined kind, or overrides the text of a common kind.  May be
+        /* The definition of a subject-defined kind, or an override of a common kind's text.  May be
          * NULL. */
         const struct incident_step_info *custom_info;
         int64_t pointer_padding; /* avoids padding with 32-bit pointers */
@@ -177,9 +180,10 @@ struct incident_step {
             struct node_set unreached; /* CANDIDATE_AGAIN: did not receive the request */
         };
     };
-    struct node_set nodes;    /* all nodes concerned */
-    uint8_t node;             /* the main node, or NODE_NONE */
-    uint8_t other;            /* see `reason`; VOTE_EXPIRED: the voter; or NODE_NONE */
+    struct node_set nodes; /* all nodes concerned */
+    uint8_t node;          /* the main node, or NODE_NONE */
+    /* For VOTE_EXPIRED, the voter.  Otherwise the node that `reason` refers to, or NODE_NONE. */
+    uint8_t other;
     uint8_t competing_leader; /* LEAD, SECOND_LEADER: another leader, or NODE_NONE */
     uint8_t evidence_count;
     uint8_t reason; /* enum incident_reason */
@@ -189,19 +193,20 @@ struct incident_step {
         uint8_t property;     /* VIOLATION */
         uint8_t custom_flags; /* for steps with custom_info */
     };
-    uint8_t node_count, voter_count, quorum_size; /* The last two are 0 for programs. */
-    bool needs_other_votes;                       /* `node` cannot lead by its own vote alone */
-    bool affects_leader; /* for a cause: it affected or isolated a leader */
+    /* voter_count and quorum_size are 0 unless subject->has_known_quorum. */
+    uint8_t node_count, voter_count, quorum_size;
+    bool needs_other_votes; /* `node` cannot lead by its own vote alone */
+    bool affects_leader;    /* for a cause: it affected or isolated a leader */
     bool is_text_truncated;
-    /* Untrusted.  TELL: the body; CUSTOM_ROLE: the role; CANDIDATE_AGAIN: the request type; see
-     * also `reason`. */
+    /* Untrusted.  TELL: the message body.  CUSTOM_ROLE: the role name.  CANDIDATE_AGAIN: the
+     * request type.  Some values of `reason` use it too. */
     char text[INCIDENT_TEXT_BYTES];
 };
 #define INCIDENT_DISK_HANGS TIME_NEVER
 #define INCIDENT_DISK_FAILS (-1)
 #define INCIDENT_DISK_FULL (-2)
 
-/* A program's attempts to get elected since the last cause or new leader. */
+/* A node program's attempts to get elected since the last cause or new leader. */
 struct incident_election_attempts {
     uint32_t count;
     uint64_t first_event; /* of the first attempt */
@@ -224,7 +229,7 @@ struct incident_node {
     struct {
         char message[EVENT_WORD_BYTES];
         struct node_set to;
-    } output;                    /* the last message type sent since then, excluding replies */
+    } output;                    /* the last message type sent since `input`, excluding replies */
     char role[EVENT_WORD_BYTES]; /* the last reported role */
     bool has_led;                /* has had a valid lease in its current role */
     bool is_returning;           /* restarted, and has reported no role since */
@@ -247,7 +252,7 @@ struct incident {
     int count;
     struct incident_step steps[INCIDENT_STEPS_MAX]; /* chronological; the first is never dropped */
 
-    /* The remaining members are internal, except `sink`, which is optional and borrowed. */
+    /* The remaining fields are internal, except `sink`, which is optional and borrowed. */
     struct incident_sink *sink;
     /* A heartbeat lost outside an incident; unset if repeat_count is 0. */
     struct incident_step pending_loss;
@@ -257,26 +262,24 @@ struct incident {
     uint64_t quorum_change_event; /* the last event that may have changed who has a quorum */
     int64_t quorum_change_us;
     uint64_t arrival_event;    /* the last delivery or drop of a message */
-    struct node_set voters;    /* as last reported in a step; empty means all */
+    struct node_set voters;    /* as of the last VOTERS step; empty means all nodes */
     struct node_set bad_disks; /* slow, failing or hung */
     struct incident_node node[NODES_MAX];
     PRIVATE_STORAGE(32);
 };
 
-/* Initializes an empty incident. */
 void incident_init(struct incident *self);
 /* Updates the incident with `event`; `before` is the state that precedes the event. */
 void incident_handle_event(struct incident *self, const struct state *before,
                            const struct event *event);
-/* Adds the timeouts up to `now_us`.  Call this on a copy, because the next event adds them
- * again. */
+/* Adds steps for the leases and votes that expire up to `now_us`.  Call this on a copy, because
+ * incident_handle_event() adds the same steps again. */
 void incident_handle_time(struct incident *self, const struct state *state, int64_t now_us);
 /* Returns a copy with at most `max_steps` steps.  Retains, in order of priority: the step
  * `selected` (-1 for none), failures with their faults, the new leader, the outcome, other causes,
  * and the newest steps.  index[i] is set to the position in `self` of the result's step i. */
 struct incident incident_condense(const struct incident *self, int max_steps, int selected,
                                   int index[static INCIDENT_STEPS_MAX]);
-/* Returns true if the steps are equal in all fields. */
 bool incident_step_equal(const struct incident_step *one, const struct incident_step *other);
 
 static inline const struct incident_step_info *

@@ -12,8 +12,8 @@
 void incident_causes_handle_event(struct incident *self, const struct state *before,
                                   const struct event *event);
 
-/* Merges `nodes` into `step`, or adds a new step if `step` is NULL.  If one of the nodes was the
- * leader, the step records its term. */
+/* Merges `nodes` into `step`, or adds a new step if `step` is NULL.  If `nodes` includes the
+ * leader, the step records the leader's term.  Returns the step. */
 struct incident_step *incident_causes_add_nodes(struct incident *self, struct incident_step *step,
                                                 const struct state *before, int kind, int64_t t_us,
                                                 struct node_set nodes);

@@ -18,8 +18,8 @@ enum { INCIDENT_SENTENCE_BYTES = 700 }; /* enough for any step */
 void incident_step_describe(const struct incident_step *step, enum incident_text_length length,
                             struct text *out);
 
-/* Helpers for functions that format a kind of step.  Such a function is called with ever shorter
- * styles, until its sentence fits. */
+/* Helpers for incident_step_info.describe callbacks.  A callback is called with shorter and shorter
+ * styles until its sentence fits. */
 
 /* How a sentence names several nodes: "A, B and C", "A,B,C", "3 nodes" or "3". */
 enum node_format { BY_NAME, BY_LETTER, BY_COUNT, BY_NUMBER };

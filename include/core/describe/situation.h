@@ -32,23 +32,24 @@ struct situation {
 /* Fills *out with a sentence that says why the cluster is in its state, or what happens next. */
 void situation_summarize(const struct state *state, int64_t now_us, struct situation *out);
 
-/* Returns the default sentence, derived from the nodes' roles.  Sets out->severity and out->advice
- * only if something is wrong. */
+/* Returns the default sentence, derived from the nodes' roles, for subjects (systems under test)
+ * that supply none.  Sets out->severity and out->advice only if something is wrong. */
 struct phrase situation_describe_by_roles(const struct state *state, int64_t now_us,
                                           struct situation *out);
 /* Returns a sentence such as "A and B both ACTION, and cannot reach each other". */
 struct phrase situation_describe_competing_leaders(const struct state *state,
                                                    struct node_set leaders, const char *action);
 
-/* Returns true if any node has started. */
 bool situation_any_node_started(const struct state *state);
-/* Returns the running nodes whose votes do not count because they are not members yet. */
+/* Returns the running nodes whose votes do not count because they have not joined the membership
+ * yet. */
 struct node_set situation_joining_nodes(const struct state *state);
 
-/* Returns the nodes to display as leaders.  A paused program without a lease never stops leading,
- * so it is included only if no awake node leads. */
+/* Returns the nodes to display as leaders.  A paused node program without a lease never stops
+ * leading, so it is included only if no running node leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us);
 
-/* Returns true if all but one of `leaders` are merely stale, which is legal: their terms differ and
- * they have no leases.  A subject may still have measured a split brain, so check that first. */
+/* Returns true if `leaders` have different terms and no leases, so that all but one are merely
+ * stale, which is legal.  The subject may still have measured a split brain, so check that
+ * first. */
 bool situation_has_only_stale_leaders(const struct state *state, struct node_set leaders);

@@ -1,6 +1,6 @@
-/* The describe part of a subject: callbacks for the incident summary, the status line,
- * explanations, and the output of a headless run.  `before` is always the state that precedes the
- * event. */
+/* Callbacks with which a subject (a kind of system under test) adds to the incident summary, the
+ * status line, explanations, and the output of a headless run.  `before` is always the state that
+ * precedes the event. */
 #pragma once
 
 #include <stdbool.h>
@@ -17,7 +17,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* The subject's interface to the narrator of a headless run. */
+/* The output of a headless run, as passed to narrate_event(). */
 struct narration_sink {
     void (*put_line)(struct narration_sink *self, int64_t t_us, const char *line);
     bool is_verbose;      /* print every event */
@@ -35,8 +35,8 @@ struct subject_describe {
      * a kill, have been added already.  Returns true to suppress the common steps for effects. */
     bool (*on_incident_event)(struct incident *incident, const struct state *before,
                               const struct event *event);
-    /* Adds steps for the passage of time.  Returns true to replace on_incident_time(), in which
-     * case the callback also decides when an incident is over. */
+    /* Adds steps for the passage of time.  If it returns true, the common handling of timeouts is
+     * skipped, and the callback must decide when the incident is over. */
     bool (*on_incident_time)(struct incident *incident, const struct state *state, int64_t now_us);
 
     /* ---- explanations ---- */
@@ -53,16 +53,16 @@ struct subject_describe {
 
     /* ---- headless runs ---- */
 
-    /* Describes the run's setup: a `headline` that replaces the usual lines, a `note` below them,
-     * or both. */
+    /* Describes the run's setup.  Text appended to `headline` replaces the default lines.  Text
+     * appended to `note` is printed below them. */
     void (*narrate_setup)(const struct trace_header *header, struct text *headline,
                           struct text *note);
-    /* Prints the subject's lines for an event.  Returns true to suppress the usual line. */
+    /* Prints the subject's lines for an event.  Returns true to suppress the default line. */
     bool (*narrate_event)(struct narration_sink *sink, const struct state *before,
                           const struct event *event);
 };
 
-/* Returns the subject's describe part, or an empty one. */
+/* Returns the subject's callbacks, which are all NULL if it has none. */
 static inline const struct subject_describe *subject_describe_of(const struct subject *subject) {
     static const struct subject_describe empty;
     return subject->describe != NULL ? subject->describe : &empty;

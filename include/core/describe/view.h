@@ -1,5 +1,5 @@
-/* Display data derived from a run's events, in addition to its state: the latest incident, the
- * event log, and what programs reported.  Times are cluster time in microseconds.
+/* Display data derived from a run's events, in addition to `struct state`: the latest incident, the
+ * event log, and what node programs reported.  Times are cluster time in microseconds.
  *
  * A view takes about 300 KB, so keep it off the stack.
  */
@@ -25,7 +25,7 @@ struct view_line {
     struct event event; /* the first occurrence */
     int64_t last_us;    /* time of the last occurrence */
     uint32_t repeat_count;
-    struct node_set to; /* for a program's EVENT_SEND: all receivers in that instant */
+    struct node_set to; /* for a node program's EVENT_SEND: all receivers of the broadcast */
 };
 
 /* A message that was lost, or ignored by its receiver. */
@@ -34,22 +34,24 @@ struct view_drop {
     enum drop_reason reason;
 };
 
-/* A program's latest reports, verbatim; "" and TIME_DISTANT_PAST if there are none. */
+/* A node's latest reports, verbatim.  Missing strings are "", and missing times are
+ * TIME_DISTANT_PAST. */
 struct view_report {
     char role[EVENT_WORD_BYTES];
     int64_t role_since_us;         /* valid only if `role` is set */
-    char reason[EVENT_TEXT_BYTES]; /* for its role or its leader */
+    char reason[EVENT_TEXT_BYTES]; /* the node's explanation of its role or leader */
     int64_t leader_changed_us;     /* when its leader last changed */
     int64_t last_alarm_us;
-    char stored[EVENT_TEXT_BYTES]; /* only this survives a restart */
+    char stored[EVENT_TEXT_BYTES]; /* the last value written to stable storage */
     int64_t stored_us;
     char error[EVENT_TEXT_BYTES];
     int64_t error_us;
 };
 
-/* Two simulated clients, on the first two sides of a partition.  Each sends one write when the
- * partition starts, which a leader on its side acknowledges as soon as it can commit.  If both are
- * acknowledged, only the write on the surviving leader's side is preserved after healing. */
+/* Two simulated clients, one on each of the first two sides of a partition.  Each sends one write
+ * when the partition starts.  A leader on that side acknowledges the write as soon as it can
+ * commit.  If both writes are acknowledged, only the write on the surviving leader's side is
+ * preserved after healing. */
 struct side_clients {
     bool is_partitioned;
     struct side_client {
@@ -63,7 +65,7 @@ struct view {
     struct trace_header header;
     uint8_t node_count;
     uint8_t ring_position[NODES_MAX]; /* indexed by node */
-    const struct state *state;        /* borrowed and in sync; a copied view needs a copied state */
+    const struct state *state;        /* Borrowed.  To copy a view, copy the state too. */
     struct incident incident;
     struct last_election last_election;
     struct side_clients clients;
@@ -75,17 +77,17 @@ struct view {
     uint64_t unexpected_violations; /* unexpected ones */
     int drop_count;
     struct view_drop drops[VIEW_DROPS_MAX]; /* the most recent, oldest first */
-    struct state_message last_delivered;    /* an EVENT_DROP may follow */
-    uint64_t log_total; /* lines ever logged; the last VIEW_LOG_MAX are retained */
+    struct state_message last_delivered; /* saved because an EVENT_DROP may follow the delivery */
+    uint64_t log_total;                  /* lines ever logged; the last VIEW_LOG_MAX are retained */
     struct view_line log[VIEW_LOG_MAX];
     struct view_report reported[NODES_MAX];
     struct view_message_type {
         char name[EVENT_WORD_BYTES]; /* "" if the slot is free */
         uint32_t weight;             /* moving average of the send frequency */
-    } message_types[VIEW_TYPES_MAX]; /* of programs' messages */
+    } message_types[VIEW_TYPES_MAX]; /* the most frequent message types of node programs */
     char error[EVENT_TEXT_BYTES];    /* the last error of any program */
     int64_t error_us;
-    PRIVATE_STORAGE(38 * 1024); /* see subject_describe.view_handle_event */
+    PRIVATE_STORAGE(38 * 1024); /* for subject_describe.on_view_event */
 };
 
 /* Initializes an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up
@@ -95,8 +97,8 @@ void view_init(struct view *self, const struct trace_header *header, const struc
 void view_handle_event(struct view *self, const struct event *event);
 /* Returns true if a message other than a hop acknowledgement is in flight. */
 bool view_has_message_in_flight(const struct view *self, int64_t now_us);
-/* Returns true if a program's message has a frequent type, and its sender's role has not just
- * changed. */
+/* Returns true if `type` is a frequent message type, and `from` had not just changed its role at
+ * `sent_us`. */
 bool view_is_routine_message(const struct view *self, uint8_t from, const char *type,
                              int64_t sent_us);
 /* Returns the number of retained log lines, at most VIEW_LOG_MAX. */

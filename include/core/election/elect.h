@@ -1,19 +1,14 @@
 /* The election logic of one node, as a pure state machine.
  *
  * Chang-Roberts picks a candidate, and a lease makes it the only leader.  Messages travel around
- * the ring.  A pre-vote only decides who should become a candidate.  A heartbeat is both vote
- * request and lease renewal, and safety depends on heartbeats alone.  After voting, a node may not
- * vote for another node until the vote timeout P expires.  A message that returns to its origin
- * without a quorum is ignored.
+ * the ring, starting at their origin.  A pre-vote only decides who should become a candidate.  A
+ * heartbeat is both vote request and lease renewal, and safety depends on heartbeats alone.  After
+ * voting, a node may not vote for another node until the vote timeout expires.  A message that
+ * returns to its origin without a quorum is ignored.  The numbered rules are listed in protocol.h.
  *
  * There is no clock, I/O, allocation, global state or randomness, and the state contains no
  * pointers.  Each step takes a struct input and produces a struct effects.  The threads, the
  * simulator and the model checker all run this code.
- *
- * Pure: no clock, no I/O, no allocation, no globals, no randomness, no pointers in
- * the state.  What the node may know arrives in a struct input; what it wants
- * done leaves in a struct effects.  Threads, simulator and explorer drive this
- * same function.
  *
  *                 rule 1: sends its pre-vote (still FOLLOWER)
  *                     |  rule 2: it returns with a quorum
@@ -75,13 +70,17 @@ struct elect {
     uint8_t id;
     enum role role;
     struct hard_state hard_state;
-    bool is_following;      /* accepts the other node that it voted for as the leader of its term */
+    /* The node accepts hard_state.voted_for, another node, as the leader of its term. */
+    bool is_following;
     int64_t vote_until_us;  /* until then, votes only for hard_state.voted_for */
     int64_t lease_until_us; /* LEADER only, else TIME_DISTANT_PAST */
-    uint32_t lease_term;    /* fencing token: the term in which the lease was granted; else 0 */
-    /* Last pre-vote started or yielded to; TIME_DISTANT_PAST if none since the last vote. */
+    /* Fencing token: the term in which the lease was granted; 0 without a lease. */
+    uint32_t lease_term;
+    /* When the node last started a pre-vote or yielded to one.  TIME_DISTANT_PAST if it has done
+     * neither since its last vote. */
     int64_t last_pre_vote_us;
-    /* FOLLOWER only: supports lower-priority candidates until its next vote or pre-vote. */
+    /* FOLLOWER only.  After resigning, a node supports lower-priority candidates until its next
+     * vote or pre-vote. */
     bool resigned;
     int64_t candidate_since_us; /* CANDIDATE or LEADER, else TIME_DISTANT_PAST */
     int64_t next_heartbeat_us;  /* CANDIDATE or LEADER, else TIME_DISTANT_PAST */
@@ -144,15 +143,15 @@ struct effects {
  *
  * `hard_state` is the stored state, or {0, NODE_NONE} on first boot.  Hop numbers start after
  * `hop_start`, which must differ between incarnations so that stale acknowledgements match nothing.
- * `out` receives one EFFECT_PERSIST if `stable-storage` is broken, and is otherwise empty.
+ * With `--break stable-storage`, `out` receives one EFFECT_PERSIST.  Otherwise `out` is empty.
  */
 void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
                  struct effects *out);
 
 /* Applies rule 6, the input, rule 5 and rule 1, in that order, and overwrites *out with the
- * effects.  Every input is valid in every state.  The term never decreases, unless `term-order` is
- * broken. */
+ * effects.  Every input is valid in every state.  The term never decreases, except with `--break
+ * term-order`. */
 void elect_step(struct elect *self, const struct elect_config *config, const struct input *input,
                 struct effects *out);
 
@@ -169,11 +168,12 @@ int64_t elect_role_deadline_us(const struct elect *self, const struct elect_conf
 /* Returns when a follower starts its next pre-vote, unless it votes first (rule 1). */
 int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct elect_config *config);
 /* Returns how long before its vote expires node `id` may support a pre-vote from `origin` (rule 2).
- * For a follower and a higher-priority origin on the ring, this is one round without the old
- * leader, (N-1)*d.  Otherwise, and with QUORUM_NONE, it is 0. */
+ * For a follower and a higher-priority origin on the ring, this is (nodes - 1) * hop_us, one round
+ * without the old leader.  Otherwise, and with QUORUM_NONE, it is 0. */
 int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct);
-/* Returns the current acknowledgement timeout: TH, with backoff on slow links (rule 7). */
+/* Returns the current acknowledgement timeout: hop_timeout_us, with backoff on slow links (rule
+ * 7). */
 int64_t elect_hop_timeout_us(const struct elect *self, const struct timers *timers);
 
 /* Returns true if the node holds a valid lease.  This is the only test of leadership; call it

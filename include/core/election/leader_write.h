@@ -15,7 +15,7 @@
 
 struct write_schedule {
     int64_t next_us; /* local clock; TIME_DISTANT_PAST: as soon as the node leads */
-    uint32_t term;   /* the term that `count` refers to */
+    uint32_t term;   /* the term whose writes `count` counts */
     uint32_t count;
 };
 
@@ -25,7 +25,6 @@ struct leader_write {
     uint32_t number;
 };
 
-/* Makes the first write due as soon as the node leads. */
 void leader_write_init(struct write_schedule *self);
 /* Returns true if the node leads and a write is due at now_us.  Then *out is that write, and the
  * next one is scheduled.  The writes of each term are numbered from 1. */

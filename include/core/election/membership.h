@@ -2,9 +2,10 @@
  *
  * Killing a node removes it and reviving it adds it; partitions and pauses change nothing.  There
  * is one leader per term and one lease at a time because (a) a node leaves only when it is down,
- * (b) the membership changes by one node at a time, and (c) changes are at least L/(1-rho) apart
- * (see timers.h).  A revived node joins only after P+H+R.  The engine maintains the membership in
- * cluster time; nodes only read a snapshot.
+ * (b) the membership changes by one node at a time, and (c) changes are at least one lease apart,
+ * allowing for clock drift (timers_membership_delay_us()).  A revived node joins only after
+ * timers_join_delay_us().  The engine maintains the membership in cluster time; nodes only read a
+ * snapshot.
  *
  * Quorums that are several changes apart need not intersect, so votes alone do not make terms
  * increase from leader to leader.  The manager therefore records the highest term in which a lease
@@ -49,8 +50,7 @@ struct membership_manager {
     struct membership_change pending[NODES_MAX]; /* oldest first; each node at most once */
 };
 
-/* Starts with all nodes as members.  If the rule `membership-delay` is broken, changes are not
- * delayed. */
+/* Starts with all nodes as members.  With `--break membership-delay`, changes are not delayed. */
 void membership_init(struct membership_manager *self, uint8_t nodes, const struct timers *timers,
                      struct rule_set broken);
 /* Queues the removal of a killed node whose thread has exited.  No-op if it is leaving or

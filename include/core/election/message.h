@@ -1,4 +1,5 @@
-/* Messages between nodes. */
+/* Messages between the nodes of the built-in election.  A hop is one transmission to a
+ * neighbour. */
 #pragma once
 
 #include <stdbool.h>
@@ -25,12 +26,13 @@ extern const char *const message_names[MESSAGE_COUNT];
 struct message {
     enum message_kind kind;
     uint8_t from;          /* sender of this hop */
-    uint8_t origin;        /* the creator; ACKNOWLEDGEMENT: copied from the acknowledged message */
+    uint8_t origin;        /* the node that created the message; ACKNOWLEDGEMENT echoes it */
     struct node_set votes; /* supporters so far; empty for ACKNOWLEDGEMENT */
     bool direct;           /* bypasses the ring; the receiver replies to the origin */
     uint8_t reason;        /* enum reason for this hop; only for events, no node reads it */
-    uint32_t term;         /* HEARTBEAT, RESIGNATION; else 0 */
-    uint32_t needed_term;  /* HEARTBEAT: lowest term that would win a rejected vote, or 0 */
+    uint32_t term;         /* 0 except for HEARTBEAT and RESIGNATION */
+    /* HEARTBEAT: the lowest term for which the nodes that rejected it would vote, or 0. */
+    uint32_t needed_term;
     /* Sender's sequence number, new for each attempt; 0 if direct.  ACKNOWLEDGEMENT echoes it. */
     uint32_t hop;
     int64_t sent_us; /* HEARTBEAT: original send time, on the origin's clock */

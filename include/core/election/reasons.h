@@ -5,7 +5,7 @@
 #include <stdbool.h>
 
 /* Reasons for a pre-vote, role change, vote, lease, new leader or send.  Columns: symbol, rule
- * number, description. */
+ * number (protocol.h), description. */
 #define REASONS(X)                                                                                 \
     X(NONE, 0, "not reported") /* for acknowledgements */                                          \
     X(PRE_VOTE_WON, 2, "its pre-vote showed that a quorum would vote for it")                      \

@@ -73,7 +73,6 @@ struct rule_set {
 static inline bool rule_is_broken(struct rule_set broken, enum rule rule) {
     return (broken.bits >> rule & 1u) != 0;
 }
-/* Returns the set with `rule` added. */
 static inline struct rule_set rule_set_with(struct rule_set broken, enum rule rule) {
     return (struct rule_set){ broken.bits | 1u << rule };
 }

@@ -72,7 +72,7 @@ bool timers_satisfy(const struct timers *self, enum timer_inequality inequality)
 enum timer_inequality timers_first_violation(const struct timers *self);
 /* Returns true if a lease survives one lost heartbeat (L >= 2H + R), as the default lease does. */
 bool timers_tolerate_lost_heartbeat(const struct timers *self);
-/* Converts a duration to microseconds.  Requires at most 1000 times a timer. */
+/* Converts a duration to microseconds.  A multiple of a timer must not exceed 1000. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration);
 /* Describes an inequality and its timers: "the hop timeout must be longer than two hops:
  * hop-timeout 2ms, hop 1ms".  If tick_us is not 0, prints times in ticks of that length: "lease 3

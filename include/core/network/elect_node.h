@@ -1,4 +1,5 @@
-/* The node kind that runs the built-in election, including membership and the leader's writes. */
+/* The struct node_kind that runs the built-in election, including membership and the leader's
+ * writes to the shared resource (election/leader_write.h). */
 #pragma once
 
 #include <stdint.h>

@@ -41,7 +41,6 @@ void make_event_membership(struct event *out, int64_t t_us,
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, const struct node_clock *origin);
 
-/* Makes an EVENT_DELIVER at the receiver. */
 void make_event_deliver(struct event *out, int64_t t_us, const struct message *message,
                         struct envelope envelope);
 
@@ -55,8 +54,8 @@ void make_event_leader_write(struct event *out, int64_t t_us, const struct leade
  * token accepted so far. */
 void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
                       bool accepted, uint32_t highest);
-/* Makes the event for an effect of `node`.  `version` is the membership version, or 0 unless the
- * policy is `membership`.  `envelope` identifies the message of an EFFECT_DROP.  For EFFECT_PERSIST
- * and EFFECT_SEND, returns false and leaves *out unchanged. */
+/* Makes the event for an effect of `node`.  `version` is the membership version under
+ * QUORUM_ACTIVE, and otherwise 0.  `envelope` identifies the message of an EFFECT_DROP.  For
+ * EFFECT_PERSIST and EFFECT_SEND, returns false and leaves *out unchanged. */
 bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                        const struct node_clock *clock, uint32_t version, struct envelope envelope);

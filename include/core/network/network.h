@@ -1,8 +1,8 @@
 /* The network model for any kind of node: links, faults, crashes and clocks.
  *
- * The threads and the simulator both drive it.  It has no lock.  A driver sets now_us before each
- * call, and all events of that call carry this time, in causal order.  Times are cluster time,
- * unless they are named "local" or are in struct elect or struct write_schedule.
+ * It is run by a driver: the threads engine or the simulator.  It has no lock.  The driver sets
+ * now_us before each call, and all events of that call carry this time, in causal order.  Times are
+ * cluster time, unless they are named "local" or are in struct elect or struct write_schedule.
  */
 #pragma once
 
@@ -30,8 +30,9 @@
 struct network_link {
     int64_t delay_us; /* on top of the hop delay */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm;
-    int64_t last_due_us; /* delivery time of the last ordered message */
-    uint32_t generation; /* when last_due_us was set; a later cut invalidates it */
+    int64_t last_due_us; /* delivery time of the last message that was not reordered */
+    /* cuts.generation when last_due_us was set; a later cut invalidates last_due_us. */
+    uint32_t generation;
 };
 
 struct network_node {
@@ -42,17 +43,17 @@ struct network_node {
     struct node_clock clock;
     int64_t clock_offset_us; /* wall clock offset; survives a kill */
     /* ---- built-in election only ---- */
-    bool pause_armed; /* will pause between the next lease check and write */
-    bool holds_write; /* paused there; held_write is sent on resume */
+    bool pause_armed; /* `pause before-write`: pause between the next lease check and its write */
+    bool holds_write; /* paused before a write; held_write is sent on resume */
     struct leader_write held_write;
     struct hard_state hard_state; /* survives a kill */
-    struct node_set votes;        /* of its last lease */
+    struct node_set votes;        /* the votes behind the node's last lease */
     struct write_schedule write_schedule;
     struct elect elect;                         /* valid only while alive */
     uint64_t pending_hop_ids[PENDING_HOPS_MAX]; /* message IDs of elect.pending_hops[] */
 };
 
-enum { NETWORK_WRITES_MAX = 32 }; /* beyond this, the oldest arrives early */
+enum { NETWORK_WRITES_MAX = 32 }; /* writes in flight; beyond this, the oldest arrives early */
 
 struct network {
     struct elect_config config;
@@ -63,10 +64,10 @@ struct network {
     /* Queues a frame until it is due; then the driver calls network_receive().  Returns false if
      * the queue is full. */
     bool (*transport)(struct network *network, const struct frame *frame);
-    int64_t now_us;           /* set by the driver; never decreases */
-    uint64_t last_message_id; /* of a message */
-    uint64_t event_count;     /* emitted so far */
-    enum err err;             /* a fatal node error (no process, no memory) that ends the run */
+    int64_t now_us; /* set by the driver; never decreases */
+    uint64_t last_message_id;
+    uint64_t event_count;
+    enum err err; /* a fatal node error (no process, no memory) that ends the run */
     struct err_info info;
     struct cuts cuts;
     struct network_link link[NODES_MAX][NODES_MAX]; /* [from][to] */
@@ -86,15 +87,15 @@ void network_init(struct network *self, const struct elect_config *config);
 
 /* ---- for drivers ---- */
 
-/* Returns a command for these nodes, or for all links. */
+/* Returns a command that targets `nodes`.  A link command targets all links. */
 static inline struct command command_for(enum command_kind kind, struct node_set nodes) {
     return (struct command){ .kind = kind, .nodes = nodes, .from = NODE_NONE, .to = NODE_NONE };
 }
 /* Emits and applies a command.  `kill` and `revive` may block on a thread, so the driver completes
  * them with network_kill() or network_start(). */
 void network_command(struct network *self, const struct command *command);
-/* Applies a link command without emitting an event; to all links if `from` is NODE_NONE.  Returns
- * false, and changes nothing, for other commands. */
+/* Applies a link command without emitting an event.  If command->from is NODE_NONE, it applies to
+ * all links.  Returns false, and changes nothing, for other commands. */
 bool network_set_links(struct network *self, const struct command *command);
 /* Starts or revives a node that is down.  The node stays down if it fails to start. */
 void network_start(struct network *self, uint8_t node);
@@ -103,7 +104,6 @@ void network_kill(struct network *self, uint8_t node);
 /* Delivers a frame that is due.  Returns false if it is dropped because the receiver is down or the
  * link has been cut since the send. */
 bool network_receive(struct network *self, const struct frame *frame);
-/* Emits an EVENT_DROP for a frame at `node`. */
 void network_drop(struct network *self, const struct frame *frame, uint8_t node,
                   enum drop_reason reason);
 
@@ -117,7 +117,6 @@ static inline int64_t network_next_write_us(const struct network *self) {
     return self->write_count > 0 ? self->write[0].due_us : TIME_NEVER;
 }
 
-/* Returns true if the node is alive and not paused. */
 static inline bool network_is_running(const struct network *self, uint8_t node) {
     return self->node[node].alive && !self->node[node].paused;
 }
@@ -136,10 +135,8 @@ void network_emit(struct network *self, const struct event *event);
 
 /* Emits an event that has only a kind and a node. */
 void network_emit_node(struct network *self, enum event_kind kind, uint8_t node);
-/* Adds a note to the trace. */
 void network_emit_note(struct network *self, enum note_kind kind, const char *text);
 
-/* Returns the current reading of the node's clock. */
 static inline int64_t network_local_us(const struct network *self, uint8_t node) {
     return node_clock_to_local(&self->node[node].clock, self->now_us);
 }

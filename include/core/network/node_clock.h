@@ -1,5 +1,5 @@
-/* A node's monotonic clock, which runs at (1 + ppm/10^6) times the cluster's rate.  Rate changes
- * preserve fractions of a microsecond, so they accumulate no error. */
+/* A node's monotonic clock, which runs at (1 + drift_ppm/10^6) times the rate of cluster time.
+ * Rate changes preserve fractions of a microsecond, so they accumulate no error. */
 #pragma once
 
 #include <stdint.h>
@@ -8,7 +8,7 @@ struct node_clock {
     int64_t cluster_us; /* reference point, in cluster time */
     int64_t local_us;   /* the reading at the reference point */
     int32_t drift_ppm;  /* -900,000..900,000 */
-    uint32_t fraction;  /* fractional part of that reading, in millionths of a microsecond */
+    uint32_t fraction;  /* fractional part of local_us, in millionths of a microsecond */
 };
 
 /* Sets the rate error from cluster_now_us on, without a jump in the reading. */

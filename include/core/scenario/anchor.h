@@ -1,9 +1,9 @@
-/* Tracks the anchor of a scenario: the leader to which the selectors `next`, `others`, `minority`
- * and `majority` are relative, and which `old-leader` refers to.
+/* Tracks the anchor of a scenario: the leader that the selector `old-leader` refers to.  The group
+ * selectors (`next`, `others`, `minority` and `majority`) are relative to the anchor.
  *
- * A fault that targets the leader, or uses one of these selectors, moves the anchor to the current
- * leader.  Conditions and repairs do not move the anchor, so they refer to the same nodes as the
- * preceding fault.
+ * A fault that targets the leader, or uses a group selector, moves the anchor to the current
+ * leader.  Conditions and repairs (commands that end a fault) do not move the anchor, so they refer
+ * to the same nodes as the preceding fault.
  */
 #pragma once
 
@@ -17,8 +17,11 @@
 struct selector_context; /* defined in scenario/statement.h */
 
 /* The nodes that do not fully participate in elections.  All zero means that every node votes and
- * can lead, which is always so in the built-in election.  The nodes of a store are in both sets:
- * group selectors refer to the other nodes, which count as the voters if only the store votes. */
+ * can lead, as in the built-in election.
+ *
+ * The nodes of a lock store are in both sets, so that group selectors refer to the other nodes.  If
+ * only the lock store votes, the other electable nodes count as the voters.
+ */
 struct participation {
     struct node_set non_voters, non_leaders;
     struct node_set admitted; /* were in both sets, but have since become voters or electable */
@@ -26,12 +29,13 @@ struct participation {
 
 struct participation participation_current(const struct state *state);
 
-/* Zero-initialize before use.  `node` and the three targets hold at most one node each. */
+/* Zero-initialize before use.  `node` and the targeted_* sets hold at most one node each. */
 struct anchor {
     struct node_set node;
-    uint32_t term;         /* the term in which `node` led */
-    bool is_deposed;       /* `node` has lost leadership at some point since */
-    bool has_revived;      /* the last command was a `revive`, or may be part of one */
+    uint32_t term;   /* the term in which `node` led */
+    bool is_deposed; /* `node` has lost leadership since it became the anchor */
+    /* The last fault or repair was `revive`, not counting commands with completes_revive. */
+    bool has_revived;
     struct node_set stale; /* earlier leaders that still claim leadership */
     struct node_set down;
     struct node_set partitioned; /* nodes partitioned from `node`, while it is running */
@@ -45,13 +49,13 @@ struct anchor {
         participation;
 };
 
-/* Resolves `leader` in a command; returns NODE_NONE if there is no leader.  Unlike state_leader(),
- * among leaders in the same term (or without terms) this prefers a leader that no fault has
- * targeted, and otherwise the most recent target. */
+/* Resolves the selector `leader` in a command.  Returns NODE_NONE if there is no leader.  Differs
+ * from state_leader() only if several leaders have the same term, or no terms: it then prefers a
+ * leader that no fault has targeted, else the most recently targeted one. */
 uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us);
 
-/* Updates the anchor; call before resolving `command`.  `current` gives the current leader and
- * followers (its `first` is ignored).  The anchor does not move while there is no leader. */
+/* Updates the anchor.  Call before resolving `command`.  `current` gives the current leader and
+ * followers; current->anchor is ignored.  The anchor does not move while there is no leader. */
 void anchor_handle_command(struct anchor *self, const struct command *command,
                            const struct unresolved_args *selectors, const struct state *state,
                            const struct selector_context *current);
@@ -63,7 +67,7 @@ void anchor_adjust_context(const struct anchor *self, const struct command *comm
                            const struct unresolved_args *selectors,
                            struct selector_context *context);
 
-/* Sets the anchor to the current leader if it is unset and a condition's `selectors` need it. */
+/* Sets an unset anchor to the current leader, if a condition's `selectors` need an anchor. */
 void anchor_handle_condition(struct anchor *self, const struct unresolved_args *selectors,
                              const struct state *state, int64_t now_us);
 

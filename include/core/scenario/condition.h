@@ -1,9 +1,9 @@
 /* Parses and evaluates conditions such as `leader in A B` or `lease < 200ms`.
  *
- * Conditions are used by `expect`, `wait` and the dashboard's breakpoints.  To add one, add a row
- * to CONDITIONS, a case to holds() in condition.c, and a failing input to
- * tests/oracles/expectations/inputs.table.  Subjects can define more; see
- * scenario/subject_scenario.h.
+ * Conditions are used by the `expect` and `wait` statements and by the dashboard's breakpoints.  To
+ * add one, add an entry to CONDITIONS, a case to holds() in condition.c, and a failing input to
+ * tests/oracles/expectations/inputs.table.  A subject (system under test) can define custom
+ * conditions; see scenario/subject_scenario.h.
  */
 #pragma once
 
@@ -22,7 +22,8 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* The arguments that follow a condition's keyword. */
+/* The arguments that follow a condition's keyword.  WHO is a node name or selector, D a duration,
+ * and K a term. */
 enum condition_arguments {
     ARGUMENTS_NOTHING,
     ARGUMENTS_LEADER,   /* [WHO] [in WHO...] */
@@ -37,11 +38,13 @@ enum condition_arguments {
 };
 
 enum condition_flag {
-    EXPECT_ONLY = 1 << 0,    /* not allowed in `wait` or breakpoints */
-    NEEDS_FOR = 1 << 1,      /* requires `for D`, and rejects `within` */
-    IS_INVARIANT = 1 << 2,   /* must hold until the end or `for D`, while the scenario continues */
-    CHECKS_HISTORY = 1 << 3, /* rejects `for`; `within` only limits the wait for the result */
-    NEEDS_LEADER = 1 << 4,   /* cannot hold while the cluster is down */
+    EXPECT_ONLY = 1 << 0, /* not allowed in `wait` or breakpoints */
+    NEEDS_FOR = 1 << 1,   /* requires `for D`, and rejects `within` */
+    /* Must hold for D, or until the run ends, while the scenario continues. */
+    IS_INVARIANT = 1 << 2,
+    /* Checks the run so far; rejects `for`, and `within` only limits the wait for measurements. */
+    CHECKS_HISTORY = 1 << 3,
+    NEEDS_LEADER = 1 << 4,           /* cannot hold while the cluster is down */
     WAITS_AFTER_EXIT = 1 << 5,       /* the wait continues after all nodes have exited */
     HAS_CUSTOM_EXPLANATION = 1 << 6, /* the failure message does not list the leaders */
 };
@@ -88,17 +91,17 @@ extern const struct condition_info {
     enum condition_arguments arguments;
     unsigned flags;
 
-    /* The remaining members apply only to custom conditions.  The strings may be NULL. */
+    /* The remaining fields apply only to custom conditions.  The strings may be NULL. */
     const struct condition_evaluator *evaluator;
     int64_t lag_us; /* how long after the deadline the deciding events may arrive */
-    const char *unsupported_message; /* error message for use with another subject */
+    const char *unsupported_message; /* error message if the run's subject lacks this condition */
     const char *for_error;           /* error message if `for` is not allowed */
 } condition_info[CONDITION_CUSTOM];
 
-/* A parsed condition.  Members that its kind does not use are 0. */
+/* A parsed condition.  Fields that its kind does not use are 0. */
 struct condition {
     enum condition_kind kind;
-    const struct condition_info *custom_info; /* row in the subject's table */
+    const struct condition_info *custom_info; /* entry in the subject's table */
     struct node_set who, among;               /* nodes named in `WHO` and in `in WHO...` */
     struct unresolved_args selectors; /* `leader`, `others`, etc.: [0] for `who`, [1] for `among` */
     int role;                         /* index into roles[] in condition.c */
@@ -107,9 +110,9 @@ struct condition {
     uint32_t term;
     enum property property; /* PROPERTY_COUNT: any */
     struct duration limit;
-    bool is_sustained;         /* has `for`: must hold without interruption */
-    struct duration duration;  /* the D of `for D` or `within D` */
-    bool has_within;           /* belongs to an `expect` without `for` */
+    bool is_sustained;        /* has `for`: must hold without interruption */
+    struct duration duration; /* the D of `for D` or `within D` */
+    bool has_within; /* true in every `expect` without `for`, even if `within` is omitted */
     bool has_default_duration; /* `within` was omitted, so the wait timeout applies */
 };
 
@@ -121,7 +124,8 @@ static inline bool condition_has_flag(const struct condition *self, enum conditi
     return (condition_info_of(self)->flags & flag) != 0;
 }
 
-/* Returns the duration of `for` or `within` in this run, or the default wait timeout. */
+/* Returns the duration of `for` or `within` in this run.  If `within` was omitted, returns the wait
+ * timeout. */
 int64_t condition_duration_us(const struct condition *self, const struct state *state);
 
 /* Parses `text` as the condition of a `wait`, for a run of `nodes` nodes.  On failure it returns
@@ -144,7 +148,7 @@ static inline enum property condition_property(const struct condition *self) {
  * Only node names and `all` are considered. */
 struct node_set condition_expected_exits(const struct condition *self);
 
-/* Returns true for `never` without `for`, which must hold until the run ends. */
+/* Returns true for `never leader` without `for`, which must hold until the run ends. */
 static inline bool condition_is_endless(const struct condition *self) {
     return condition_has_flag(self, IS_INVARIANT) && self->duration.amount == 0;
 }
@@ -153,18 +157,19 @@ static inline bool condition_is_endless(const struct condition *self) {
 struct condition_watch {
     struct anchor anchor;
     struct node_set primaries; /* multi-primary systems: the leaders at since_us */
-    struct node_set follower;  /* what `follower` resolves to during a `for`; empty if unknown */
-    uint8_t leader;            /* the leader at since_us */
-    int64_t since_us;          /* when the condition became true; TIME_NEVER while it is false */
-    int64_t recheck_us;        /* when the result may change without an event */
-    int64_t started_us;        /* time of the first evaluation, or TIME_NEVER before that */
+    /* The node that the selector `follower` means during a `for`; empty if unknown. */
+    struct node_set follower;
+    uint8_t leader;     /* the leader at since_us */
+    int64_t since_us;   /* when the condition became true; TIME_NEVER while it is false */
+    int64_t recheck_us; /* when the result may change without an event */
+    int64_t started_us; /* time of the first evaluation, or TIME_NEVER before that */
     uint64_t rejected_writes,
-        /* Baseline counts: earlier rejected writes and violations are ignored. */
+        /* Counts to compare with, so that earlier rejected writes and violations are ignored. */
         violations[PROPERTY_COUNT];
-    uint64_t total_violation_count; /* baseline for a `violation` without a property */
+    uint64_t total_violation_count; /* likewise, for a `violation` without a property */
     int64_t outages_from_us;        /* outages before this time are ignored */
     struct outage outage;           /* the longest completed outage */
-    bool has_requested_measurement; /* from the subject's meter */
+    bool has_requested_measurement; /* see struct condition_meter */
     bool checks_health;             /* `ready` has requested health checks from the subject */
     char expected_role[NODES_MAX]
                       [EVENT_WORD_BYTES]; /* from the last `expect role` with a custom role */
@@ -174,8 +179,8 @@ struct condition_watch {
 /* Initializes a watch.  Earlier violations, rejected writes and outages are ignored. */
 void condition_watch_init(struct condition_watch *self, const struct state *state);
 
-/* Returns the nodes that are in a custom role, such as `exited`, that an `expect role` asked
- * for. */
+/* Returns the nodes that are still in the custom role, such as `exited`, that their last `expect
+ * role` named. */
 struct node_set condition_nodes_in_expected_role(const struct condition_watch *self,
                                                  const struct state *state);
 
@@ -205,15 +210,16 @@ const char *condition_unsupported_reason(const struct condition *self,
 bool condition_check_known(const struct condition *self, const struct subject *subject,
                            struct statement_error *error);
 
-/* Returns true if the command in *out must be submitted before the condition can be evaluated.
- * Call after condition_watch_reset(). */
+/* Returns true if the command in *out must be submitted before the condition can be evaluated, for
+ * example to request a measurement.  Call after condition_watch_reset(). */
 bool condition_prepare(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us, struct command *out);
 
 /* Updates the anchor and the longest outage.  Call after each event. */
 void condition_handle_event(struct condition_watch *self, const struct state *state);
 
-/* Prepares the watch for the next condition, keeping the baseline counts. */
+/* Prepares the watch for the next condition.  Keeps the counts of violations and rejected
+ * writes. */
 void condition_watch_reset(struct condition_watch *self);
 /* Call when an `expect` has passed or failed, so that the violation or rejected write that
  * satisfied it cannot also satisfy a later `expect`. */
@@ -224,8 +230,8 @@ void condition_handle_result(struct condition_watch *self, const struct conditio
 bool condition_is_unsatisfiable(const struct condition_watch *self,
                                 const struct condition *condition, const struct state *state,
                                 int64_t now_us);
-/* The interval in which a condition should have become, or stayed, true.  Empty if the failure does
- * not depend on timing. */
+/* The interval in which a failed condition should have become, or stayed, true.  Empty if the
+ * failure does not depend on timing. */
 struct condition_interval {
     int64_t from_us, until_us;
     bool needs_leader; /* the condition cannot hold while the cluster is down */
@@ -236,8 +242,8 @@ struct condition_interval condition_failure_interval(const struct condition *sel
                                                      const struct condition_watch *watch,
                                                      const struct state *state, int64_t from_us,
                                                      int64_t now_us);
-/* Appends details such as " (A leads in term 3; B is paused)".  If `is_met`, appends only
- * caveats. */
+/* Appends details such as " (A leads in term 3; B is paused)".  If `is_met`, appends only the nodes
+ * whose agreement was assumed. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch,
                        bool is_met, const struct state *state, int64_t now_us, struct text *out);
 /* Returns true if the condition tests nothing, such as `no leader` among nodes that cannot lead.  A

@@ -1,5 +1,9 @@
-/* The table of fault templates, shared by the dashboard's fault menu, the random search and the
- * survey.  Subjects add their own rows in subject_scenario.faults. */
+/* The table of fault templates, shared by the dashboard's fault menu, the random fault search and
+ * the survey.  A subject (system under test) adds its own in subject_scenario.faults.
+ *
+ * A random schedule consists of episodes (one to three faults in a stable cluster), or of stages
+ * (faults triggered by protocol steps); see harness/random_faults/schedule.h.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -39,22 +43,22 @@ enum fault_trait {
     TRAIT_REAL_TIME = 1 << 0,        /* only subjects that run in real time */
     TRAIT_SIMULATED = 1 << 1,        /* only simulated subjects */
     TRAIT_PROGRAMS = 1 << 2,         /* only subjects that speak the node protocol */
-    TRAIT_REPLICATED_STORE = 1 << 3, /* only runs with a store of several nodes */
+    TRAIT_REPLICATED_STORE = 1 << 3, /* only runs with a lock store of several nodes */
 
     /* Effects. */
     TRAIT_FORCES_FAILOVER = 1 << 4, /* if it persists on the leader, a failover must follow */
-    TRAIT_DESTRUCTIVE = 1 << 5,     /* may need an operator, so never combined with other faults */
-    TRAIT_ONE_WAY = 1 << 6,       /* cuts one direction of one link; reported as a separate cause */
-    TRAIT_MAY_SELF_HEAL = 1 << 7, /* the node may recover early by restarting a process */
+    TRAIT_DESTRUCTIVE = 1 << 5, /* may need manual recovery, so never combined with other faults */
+    TRAIT_ONE_WAY = 1 << 6,     /* cuts one direction of one link; reported as a separate cause */
+    TRAIT_MAY_SELF_HEAL = 1 << 7,   /* the node may recover early by restarting a process */
     TRAIT_REPAIR_OPTIONAL = 1 << 8, /* a majority can continue without the repair */
-    TRAIT_MILD = 1 << 9,            /* hides no live node, so even quorum `none` tolerates it */
+    TRAIT_MILD = 1 << 9, /* makes no running node unreachable, so even quorum `none` tolerates it */
 
     /* Random selection. */
     TRAIT_NOT_RANDOM = 1 << 10,
     TRAIT_FIXED_TARGET = 1 << 11, /* the statements determine the target */
     TRAIT_TARGET_NOT_ALL =
         1 << 12,           /* separates the target from `all`, so the target cannot be `all` */
-    TRAIT_BRIEF = 1 << 13, /* in a turn, repaired immediately or after a few messages */
+    TRAIT_BRIEF = 1 << 13, /* in a stage, repaired immediately or after a few messages */
 };
 
 /* Whether a random fault is triggered during an election or while there is a leader. */
@@ -67,12 +71,13 @@ struct fault_template {
     const char *inject;
     const char *repair; /* "" if no repair is needed */
 
-    /* Random search; see harness/random_faults/schedule.h for episodes and turns. */
+    /* Random search. */
 
     enum fault_family family;
     unsigned traits;
-    uint8_t min_peers; /* minimum number of nodes that elect among themselves, without a store */
-    /* Weights as the main fault of a turn, and as an accompanying fault. */
+    /* Minimum number of nodes that elect a leader among themselves, without a lock store. */
+    uint8_t min_peers;
+    /* Weights as the main fault of a stage, and as an accompanying fault. */
     uint8_t stage_weight[PHASE_COUNT], companion_weight[PHASE_COUNT];
 
     /* Fault menu. */
@@ -85,8 +90,8 @@ struct fault_template {
     /* Survey. */
 
     const struct fault_survey *survey; /* NULL if not surveyed */
-    /* If set, this row only adds survey details to the row with this name, and uses its
-     * statements. */
+    /* If set, this entry only adds survey details to the template with this name, and uses that
+     * template's statements. */
     const char *based_on;
 };
 
@@ -111,7 +116,7 @@ struct fault_params {
     const char *from, *to;  /* the ends of a link */
     const char *clock_step; /* how far a clock jumps */
     const char *drift;      /* the maximum that the timers tolerate, in ppm */
-    const char *slack;      /* the longest delay with which no hop times out */
+    const char *slack;      /* the longest delay that causes no hop timeout */
     const char *latency;    /* one-way delay of a slow network */
     const char *message;    /* a message from --send */
 };

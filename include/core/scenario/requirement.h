@@ -1,4 +1,5 @@
-/* The capabilities that a scenario can require of a subject with `requires WORD...`. */
+/* The capabilities that a scenario can require of the system under test, with `requires
+ * WORD...`. */
 #pragma once
 
 /* X(symbol, keyword) */

@@ -1,8 +1,8 @@
 /* Rewrites commands in terms of roles: `kill A` becomes `kill leader`.
  *
- * Only the simulator elects the same leaders in every run.  Elsewhere, a scenario with node names
- * would hit different roles when it is run again.  Saved scenarios and the commands in reports are
- * written through this module.
+ * Only the simulator elects the same leaders in every run.  With other engines, a scenario with
+ * node names would target different roles when it is run again.  Saved scenarios and the commands
+ * in reports are written through this module.
  */
 #pragma once
 
@@ -17,12 +17,14 @@
 #include "core/trace/header.h"
 #include "core/trace/state.h"
 
-/* The roles of a command's nodes at the time it was issued.  All zero: the names are kept. */
+/* The roles of a command's nodes at the time it was issued.  If all fields are zero, the node names
+ * are kept. */
 struct roles {
     uint16_t selectors[NODES_MAX]; /* bits of enum selector, per node list; 0 keeps the names */
     uint8_t implicit_group;        /* 1-based partition group that can be omitted; 0 if none */
-    bool is_approximate;           /* names remain, and may have other roles in another run */
-    struct node_set leader;        /* the leader at that time, if any */
+    /* No selectors matched, so the names remain and may have other roles in another run. */
+    bool is_approximate;
+    struct node_set leader; /* the leader at that time, if any */
 };
 
 /* Tracks roles during a run.  Zero-initialize before use. */
@@ -43,6 +45,7 @@ void roles_print(const struct roles *self, const struct command *command,
 struct roles_warning {
     char line[80];
 };
-/* Returns a comment line, with newline, warning that the statement is approximate, or "". */
+/* If self->is_approximate, returns a scenario comment, with newline, which warns that the names may
+ * have other roles in another run.  Otherwise returns "". */
 struct roles_warning roles_format_warning(const struct roles *self,
                                           const struct trace_header *header);

@@ -1,11 +1,11 @@
 /* Executes a scenario and checks its expectations.
  *
  * Call runner_handle_time() before an event is applied to the state, and runner_handle_event()
- * afterwards. Call runner_next() after each event, and when the time that it asked to wait for has
- * come.
+ * afterwards.  Call runner_next() after each event, and at the until_us of a RUNNER_WAIT.
  *
- * In interactive mode, pages, `ask` and `wait key` wait for the user.  Otherwise the runner skips
- * the text and executes each `ask` itself.
+ * A lesson is a scenario with pages of text (`say` lines).  In interactive mode, the runner waits
+ * for the user at each page, `ask` and `wait key`.  Otherwise it skips the text and executes each
+ * `ask` itself.
  */
 #pragma once
 
@@ -24,12 +24,12 @@
 enum runner_action_kind {
     RUNNER_SUBMIT,     /* submit the commands, all at the same instant */
     RUNNER_EXPECT,     /* the expectation on `line` has passed or failed */
-    RUNNER_BACKGROUND, /* start a second runner for `background`; this one continues */
+    RUNNER_BACKGROUND, /* start a second runner for the line `background`; this runner continues */
     RUNNER_WAIT,       /* wait until until_us, an event or a key */
     RUNNER_DONE,
 };
 
-/* What the caller must do next.  Only the members that the kind uses are set. */
+/* What the caller must do next.  Only the fields that the kind uses are set. */
 struct runner_action {
     enum runner_action_kind kind;
     bool is_met;
@@ -45,7 +45,7 @@ struct runner_action {
 
 /* What the current line waits for. */
 enum runner_stage {
-    STAGE_NEXT,   /* its start time, or for the previous page to be turned */
+    STAGE_NEXT,   /* its start time, or the user turning the previous page */
     STAGE_LEADER, /* a leader, to resolve its selectors */
     STAGE_EFFECT, /* the events of its commands */
     STAGE_WATCH,  /* its condition */
@@ -64,8 +64,9 @@ struct runner {
 
     int line_index; /* of the current line */
     enum runner_stage stage;
-    int64_t done_us;      /* when the previous line finished */
-    int64_t start_us;     /* when this line was reached; in STAGE_EFFECT, when it was submitted */
+    int64_t done_us; /* when the previous line finished */
+    /* When the current line was reached.  In STAGE_EFFECT, when its commands were submitted. */
+    int64_t start_us;
     int64_t satisfied_us; /* when the wait was satisfied; TIME_NEVER until then */
     struct condition_watch watch;
     struct command submitted;
@@ -78,7 +79,7 @@ struct runner {
     int page, page_lines; /* first line and length of the displayed page */
     bool is_page_read;    /* the user has responded to the page */
     bool is_page_turned;
-    bool keeps_page_open; /* wait for Enter instead of advancing when the page's lines end */
+    bool keeps_page_open; /* after the page's last statement, wait for Enter instead of advancing */
     int lines_printed;    /* lines consumed by runner_next_text() */
     /* Index of the question's first choice, and the user's choice (1-based; 0 if none). */
     int first_choice, user_choice;
@@ -91,7 +92,8 @@ struct runner {
     } this_page;
 };
 
-/* Starts executing lines[0..count) at `now_us`, or when the cluster's startup completes. */
+/* Starts executing lines[0..count) at `now_us`.  If the cluster is still starting, execution begins
+ * at EVENT_READY (the end of warm-up). */
 void runner_start(struct runner *self, const struct scenario_line *lines, int count,
                   const struct state *state, int64_t now_us);
 
@@ -104,8 +106,8 @@ void runner_handle_event(struct runner *self, const struct event *event);
 /* Sets *out to the caller's next action.  All events up to `now_us` must have been passed in, and
  * `now_us` must never decrease.  No line is executed during startup. */
 void runner_next(struct runner *self, int64_t now_us, struct runner_action *out);
-/* Reports the result of an endless condition when the run ends.  The condition passes if it was
- * watched for any time before the scenario ended. */
+/* When the run ends, sets *out to the result of a condition that had to hold until then (see
+ * condition_is_endless()).  The condition passes if its line began before `scenario_end_us`. */
 void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
                    struct runner_action *out);
 
@@ -126,12 +128,12 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
 enum runner_wait_limit {
     LIMIT_FIXED,        /* a fixed duration, or no wait */
     LIMIT_WAIT_TIMEOUT, /* the wait timeout, since the scenario sets no limit */
-    LIMIT_WITHIN,       /* a `within` (or its default) of at most the wait timeout */
-    LIMIT_LONG_WITHIN,  /* a `within` longer than the wait timeout */
+    LIMIT_WITHIN,       /* a `within`, explicit or default, that is <= the wait timeout */
+    LIMIT_LONG_WITHIN,  /* a `within` that is > the wait timeout */
 };
 enum runner_wait_limit runner_wait_limit(const struct runner *self);
 
-/* What a page waits for.  The comments describe the page's `text`. */
+/* The input that a page waits for.  Each comment describes runner_page.text. */
 enum page_input {
     PAGE_NOTHING, /* no text; the page advances at due_us */
     PAGE_KEY,     /* the key's name: `Enter`, `Space`, `t` */
@@ -142,7 +144,8 @@ enum page_input {
 };
 
 struct runner_page {
-    int step, steps; /* 1-based; counts pages, or lines if there are no pages */
+    /* `step` is 1-based.  Both count pages, or lines if the scenario has no pages. */
+    int step, steps;
     int line_count, choice_count;
     const char *line[PAGE_LINES_MAX], *choice[CHOICES_MAX]; /* borrowed from the scenario */
     enum page_input awaits;
@@ -165,9 +168,11 @@ bool runner_handle_key(struct runner *self, const char *name);
 int runner_requested_commands(const struct runner *self,
                               struct command out[STATEMENT_COMMANDS_MAX]);
 
-/* Returns true if the user may issue `command`: it is harmless, it is a step towards the current
- * `ask`, or a `wait` is in progress. */
+/* Returns true if the user may issue `command` in a lesson.  Allowed are commands that do not
+ * affect the cluster, commands that do all or part of the current `ask`, and any command during a
+ * `wait`. */
 bool runner_allows(const struct runner *self, const struct command *command);
-/* Suspends the runner after the user has issued a command that the page does not allow.  The runner
- * stays on the page and ignores keys, but resumes if a pending `riddle` is solved. */
+/* Suspends the runner after the user has issued a command that runner_allows() rejects.  The runner
+ * stays on the page and ignores keys.  It resumes if the user solves a pending `riddle`
+ * statement. */
 void runner_interrupt(struct runner *self);

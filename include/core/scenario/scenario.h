@@ -40,9 +40,10 @@ enum {
 struct scenario_line {
     struct duration time; /* since the start or, if relative, since the previous line finished */
     bool is_relative;
-    bool is_built_in_only; /* marked `built-in`: other subjects skip the line */
-    uint8_t extra_index;   /* 1-based index of the `demands` that it tests; 0 if none */
-    uint8_t iteration;     /* in `for each X`: the 1-based node that X is; otherwise 0 */
+    bool is_built_in_only; /* marked `built-in`: runs only with the built-in election */
+    /* 1-based index into scenario.extras; 0 if the line is not below a `demands`. */
+    uint8_t extra_index;
+    uint8_t iteration;     /* in `for each X`, 1 + the node that X stands for; otherwise 0 */
     uint32_t line, column; /* 1-based position of the statement */
     struct statement statement;
 };
@@ -58,7 +59,7 @@ static inline bool scenario_line_applies(const struct scenario_line *line, uint8
 #define ONLY_EXTRAS_FAILED                                                                         \
     "no violation, but " EXTRA_REQUIREMENT_TEXT " of this scenario was not met"
 
-/* A `demands` line.  It describes what the `expect` lines directly below it require beyond a
+/* A `demands` line.  Its text says what the `expect` lines directly below it require beyond a
  * correct election. */
 struct extra_requirement {
     int first_index;          /* index of the first timed line below it */
@@ -66,17 +67,20 @@ struct extra_requirement {
     char text[EXTRA_REQUIREMENT_BYTES];
 };
 
-/* A parsed scenario; too large for the stack.  `program` and `comparison` are stored as written,
- * and the caller must check that they name only example programs. */
+/* A parsed scenario; too large for the stack.  The program name in `header` and the text of
+ * `comparison` are stored as written.  The caller must check that they name only example
+ * programs. */
 struct scenario {
     struct settings settings;
-    bool is_built_in;    /* set by the loader: the user did not choose the limits */
+    /* Set by the loader for a scenario embedded in ringleader, whose limits the user did not
+     * choose. */
+    bool is_built_in;
     uint64_t text_hash;  /* of the source text; set by the loader */
     uint32_t needs_line; /* 0 if there is no `needs` line */
-    /* The text of `needs` and `intended_for`, or "". */
+    /* The text of the `needs` and `suits` lines, or "". */
     char needs[NEEDS_BYTES], intended_for[NEEDS_BYTES];
     uint32_t program_column;                     /* of the name after `program` */
-    uint32_t comparison_line, comparison_column; /* of the text after `comparison`; 0 if none */
+    uint32_t comparison_line, comparison_column; /* of the text after `beside`; 0 if none */
     char comparison[COMPARISON_BYTES];
     uint32_t requires_line[REQUIREMENT_COUNT]; /* line number per requirement; 0 if not required */
     int extra_count;
@@ -86,13 +90,13 @@ struct scenario {
 };
 
 /* Parses a scenario file, continuing with the next line after an error.  Stores up to `max` (at
- * least 1) errors, and returns their number.  `name` is the default name.  All of A to J are
- * accepted, because the number of nodes can be overridden. */
+ * least 1) errors, and returns their number.  `name` is used unless the file has a `name` setting.
+ * All node names A to J are accepted, because the number of nodes can be overridden. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors, int max);
 
-/* Validates the scenario against a run's subject, setup, nodes and node kinds; no other part of
- * `header` is read.  Stores up to `max` errors, and returns their number. */
+/* Validates the scenario against a run's subject (system under test), setup, nodes and node kinds.
+ * No other part of `header` is read.  Stores up to `max` errors, and returns their number. */
 int scenario_validate(const struct scenario *self, const struct trace_header *header,
                       struct statement_error *errors, int max);
 
@@ -125,5 +129,5 @@ int scenario_count_choices(const struct scenario_line *lines, int count, int fro
  * next one with the same condition.  Returns -1 if there is none. */
 int scenario_find_solution(const struct scenario_line *lines, int count, int riddle);
 
-/* Converts all timer multiples, such as 20P, to absolute durations. */
+/* Converts all timer multiples, such as `20P` (20 vote timeouts), to absolute durations. */
 void scenario_resolve_durations(struct scenario *self, const struct timers *timers);

@@ -1,6 +1,7 @@
 /* Parses and prints settings: the configuration of a run.
  *
- * A scenario's header, the command line and `run --with` use the same names.
+ * A scenario's header, the command line and `run --with` use the same names.  A subject (system
+ * under test) can define more settings.
  */
 #pragma once
 
@@ -17,7 +18,7 @@
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 
-/* X(symbol, member of struct settings, type, name, short option or 0, argument, help) */
+/* X(symbol, field of struct settings, type, name, short option or 0, argument, help) */
 #define SETTINGS(X)                                                                                \
     X(NODES, AT(nodes), OTHER, "nodes", 'n', "N", "2 to 10 nodes")                                 \
     X(QUORUM, AT(quorum), CHOICE, "quorum", 0, "POLICY", "active, majority or none")               \
@@ -70,7 +71,8 @@ enum setting {
 
 #define SETTING_BIT(symbol) (UINT64_C(1) << SETTING_##symbol)
 
-/* Settings that only the built-in election has, that only programs have, and that subjects add. */
+/* Bit masks of the settings that only the built-in election has, that only node programs have, and
+ * that subjects define. */
 #define SETTINGS_BUILT_IN_ONLY                                                                     \
     (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) |                           \
      SETTING_BIT(VOTE_TIMEOUT) | SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) |       \
@@ -83,12 +85,12 @@ enum setting {
     ((SETTINGS_BUILT_IN_ONLY & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(LEASE))) | \
      SETTING_BIT(HOP) | SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
 
-/* Settings that do not apply to the built-in election: its nodes are named by letters and all vote,
- * its leases must never overlap, and its stability is always checked. */
+/* Settings that do not apply to the built-in election.  There, nodes are named by letters and all
+ * vote, leases must never overlap, and every run checks that a healthy leader is not replaced. */
 #define SETTINGS_EXTERNAL_ONLY                                                                     \
     (SETTINGS_PROGRAMS_ONLY | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
-/* The common settings that change what a scenario checks, and so are never skipped. */
+/* The common settings that change what a scenario checks.  They must not be ignored silently. */
 #define SETTINGS_AFFECTING_VERDICT                                                                 \
     (SETTING_BIT(BREAK) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
@@ -121,30 +123,31 @@ enum setting_type {
     VALUE_TIMER,    /* int64_t microseconds, positive */
     VALUE_LIMIT,    /* like VALUE_TIMER, but 0 is allowed and stored as LIMIT_ZERO_US */
     VALUE_WORD,     /* char[] */
-    VALUE_CHOICE,   /* char[], one of the row's choices */
+    VALUE_CHOICE,   /* char[], one of setting_info.choices */
     VALUE_COMMAND,  /* char[], a shell command; never read from a file */
     VALUE_COMMANDS, /* char[][PROGRAM_BYTES], repeatable shell commands; never read from a file */
     /* char[], repeatable regular expressions joined into one; never read from a file. */
     VALUE_PATTERN,
     VALUE_PATHS, /* char[], repeatable paths, one per line; never read from a file */
-    VALUE_OTHER, /* handled by the row's read() and print() */
+    VALUE_OTHER, /* handled by setting_info.read and setting_info.print */
     VALUE_LIST,  /* like VALUE_OTHER; in an option, `+` and `,` separate the items */
 };
 
 struct setting_info {
     const char *name, *argument, *help;
     enum setting_type type;
-    size_t offset, bytes; /* of its value: SETTING_MEMBER() or SETTING_PRIVATE_MEMBER() */
+    size_t offset, bytes; /* of the value; set with SETTING_MEMBER() or SETTING_PRIVATE_MEMBER() */
 
-    /* The remaining members are optional, unless the type needs them. */
+    /* The remaining fields are optional, unless the type needs them. */
     bool is_option;             /* specified as --NAME rather than through --set */
     char option_letter;         /* of the short option */
     const char *heading;        /* section in `list settings` */
     const char *const *choices; /* NULL-terminated */
     bool (*read)(struct reader *in, struct settings *out);
-    /* Prints a blank before each word. */
+    /* Appends the value, with a blank before each word. */
     void (*print)(const struct settings *settings, struct text *out);
-    const char *expected; /* what a VALUE_COMMAND names, if not a program */
+    /* VALUE_COMMAND: completes the error message "expected ..."; NULL for a program. */
+    const char *expected;
     /* Error message for a file that must not contain the setting, either because of its type or
      * because the subject does not support it.  NULL selects a generic message. */
     const char *unsupported_message;
@@ -153,7 +156,7 @@ struct setting_info {
 
 #define SETTING_MEMBER(member)                                                                     \
     .offset = offsetof(struct settings, member), .bytes = sizeof((struct settings *)0)->member
-/* Locates a member of `type`, the subject's private data in struct program_config. */
+/* Locates a field of `type`, which is the subject's private data in settings.programs. */
 #define SETTING_PRIVATE_MEMBER(type, member)                                                       \
     .offset = offsetof(struct settings, programs.private_data) + offsetof(type, member),           \
     .bytes = sizeof((type *)0)->member
@@ -170,12 +173,11 @@ uint64_t settings_command_line_only(void);
 /* Returns true if repeated values accumulate. */
 bool setting_is_repeatable(enum setting setting);
 
-/* Returns true if the setting was specified explicitly. */
 static inline bool settings_have(const struct settings *self, enum setting setting) {
     return (self->specified_mask >> setting & 1u) != 0;
 }
 
-/* Returns true if a program or a subject's name was specified after `--`. */
+/* Returns true if a program or a system's name was specified after `--`. */
 static inline bool settings_have_command(const struct settings *self) {
     return self->programs.command[0] != '\0';
 }
@@ -192,21 +194,22 @@ int setting_choices(enum setting setting, const char *choices[SETTING_CHOICES_MA
 /* Sets the defaults, with no setting marked as specified. */
 void settings_init(struct settings *self);
 
-/* Fills *out with all settings of a run, so that the defaults of a later version do not matter. */
+/* Fills *out with all settings of a run, including those left at their defaults, which a later
+ * version may change. */
 void settings_from_header(const struct trace_header *header, struct settings *out);
 /* Sets a setting from an option's value, in which `+` may replace a blank.  Repeatable settings
- * accumulate.  The program `none` is the built-in election.  Shell commands are accepted here but
- * never from scenario files, which are untrusted. */
+ * accumulate.  The program `none` is the built-in election.  Unlike settings_read(), this accepts
+ * shell commands, so `value` must be trusted. */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error);
-/* Starts from the defaults and reads `quorum=none,break=hop-skip+give-way` or `quorum none, lease
- * 2s`. `program=` takes the rest of the line, commas included. */
+/* Resets *self to the defaults, and parses a list such as `quorum=none,break=hop-skip+give-way` or
+ * `quorum none, lease 2s`.  `program=` takes the rest of the line, commas included. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
 /* Applies all settings specified in `overrides`.  Broken rules accumulate, unless `overrides` has
  * `break none`. */
 void settings_override(struct settings *self, const struct settings *overrides);
 
-/* Clears a setting whose default is zero. */
+/* Clears a setting.  Its default must be zero. */
 void settings_unset(struct settings *self, enum setting setting);
 
 /* Checks that `ring` names exactly the cluster's nodes.  Otherwise returns false and fills in

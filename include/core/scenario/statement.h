@@ -1,5 +1,6 @@
-/* Parses and resolves statements: commands, expectations and lesson steps.  Functions that take a
- * `struct statement_error` fill it in when they return false. */
+/* Parses and resolves the statements of a scenario: commands, expectations and lesson steps.  A
+ * selector is a word such as `leader` or `minority` that is resolved to nodes at run time.
+ * Functions that take a `struct statement_error` fill it in when they return false. */
 #pragma once
 
 #include <stdbool.h>
@@ -34,7 +35,7 @@ enum statement_kind {
     STATEMENT_KIND_COUNT
 };
 
-/* A parsed statement.  Members that its kind does not use are 0. */
+/* A parsed statement.  Fields that its kind does not use are 0. */
 struct statement {
     enum statement_kind kind;
     struct command command;           /* COMMAND, ASK */
@@ -60,8 +61,8 @@ bool statement_read(struct reader *in, struct statement *out);
 bool statement_check_nodes(const struct statement *self, uint8_t nodes,
                            struct statement_error *error);
 
-/* Checks that the run's subject and setup support the statement.  In *error, column 1 refers to the
- * whole statement. */
+/* Checks that the run's subject (system under test) and setup support the statement.  In *error,
+ * column 1 refers to the whole statement. */
 bool statement_check_supported(const struct statement *self, const struct trace_header *header,
                                struct statement_error *error);
 
@@ -79,9 +80,9 @@ struct selector_context {
     uint8_t anchor; /* for `next`, `others`, `minority`, `majority`: see scenario/anchor.h */
     struct node_set followers; /* `follower` is one of these; see selector_follower_candidates() */
     struct participation participation; /* as of when the anchor was chosen */
-    struct node_set stores;             /* for `store` */
+    struct node_set stores;             /* the nodes of the lock store, for `store` */
     struct node_set store_leader;       /* for `store leader`: one node, or none */
-    struct declared_kinds kinds;        /* for `witness` and the like */
+    struct declared_kinds kinds;        /* for `witness`, `monitor`, `arbiter` and `proxy` */
 };
 
 /* Returns the context for the current state, with `leader` as the anchor. */
@@ -91,14 +92,17 @@ struct selector_context selector_context_current(const struct state *state, uint
 const char *selectors_missing_store_reason(const struct unresolved_args *selectors,
                                            const struct state *state);
 
-/* Returns the candidates for `follower`: the awake ordinary members with a working link to
+/* Returns the candidates for `follower`: the running ordinary nodes with a working link to
  * `leader`, preferring those that can lead.  Returns the empty set if there is no leader. */
 struct node_set selector_follower_candidates(const struct state *state, uint8_t leader);
 
-/* Resolves `selectors`, a bit mask of enum selector.  `minority` and `majority` divide the voters,
- * or the other nodes if only a store votes.  Store nodes, and nodes that neither vote nor can lead,
- * match only `all`, `leader` and the store selectors.  Witnesses, monitors and the like match only
- * `all` and the selector for their kind. */
+/* Resolves `selectors`, a bit mask of enum selector, to nodes.
+ *
+ * `minority` and `majority` divide the voters.  If only the lock store votes, they divide the other
+ * nodes.  Lock store nodes, and nodes that neither vote nor can lead, match only `all`, `leader`
+ * and the store selectors.  Witnesses, monitors and the like match only `all` and the selector for
+ * their kind.
+ */
 struct node_set selectors_resolve(const struct selector_context *self, uint16_t selectors);
 /* Returns true if `selectors` includes `minority`, but there are too few voters for one. */
 bool selectors_have_empty_minority(const struct selector_context *self,
@@ -118,7 +122,8 @@ int statement_resolve_commands(const struct statement *self, const struct select
 /* Fills in *error and returns false. */
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Returns true if `message` is NULL.  Otherwise fails with `message` for the whole statement. */
+/* Returns true if `message` is NULL.  Otherwise sets *error to `message` for the whole statement,
+ * and returns false. */
 bool statement_fail_if(struct statement_error *error, const char *message);
 
 /* Returns true if a statement, rather than a setting, starts here.  An unknown word counts as a

@@ -1,4 +1,5 @@
-/* The scenario part of a subject: the features, conditions and faults that it supports.
+/* The scenario features, conditions and faults that a subject (a kind of system under test)
+ * supports.
  *
  * A scenario is parsed before its subject is known, so the parser accepts the commands and
  * conditions of all subjects.  statement_check_supported() then rejects those that the run's
@@ -35,7 +36,7 @@ enum feature {
     FEATURE_IFDOWN,       /* unplug A ifdown */
     FEATURE_BEFORE_WRITE, /* pause A before-write */
     FEATURE_SUCCESSOR,    /* resign A to B */
-    FEATURE_STORE,        /* the selectors for nodes with the role `store` */
+    FEATURE_STORE,        /* the selectors for the nodes of a lock store */
     FEATURE_KINDS,        /* the selectors `witness`, `monitor` and so on */
     FEATURE_COUNT
 };
@@ -46,7 +47,7 @@ struct condition_query {
     const struct state *state;
     int64_t now_us;
     bool has_who;
-    struct node_set who; /* the resolved WHO; all nodes if omitted */
+    struct node_set who; /* the nodes that the condition names or selects; all nodes if !has_who */
 };
 
 /* The status of a condition that is not yet satisfied. */
@@ -68,8 +69,8 @@ struct condition_evaluator {
     int64_t (*poll)(const struct condition_query *query, struct condition_watch *watch);
     enum condition_forecast (*forecast)(const struct condition_query *query,
                                         const struct condition_watch *watch);
-    /* Appends why the condition is not met: "; ..." after the leaders, or the whole reason with
-     * HAS_CUSTOM_EXPLANATION. */
+    /* Appends why the condition is not met.  With HAS_CUSTOM_EXPLANATION, appends the whole reason.
+     * Otherwise appends "; ...", which follows the list of leaders. */
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
                     struct text *out);
     /* See condition_handle_result(). */
@@ -81,7 +82,7 @@ struct condition_evaluator {
 struct condition_meter {
     /* Returns true if the command in *out must be submitted to take a measurement. */
     bool (*request)(const struct state *state, struct command *out);
-    /* Returns true if the measurements cover the time up to watch->begun_us.  May set
+    /* Returns true if the measurements cover the time up to watch->started_us.  May set
      * *recheck_us. */
     bool (*has_caught_up)(const struct condition_query *query, const struct condition_watch *watch,
                           int64_t *recheck_us);
@@ -89,7 +90,7 @@ struct condition_meter {
     struct outage (*longest_outage)(const struct state *state, int64_t from_us, int64_t now_us);
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
                     struct text *out);
-    /* subject_trace.measure() overrides the outages in the state. */
+    /* If true, outages come from subject_trace.measure() instead of the state. */
     bool replaces_outages;
 };
 
@@ -103,7 +104,7 @@ struct condition_health {
                                  int64_t now_us);
     /* Appends why a node is unhealthy. */
     void (*describe)(const struct state *state, uint8_t node, int64_t now_us, struct text *out);
-    /* Returns the unhealthy nodes that machine load cannot account for. */
+    /* Returns the nodes that are unhealthy for a reason other than machine load. */
     struct node_set (*broken)(const struct state *state, int64_t now_us);
 };
 
@@ -112,15 +113,16 @@ struct subject_scenario {
 
     struct feature_support {
         bool is_supported;
-        /* If unsupported, the reason.  If supported, the default message for other subjects that do
-         * not support the feature. */
+        /* If !is_supported, the error message for this subject.  Otherwise the default error
+         * message for other subjects that lack the feature. */
         const char *unsupported_message;
     } features[FEATURE_COUNT];
-    /* Custom conditions, terminated by a zeroed row.  Subjects may share a table. */
+    /* Custom conditions, terminated by a zeroed entry.  Subjects may share a table. */
     const struct condition_info *conditions;
-    /* Custom fault templates, terminated by a zeroed row. */
+    /* Custom fault templates, terminated by a zeroed entry. */
     const struct fault_template *faults;
-    /* Default error when another subject uses this subject's properties, commands or conditions. */
+    /* Default error message if a run of another subject uses this subject's properties, commands or
+     * conditions. */
     const char *unsupported_message;
     /* Validates an otherwise supported statement against the setup of a run. */
     bool (*validate)(const struct statement *statement, const struct trace_header *header,
@@ -141,12 +143,13 @@ struct subject_scenario {
 
     /* Initializes the watch's private data, so that earlier events are ignored. */
     void (*begin_watch)(struct condition_watch *watch, const struct state *state);
-    /* Returns the meter of this run; never NULL. */
+    /* Returns the callbacks that measure outages and split brain in this run.  Never returns
+     * NULL. */
     const struct condition_meter *(*meter)(const struct state *state);
     const struct condition_health *health;
 };
 
-/* Returns the subject's scenario part, or an empty one. */
+/* Returns subject->scenario, or an empty struct if that is NULL. */
 static inline const struct subject_scenario *subject_scenario_of(const struct subject *subject) {
     static const struct subject_scenario empty;
     return subject->scenario != NULL ? subject->scenario : &empty;
@@ -157,7 +160,8 @@ const struct condition_info *subjects_condition_at(int nth);
 
 /* Returns a static message if `subject` does not support `feature`, and otherwise NULL. */
 const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature);
-/* These fill in *error when they return false. */
+/* Check that `subject` supports the command or condition.  On failure, they return false and fill
+ * in *error. */
 bool subject_check_command(const struct subject *subject, const struct command *command,
                            struct statement_error *error);
 bool subject_check_condition(const struct subject *subject, const struct condition *condition,

@@ -1,5 +1,5 @@
-/* The settings that a subject adds.  Settings are parsed before the subject is chosen, so those of
- * all subjects are accepted. */
+/* The settings that a subject (a kind of system under test) adds.  Settings are parsed before the
+ * subject is chosen, so those of all subjects are accepted. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,10 +10,11 @@
 #include "core/trace/subject.h"
 
 struct subject_settings {
-    /* Terminated by a zeroed row.  Adjacent subjects may share a table.  Rows are numbered from
-     * SETTING_CUSTOM, in subject order. */
+    /* Terminated by a zeroed entry.  Subjects that are adjacent in subjects_all() may share a
+     * table.  Entries are numbered from SETTING_CUSTOM, in that order. */
     const struct setting_info *entries;
-    /* SETTING_BIT()s of the common settings and shared rows that the subject does not support. */
+    /* SETTING_BIT()s of the common settings and shared entries that the subject does not
+     * support. */
     uint64_t excluded;
     /* The bits of SETTINGS_BUILT_IN_ONLY that the subject also supports. */
     uint64_t included;
@@ -27,7 +28,7 @@ struct subject_settings {
     void (*append_default)(enum setting setting, bool is_replaced, struct text *out);
 };
 
-/* Returns the subject's settings part, or an empty one. */
+/* Returns subject->settings, or an empty struct if that is NULL. */
 static inline const struct subject_settings *subject_settings_of(const struct subject *subject) {
     static const struct subject_settings empty;
     return subject->settings != NULL ? subject->settings : &empty;

@@ -1,4 +1,6 @@
-/* Maps statements to the fault classes of `survives` (core/trace/survives.h), and formats them. */
+/* Maps statements to fault classes.  A node program can waive classes that it does not tolerate, in
+ * the `survives` field of its `init_ok` message; see core/trace/survives.h.  `faults` is a bit mask
+ * of SURVIVES() values. */
 #pragma once
 
 #include "core/base/text.h"
@@ -15,5 +17,6 @@ void waiver_append_faults(unsigned faults, struct text *out);
 /* Appends the `survives` field of `init_ok` for `faults`, with `prefix` before each name. */
 void waiver_append_json_field(unsigned faults, const char *prefix, struct text *out);
 
-/* Appends a line on how to waive those of `faults` that TCP rules out, if there are any. */
+/* If `faults` includes duplication or reordering, which TCP rules out, appends a line on how to
+ * waive them. */
 void waiver_append_advice(unsigned faults, struct text *out);

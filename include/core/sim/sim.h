@@ -23,10 +23,12 @@ enum { SIM_FRAMES_MAX = 2048 }; /* in flight; more are dropped as `full` */
  * the receiver's list; the others are chained behind it. */
 struct sim_entry {
     struct frame frame;
-    uint64_t seq;                      /* send order */
-    int64_t due_us;                    /* sort key in the receiver's list; TIME_NEVER while held */
+    uint64_t seq; /* send order */
+    /* Sort key in the receiver's list; TIME_NEVER while its link is held (`hold`). */
+    int64_t due_us;
     struct sim_entry *previous, *next; /* in the receiver's list; `next` also in the free list */
-    struct sim_entry *link_previous, *link_next; /* on its link, since the last cut */
+    /* Neighbours among the frames sent on this link since its last cut. */
+    struct sim_entry *link_previous, *link_next;
 };
 
 struct sim {
@@ -58,10 +60,9 @@ bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink);
 /* Returns when the next action is due, or TIME_NEVER.  It may be in the past after a pause. */
 int64_t sim_next_us(const struct sim *self);
 
-/* Executes a command at the current time. */
 void sim_command(struct sim *self, const struct command *command, struct event_sink *sink);
 
-/* Notifies the nodes that no more commands will come; see node_kind.idle. */
+/* Notifies the nodes that no more commands will come; see node_kind.notify_idle. */
 void sim_notify_idle(struct sim *self, struct event_sink *sink);
 
 /* ---- for node kinds ---- */
@@ -96,5 +97,4 @@ bool sim_drop(struct sim *self, uint64_t id, uint8_t node, enum drop_reason reas
  * flight. */
 uint64_t sim_duplicate(struct sim *self, uint64_t id);
 
-/* Fires the node's timer now. */
 void sim_fire_timer(struct sim *self, uint8_t node);

@@ -17,10 +17,11 @@ struct busy {
     } span[BUSY_SPANS_MAX]; /* oldest first */
 };
 
+/* A time limit that was exceeded, and the overrun observed so far. */
 struct missed_limit {
     int64_t from_us, until_us; /* the allowed interval */
     int64_t overrun_until_us;  /* last time the failure was observed, or 0 */
-    bool has_ended;            /* the failure was observed to end then */
+    bool has_ended;            /* the failure was observed to end at overrun_until_us */
 };
 
 /* Records an EVENT_BUSY. */
@@ -31,7 +32,8 @@ int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_u
 /* Returns true if waited_us is enough to distort a measurement of length_us. */
 bool busy_is_significant(int64_t waited_us, int64_t length_us);
 /* Returns true if the CPU wait time, from the start of the limit to the end of the failure, is at
- * least the overrun.  An overrun whose end was not observed counts as at least half the limit. */
+ * least the overrun.  If the failure was not observed to end, the overrun counts as at least half
+ * the limit. */
 bool busy_explains_overrun(const struct busy *self, const struct missed_limit *miss);
 /* Returns us * part / whole, capped at `us`.  No argument may be negative. */
 int64_t busy_share_us(int64_t us, int64_t part, int64_t whole);

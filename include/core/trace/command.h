@@ -37,8 +37,8 @@ enum command_trait {
     CUTS_LINKS = 1 << 0,      /* until `heal` */
     IS_PASSIVE = 1 << 1,      /* does not affect nodes or links */
     IS_UNLISTED = 1 << 2,     /* omitted from error messages and completions */
-    HAS_TARGET = 1 << 3,      /* `target` is at most one node */
-    HAS_PEERS = 1 << 4,       /* `target` is any number of nodes */
+    HAS_TARGET = 1 << 3,      /* command.target is at most one node */
+    HAS_PEERS = 1 << 4,       /* command.target is any number of nodes */
     ENDS_FAULT = 1 << 5,      /* always ends a fault */
     NEEDS_LIVE_NODE = 1 << 6, /* has no effect on a node that is down */
     IS_IMPLICIT = 1 << 7,     /* issued automatically; reports and saved scenarios omit it */
@@ -128,12 +128,13 @@ extern const struct command_info {
     bool (*completes_revive)(const struct command *command);
 } command_info[COMMAND_CUSTOM];
 
-/* The meaning of a note; its text is never parsed.  Scenarios can only add NOTE_PLAIN. */
+/* The meaning of a `note` command, whose text is never parsed.  Scenarios can only add
+ * NOTE_PLAIN. */
 enum note_kind {
     NOTE_PLAIN,
-    NOTE_WARNING,   /* the last one is repeated with the verdict */
-    NOTE_GAVE_UP,   /* the run stops waiting for its nodes; the text is its result */
-    NOTE_SEPARATED, /* after giving up, the run cuts the links between its leaders */
+    NOTE_WARNING,   /* the last warning is repeated with the verdict */
+    NOTE_GAVE_UP,   /* the run timed out waiting for its nodes; the text is the verdict's reason */
+    NOTE_SEPARATED, /* after NOTE_GAVE_UP, the run cuts the links between its leaders */
     NOTE_TIME,      /* wall clock time, for aligning node logs with the trace */
     NOTE_UNDECIDED, /* a check was inconclusive, and the run continues */
     NOTE_KIND_COUNT
@@ -144,7 +145,9 @@ extern const struct note_info {
 } note_info[NOTE_KIND_COUNT];
 
 enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
-enum { SEARCH_TEXT_BYTES = 80 }; /* must fit into an event even if quoting doubles it */
+/* A quoted search string in a command.  It must fit into an event even if quoting doubles its
+ * length. */
+enum { SEARCH_TEXT_BYTES = 80 };
 #define CLOCK_OFFSET_MAX_US (20000 * US_PER_DAY) /* no clock goes back before 1970 */
 
 /* Member comments name the kinds or shapes that use the member. */
@@ -158,7 +161,8 @@ struct command {
         bool mid_response;    /* KILL: between two lines of a program's next response */
         bool is_ifdown;       /* UNPLUG: the interface loses its addresses and routes */
     };
-    uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
+    /* If command_affects_links(): the ends of the link, or NODE_NONE for all links. */
+    uint8_t from, to;
     bool one_way;        /* CUT, HOLD, HEAL: the reverse direction is unaffected */
     bool fails, hangs;   /* DISK */
     bool is_full;        /* DISK with `fails`: only writes that need space fail */
@@ -191,7 +195,6 @@ static inline const struct command_info *command_info_of(const struct command *c
 static inline bool command_has_trait(const struct command *command, enum command_trait trait) {
     return (command_info_of(command)->traits & trait) != 0;
 }
-/* Returns the command's keyword, such as "kill"; static storage. */
 static inline const char *command_keyword(const struct command *command) {
     return command_info_of(command)->keyword;
 }
@@ -213,7 +216,6 @@ static inline bool command_fills_volume(const struct command *command) {
 static inline bool command_heals_all(const struct command *command) {
     return command->kind == COMMAND_HEAL && command->from == NODE_NONE;
 }
-/* Returns true if the command affects nodes or links. */
 static inline bool command_disturbs(const struct command *command) {
     return !command_has_trait(command, IS_PASSIVE);
 }
@@ -266,13 +268,13 @@ enum selector {
 /* Selector sets, with one bit per enum selector. */
 enum {
     SELECTORS_STORE = 1u << SELECTOR_STORE | 1u << SELECTOR_STORE_LEADER,
-    /* In the order of enum kind. */
+    /* Selectors for node kinds, in the order of enum kind (kinds.h). */
     SELECTORS_KIND = 1u << SELECTOR_WITNESS | 1u << SELECTOR_MONITOR | 1u << SELECTOR_ARBITER |
                      1u << SELECTOR_PROXY,
     /* Relative to a leader; see scenario/anchor.h. */
     SELECTORS_GROUP = 1u << SELECTOR_NEXT | 1u << SELECTOR_OTHERS | 1u << SELECTOR_MINORITY |
                       1u << SELECTOR_MAJORITY,
-    /* Empty until there has been a leader. */
+    /* These match no node until there has been a leader. */
     SELECTORS_NEED_LEADER = SELECTORS_GROUP | 1u << SELECTOR_LEADER | 1u << SELECTOR_FOLLOWER |
                             1u << SELECTOR_OLD_LEADER,
 };
@@ -286,7 +288,7 @@ struct unresolved_args {
     struct duration delay;         /* DELAY, DISK: a multiple of a timer */
 };
 
-/* Index of a command's target or peers in unresolved.selectors, wherever they are written. */
+/* Index of a command's target or peers in unresolved_args.selectors, wherever they are written. */
 enum { NODE_LIST_TARGET = 1 };
 /* Returns the selector bit of a command's target, or 0. */
 static inline uint16_t command_target_selector(const struct command *command,
@@ -312,9 +314,9 @@ bool node_list_read(struct reader *in, int i, struct unresolved_args *unresolved
                     struct node_set *names);
 /* Appends a node list: " A C leader". */
 void node_list_print(struct node_set names, uint16_t selectors, struct text *out);
-/* Reads a command.  Returns false without consuming anything if no command starts here, or with the
- * reader failed on a syntax error.  If `unresolved` is NULL, selectors and timer units are not
- * allowed. */
+/* Reads a command.  If no command starts here, returns false and consumes nothing.  On a syntax
+ * error, returns false and fails the reader.  If `unresolved` is NULL, selectors and timer units
+ * are not allowed. */
 bool command_read(struct reader *in, struct command *out, struct unresolved_args *unresolved);
 /* Reads "WHO... [to WHO]", or "WHO on WHO..." if out->is_target_first is set.  A node may appear on
  * both sides, as in the trace of `resign leader to B` while B leads. */

@@ -17,18 +17,17 @@
 struct cuts {
     uint8_t node_count;
     struct node_set blocked[NODES_MAX]; /* [from]: unreachable nodes */
-    struct node_set severed[NODES_MAX]; /* [from]: the same, ignoring `unplugged` */
+    struct node_set severed[NODES_MAX]; /* [from]: like `blocked`, but ignoring `unplugged` */
     struct node_set held[NODES_MAX];    /* [from]: the subset of `severed` that is held */
     struct node_set unplugged;
     uint32_t generation[NODES_MAX][NODES_MAX]; /* [from][to]: incremented by each cut */
 };
 
-/* Starts with all links working. */
 static inline void cuts_init(struct cuts *self, uint8_t nodes) {
     *self = (struct cuts){ .node_count = nodes };
 }
-/* Applies a command and returns true if command_changes_cuts() holds for it.  Holding a link does
- * not change its generation. */
+/* Applies a command to the cuts.  Returns false, and changes nothing, unless
+ * command_changes_cuts().  Holding a link does not change its generation. */
 bool cuts_apply(struct cuts *self, const struct command *command);
 /* Compares the severed links, held links and unplugged nodes. */
 bool cuts_equal(const struct cuts *self, const struct cuts *other);

@@ -16,9 +16,9 @@
 
 enum event_trait {
     IS_CLUSTER_WIDE = 1, /* concerns all nodes */
-    IS_STEP_OUTPUT = 2,  /* a node's response to a message or a timer */
+    IS_STEP_OUTPUT = 2,  /* output of a node for a message or a timer */
     IS_ROUTINE = 4,      /* happens continually */
-    ENDS_PROCESS = 8,    /* custom events: a process exited, but its node is up */
+    ENDS_PROCESS = 8,    /* subject-defined events: a process exited, but its node is up */
 };
 
 /* Columns: symbol, JSON name, traits, help. */
@@ -82,7 +82,7 @@ extern const struct event_info {
 /* A trace stores the first EVENT_BODY_BYTES of a program's message. */
 enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
 
-/* The role of a polled node that did not respond. */
+/* The role of a polled node (subject.is_polled) that did not respond. */
 #define ROLE_NAME_UNKNOWN "unknown"
 /* The role of a polled node before its first response in this incarnation. */
 #define ROLE_NAME_STARTING "starting"
@@ -127,10 +127,10 @@ struct event {
     uint8_t property;             /* VIOLATION: enum property */
     union {
         bool accepted;      /* WRITE */
-        bool is_leaderless; /* EXPECT with a span: could not be met without a leader */
+        bool is_leaderless; /* EXPECT with span_from_us: it cannot be met without a leader */
     };
     bool met;               /* EXPECT */
-    bool is_unexecuted;     /* EXPECT: the failed statement is a fault or a `wait` */
+    bool is_unexecuted;     /* EXPECT: a fault or a `wait` could not be executed */
     bool expected;          /* VIOLATION */
     bool reordered;         /* SEND: exempt from the link's FIFO order */
     bool revived;           /* START: a restart */
@@ -170,9 +170,9 @@ struct event {
             int64_t sent_us; /* SEND of a heartbeat: when it left its origin */
         };
         struct {
-            /* EXPECT ERROR in real time: the interval on whose timing the failure depends; both 0
-             * if it does not depend on timing.  BUSY: the span, which ends at t_us.  Also
-             * CUSTOM. */
+            /* EXPECT and ERROR in real time: the interval on whose timing the failure depends, or
+             * both 0 if it does not depend on timing.  BUSY: the measured interval, which ends at
+             * t_us.  CUSTOM: defined by the subject. */
             int64_t span_from_us, span_until_us;
             union {
                 int64_t cpu_wait_us; /* BUSY: upper bound on CPU wait time in the span */
@@ -185,8 +185,9 @@ struct event {
 
     /* Sets of nodes */
     union {
-        struct node_set votes;  /* LEASE SEND: the votes that were collected */
-        struct node_set voters; /* VOTERS: as `node` sees them; empty: no longer reported */
+        struct node_set votes; /* LEASE SEND: the votes that were collected */
+        /* VOTERS: the voters according to `node`; empty if it no longer reports them. */
+        struct node_set voters;
     };
     union {
         struct node_set members;     /* MEMBERSHIP */
@@ -231,5 +232,6 @@ static inline int64_t event_violation_start_us(const struct event *violation) {
 }
 /* Maps a program's role name to a role.  Anything but `leader` and `candidate` is a follower. */
 enum role role_by_name(const char *name);
-/* Appends a statement with timer multiples converted to times: "within 20P" as "within 10.71 s". */
+/* Appends a statement with multiples of timers converted to times.  For example, "within 20P" (20
+ * vote timeouts) becomes "within 10.71 s". */
 void event_append_statement(const char *statement, const struct timers *timers, struct text *out);

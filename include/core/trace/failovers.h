@@ -41,15 +41,16 @@ struct failovers {
     /* Valid if count > 0.  `longest` prefers failovers caused by a fault, so that an election after
      * a repair is not reported as the fault's failover time. */
     struct failover longest, last;
-    uint8_t first_leader;       /* or NODE_NONE */
-    uint8_t leader;             /* the last elected node, or NODE_NONE */
-    int64_t lost_us;            /* since when `leader` cannot act */
-    int64_t fault_start_us;     /* start of the last fault on `leader` */
-    int64_t fault_end_us;       /* TIME_NEVER while that fault lasts */
-    int64_t cut_us[NODES_MAX];  /* when each of its currently cut links was cut */
-    int64_t last_command_us;    /* the last command that affected any node or link */
+    uint8_t first_leader;   /* or NODE_NONE */
+    uint8_t leader;         /* the last elected node, or NODE_NONE */
+    int64_t lost_us;        /* since when `leader` cannot act */
+    int64_t fault_start_us; /* start of the last fault on `leader` */
+    int64_t fault_end_us;   /* TIME_NEVER while that fault lasts */
+    /* For each peer, when its link to `leader` was cut, if it is still cut. */
+    int64_t cut_us[NODES_MAX];
+    int64_t last_command_us;    /* time of the last command that affected any node or link */
     struct node_set cut_peers;  /* the nodes to which `leader` has no two-way link */
-    struct node_set obstructed; /* the leader, after FAULT_EFFECT_OBSTRUCT */
+    struct node_set obstructed; /* contains `leader` after FAULT_EFFECT_OBSTRUCT */
     bool is_shutting_down;
 };
 
@@ -64,6 +65,6 @@ void failovers_handle_wipe(struct failovers *self, const struct state *state, ui
  * winner of an election at this instant, or NODE_NONE. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
                       struct node_set leaders, struct node_set serving, uint8_t elected);
-/* Returns when the pending failover began, or TIME_DISTANT_PAST.  One is pending if the leader is
- * lost or has an ongoing fault. */
+/* Returns when the pending failover began, or TIME_DISTANT_PAST.  A failover is pending if the
+ * leader is lost or has an ongoing fault. */
 int64_t failovers_pending_since_us(const struct failovers *self);

@@ -29,7 +29,7 @@ enum field_type {
     FIELD_TEXT,         /* char[] */
     FIELD_COMMAND,      /* its canonical text */
     FIELD_SEED,         /* a 64-bit number in a string */
-    FIELD_OBJECT,       /* `inner` fields, which are members of the same struct */
+    FIELD_OBJECT,       /* a nested object; its `inner` fields are members of the same struct */
     FIELD_TYPES,        /* message counts by type, {"ask":12} */
     FIELD_SET,          /* ["A","B"] */
     FIELD_CHANGES,      /* membership changes, ["+B","-C"] */
@@ -42,10 +42,10 @@ struct json_field {
     const char *name; /* NULL ends a table */
     enum field_type type;
     enum field_presence when;
-    size_t offset, bytes; /* of the member */
+    size_t offset, bytes; /* position and size of the struct member */
     int64_t min, max;     /* FIELD_WORD: max is the number of names */
     const struct json_field *inner;
-    const char *const *names; /* the name in the first row of a table */
+    const char *const *names; /* FIELD_WORD: the name in the first row of the enum's table */
     size_t row_bytes;
 };
 

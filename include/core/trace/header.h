@@ -1,4 +1,5 @@
-/* The first and last record of a trace: the configuration and the outcome of a run. */
+/* The first and last record of a trace: the configuration and the outcome of a run.  The subject of
+ * a run is the system under test; see trace/subject.h. */
 #pragma once
 
 #include <stdbool.h>
@@ -14,7 +15,8 @@
 #include "core/trace/subject.h"
 
 enum { NAME_BYTES = 64, PROGRAM_BYTES = 1024, TYPES_MAX = 24, TRACE_LINE_BYTES = 16384 };
-#define LIMIT_ZERO_US 1 /* stores a limit of 0, because 0 means no limit */
+#define LIMIT_ZERO_US 1 /* A limit of zero is stored as 1 us, because a stored 0 means no limit.   \
+                         */
 #define OVERLAP_FORBIDDEN_US LIMIT_ZERO_US
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
 
@@ -24,25 +26,28 @@ extern const char *const engine_names[ENGINE_COUNT];
 /* Returns the name used by --engine and in traces: "threads", "sim" or "check". */
 const char *engine_name(enum engine_kind kind);
 
-/* Configuration of external programs as nodes (assets/manual/nodes.md); otherwise all zero. */
+/* Configuration of nodes that are external programs (assets/manual/nodes.md).  All zero for the
+ * built-in election. */
 struct program_config {
     char command[PROGRAM_BYTES];         /* a shell command */
     char names[NODE_NAMES_BYTES];        /* the value of --names; see node_names.h */
     char leader_sends[EVENT_WORD_BYTES]; /* a message type that implies leadership, or "" */
-    int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: unchecked) */
-    bool is_recover_assumed;             /* recover_us was chosen by a search, not by the user */
-    bool has_nonmonotonic_terms;         /* terms may decrease or repeat, like a timeline ID */
-    struct node_set voters;              /* initial voters; empty if not specified */
-    bool checks_stability;               /* --stable: check stability */
-    struct declared_kinds kinds;         /* witnesses, proxies and other non-members */
-    char leader_mode[8];                 /* "many", "one" or ""; see programs_are_multi_primary() */
-    int64_t wait_timeout_us;             /* see header_wait_timeout_us(); not in the trace */
-    PRIVATE_STORAGE(28 * 1024);          /* subject-specific configuration */
+    /* --overlap (0: use the default) and --recover (0: not checked). */
+    int64_t overlap_us, recover_us;
+    /* recover_us is a default of `test` or the model checker, not from --recover. */
+    bool is_recover_assumed;
+    bool has_nonmonotonic_terms; /* terms may decrease or repeat, like a timeline ID */
+    struct node_set voters;      /* initial voters; empty if not specified */
+    bool checks_stability;       /* --stable: a healthy leader must not be deposed */
+    struct declared_kinds kinds; /* which nodes are witnesses, monitors, arbiters or proxies */
+    char leader_mode[8];         /* "one", "many" (multi-primary) or "" (not specified) */
+    int64_t wait_timeout_us;     /* see header_wait_timeout_us(); not in the trace */
+    PRIVATE_STORAGE(28 * 1024);  /* configuration specific to `subject` */
 };
 
 struct trace_header {
     char tool_version[NAME_BYTES]; /* "ringleader 0.1.0" */
-    char scenario[NAME_BYTES];     /* its name, or "" */
+    char scenario[NAME_BYTES];     /* the scenario's name, or "" */
     enum engine_kind engine;
     uint64_t seed;
     uint8_t ring[NODES_MAX]; /* the nodes in ring order */
@@ -50,10 +55,9 @@ struct trace_header {
     struct elect_config elect;
     struct program_config programs;
     int64_t max_downtime_us; /* 0: unchecked */
-    bool has_unknown_fields; /* read from a trace with fields that no subject knows */
+    bool has_unknown_fields; /* read from a trace with header fields that no subject defines */
 };
 
-/* Returns true for a multi-primary system. */
 static inline bool programs_are_multi_primary(const struct program_config *self) {
     return text_equal(self->leader_mode, "many");
 }
@@ -61,36 +65,43 @@ static inline bool programs_are_multi_primary(const struct program_config *self)
 /* Returns the name by which programs know a node: "A" or "n0". */
 struct short_text header_node_name(const struct trace_header *self, uint8_t node);
 
-/* Returns how long a run waits when no limit is given, such as for a leader to kill.  This is the
- * setting `wait-timeout`, or else 20 P; in real time at most two minutes or 1.5 P, whichever is
- * longer. */
+/* Returns how long a run waits when a statement gives no limit, such as for a leader to kill.  This
+ * is the setting `wait-timeout` if set, and otherwise default_wait_timeout_us() of the vote
+ * timeout. */
 int64_t header_wait_timeout_us(const struct trace_header *self);
-/* Returns the default wait timeout for P = failover_us. */
+/* Returns 20 * failover_us.  For a subject that runs in real time, the result is capped at max(2
+ * min, 1.5 * failover_us). */
 int64_t default_wait_timeout_us(const struct subject *subject, int64_t failover_us);
-/* Returns the startup timeout: the wait timeout, but at least a minute. */
+/* Returns max(header_wait_timeout_us(), 1 min). */
 int64_t header_startup_timeout_us(const struct trace_header *self);
 
 struct trace_verdict {
     int exit;
-    int64_t end_us;   /* 0 unless the run continued after its last event */
-    bool ended_early; /* an `end` came during the observation period */
+    int64_t end_us; /* 0 unless the run continued after its last event */
+    /* An `end` statement ran before the last fault had taken effect (checker/observation.h). */
+    bool ended_early;
     uint64_t events;
-    uint64_t violations; /* unexpected ones */
+    uint64_t violations; /* excludes expected violations */
     uint64_t expectations_met, expectations_failed;
     uint64_t expectations_unreached; /* because the run ended early */
     uint64_t
-        commands_failed; /* of expectations_failed: faults that matched no node; not in traces */
+        /* Faults that matched no node.  Also counted in expectations_failed.  Not written to
+         * traces. */
+        commands_failed;
     uint64_t elections;
     uint64_t messages[MESSAGE_COUNT]; /* sent, by kind */
     int type_count;
     struct message_type {
         char name[EVENT_WORD_BYTES];
         uint64_t count;
-    } type[TYPES_MAX]; /* programs' messages, by type; the last entry, "...", counts the rest */
+        /* Messages of programs, by type.  If there are too many types, the last entry, "...",
+         * counts the rest. */
+    } type[TYPES_MAX];
 };
 
-/* Returns true if --set leader-sends is given.  Such programs receive only messages that Maelstrom
- * would send, and see ringleader as its first client. */
+/* Returns true if --set leader-sends is given.  The programs then receive only messages that
+ * Maelstrom would send, and messages from ringleader appear to come from Maelstrom's first
+ * client. */
 static inline bool program_is_for_maelstrom(const struct trace_header *header) {
     return header->programs.leader_sends[0] != '\0';
 }

@@ -26,8 +26,8 @@ struct trace_line {
 };
 
 /* Parses one line, without its newline, ignoring unknown fields.  `header` is the trace's header,
- * or zeroed until that is read.  On ERR_TRACE, `info` names the field and the expected value, and
- * *column is the position of a JSON syntax error, or 1. */
+ * and must be zeroed until the header line has been read.  On ERR_TRACE, `info` names the field and
+ * the expected value, and *column is the position of a JSON syntax error, or 1. */
 enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info);
 

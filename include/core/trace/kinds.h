@@ -1,5 +1,6 @@
-/* Node kinds within a cluster.  Most nodes are members, which hold data and can lead.  Unlike a
- * role, a kind is declared before the run and never changes. */
+/* The setting `kinds`, which declares the function of each node in a cluster.  Most nodes are
+ * members, which hold data and can lead.  Unlike a role, a kind is declared before the run and
+ * never changes.  It is unrelated to struct node_kind. */
 #pragma once
 
 #include <stdbool.h>

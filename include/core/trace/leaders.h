@@ -28,5 +28,5 @@ struct partition_sides {
 struct partition_sides leaders_split_into_sides(const struct cuts *cuts,
                                                 const struct declared_kinds *kinds,
                                                 struct node_set running, struct node_set primaries);
-/* Returns the first node of each side that contains one of `nodes`. */
+/* Returns the lowest node of each side that contains one of `nodes`. */
 struct node_set leaders_one_per_side(const struct partition_sides *sides, struct node_set nodes);

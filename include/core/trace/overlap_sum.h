@@ -1,4 +1,4 @@
-/* The total leader overlap between two faults, which --overlap limits.
+/* The total time with two leaders (overlap) between two faults, which --overlap limits.
  *
  * Repairs do not reset the total.  An overlap that spans a fault counts in full towards the next
  * total, so that frequent faults cannot hide a long overlap.
@@ -17,7 +17,6 @@ struct overlap_sum {
     int64_t latest_us;
 };
 
-/* Starts a new overlap. */
 static inline void overlap_sum_start_next(struct overlap_sum *self) {
     self->earlier_us += self->latest_us;
     self->latest_us = 0;

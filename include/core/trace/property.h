@@ -10,7 +10,6 @@
 #include "core/election/quorum.h"
 #include "core/trace/subject.h"
 
-/* Property traits. */
 enum {
     IS_MODEL_CHECKED = 1, /* also checked in the model of the built-in election */
     NEEDS_TERMS = 2,      /* unchecked for programs that report no term */
@@ -21,7 +20,7 @@ enum {
     IS_LIVENESS = 64,
 };
 
-/* Columns: symbol, then name, title, violation label, help and traits as in struct
+/* Columns: symbol, then code, name, title, violation label, help and traits as in struct
  * property_info. */
 #define PROPERTIES(X)                                                                              \
     X(ELECTION_SAFETY, "S1", "election-safety", "election safety", "term has 2 leaders",           \

@@ -32,7 +32,7 @@ enum node_status {
     STATUS_PAUSED, /* regardless of its role */
     STATUS_LEADER,
     STATUS_LEASE_EXPIRED, /* its role is leader, but its lease has expired */
-    STATUS_CANDIDATE,     /* requesting votes, or its lease is in the next event */
+    STATUS_CANDIDATE,     /* requesting votes, or just elected (state_lease_pending()) */
     STATUS_PRE_CANDIDATE, /* a follower with a pre-vote in progress */
     STATUS_FOLLOWER,
     STATUS_COUNT
@@ -49,13 +49,13 @@ struct state_node {
     bool started; /* at least once */
     bool paused;  /* paused_by_command, hung or both */
     bool paused_by_command;
-    bool hung;                    /* its `store` is blocked on a hung disk */
+    bool hung;                    /* the program's `store` request is blocked on a hung disk */
     bool has_led;                 /* has had a lease since it last lost its role */
     bool reports_no_leader;       /* a program that never reports a leader */
     bool is_wiped;                /* its next incarnation will start with an empty disk */
     bool started_with_empty_disk; /* this incarnation started after a `wipe` */
     bool is_restarting;           /* shutting down; will restart without a `revive` */
-    enum stop_cause stop_cause;   /* why it is down, or would be if it stopped now */
+    enum stop_cause stop_cause;   /* why the node is down, or would be if it stopped now */
     enum role role;
     char role_name[EVENT_WORD_BYTES]; /* as reported in this incarnation, or "" */
     uint32_t term;                    /* TERM_NONE if a program has reported none */
@@ -64,21 +64,27 @@ struct state_node {
     uint32_t follows_term;
     bool follows_elected;  /* `follows` has led since this node acknowledged it */
     int64_t vote_until_us; /* until then, votes only for `voted_for` */
-    int64_t released_us;   /* when a resignation ended that vote early */
+    int64_t released_us;   /* when a resignation ended the vote early */
     int64_t heartbeat_us;  /* last heartbeat received, or sent as leader */
     int64_t lease_until_us;
-    int64_t leading_since_us;        /* start of its uninterrupted leases */
-    int64_t lease_granted_us;        /* last grant or renewal */
-    uint32_t lease_term;             /* its fencing token */
-    struct node_set votes;           /* of that lease */
-    int64_t pre_vote_us;             /* when its current pre-vote began */
-    struct node_set awaited_replies; /* to that pre-vote; itself for a pre-vote on the ring */
-    struct node_set collected_votes; /* for its last direct message, including its own */
-    uint8_t last_sender;             /* programs only */
+    int64_t leading_since_us; /* start of the current unbroken series of leases */
+    int64_t lease_granted_us; /* last grant or renewal */
+    uint32_t lease_term;      /* the fencing token */
+    struct node_set votes;    /* the votes behind the lease */
+    int64_t pre_vote_us;      /* when its current pre-vote began */
+    /* Nodes whose reply to the current pre-vote is awaited.  For a pre-vote on the ring, the node
+     * itself. */
+    struct node_set awaited_replies;
+    struct node_set collected_votes; /* votes for the node's last broadcast, including its own */
+    uint8_t last_sender;             /* sender of the last message received; programs only */
     int64_t last_received_us;
-    int64_t last_attempt_us; /* last pre-vote or yield since it last voted for another */
-    bool stepped_down;       /* last_attempt_us makes it wait for its own vote to expire */
-    bool resigned;           /* yields to every node until its next pre-vote or vote */
+    /* When the node last started a pre-vote or yielded to one.  TIME_DISTANT_PAST if it has since
+     * voted for another node. */
+    int64_t last_attempt_us;
+    /* Stepped down; last_attempt_us delays its pre-vote until its vote for itself would have
+     * expired. */
+    bool stepped_down;
+    bool resigned; /* yields to every node until its next pre-vote or vote */
     int64_t heartbeat_sent_us;
     int64_t changed_us; /* its last start, stop, pause, resume or change of role */
     int64_t revived_us; /* its last restart */
@@ -111,29 +117,30 @@ enum {
 struct state {
     const struct subject *subject; /* this and the next four come from the header */
     bool is_multi_primary;         /* see trace/leaders.h */
-    bool responds_synchronously;   /* a program responds to each input before it gets the next */
+    bool responds_synchronously;   /* each program responds to one input before it gets the next */
     bool forwards_resign;          /* `resign` is sent to the program, which may ignore it */
     struct elect_config elect;
     bool has_new_timers;     /* elect.timers differ from the header's */
     int64_t wait_timeout_us; /* see header_wait_timeout_us() */
     uint64_t event_count;    /* applied so far */
-    int64_t now_us;          /* of the last event */
+    int64_t now_us;          /* time of the last event */
     int64_t ready_us;        /* when startup ended; TIME_NEVER while starting */
     int64_t separated_us;    /* time of NOTE_SEPARATED, which ends measurement; or TIME_NEVER */
     struct availability availability; /* up to its since_us; see state_availability() */
     struct state_node node[NODES_MAX];
     struct cuts cuts;
     int64_t delay_us[NODES_MAX][NODES_MAX]; /* [from][to], set by `delay` */
-    /* `loss`, `duplicate`, `reorder`. */
+    /* [fault][from][to], for `loss`, `duplicate` and `reorder` */
     int64_t link_fault_ppm[STATE_LINK_FAULT_KINDS - 1][NODES_MAX][NODES_MAX];
     uint32_t link_faults; /* bit i: some link has a fault of enum command_kind i */
     int32_t drift_ppm[NODES_MAX];
     int64_t clock_offset_us[NODES_MAX];     /* wall clock offsets, set by `clock` */
     struct node_set hung_disks, full_disks; /* these survive a kill */
-    /* Effects of subject-defined faults; set by subject_trace.fold. */
-    struct node_set obstructed;                 /* some of their traffic is blocked, until `heal` */
-    struct node_set partly_down, partly_paused; /* running, but need `revive` or `resume` */
-    struct node_set members, joining, leaving;  /* the membership, and queued changes */
+    /* Effects of subject-defined faults; set by subject_trace.apply_event. */
+    struct node_set obstructed; /* nodes with some traffic blocked, until `heal` */
+    /* Running nodes with a process that needs `revive` or `resume`. */
+    struct node_set partly_down, partly_paused;
+    struct node_set members, joining, leaving; /* the membership, and queued changes */
     uint32_t membership_version;
     struct voters voters; /* as reported by the nodes; see state_voters() */
     bool minority_elects; /* a program won an election without a reachable majority */
@@ -156,7 +163,6 @@ static inline bool state_is_ready(const struct state *self) {
     return self->ready_us != TIME_NEVER;
 }
 
-/* Returns the message in flight with this ID, or NULL. */
 const struct state_message *state_find_message(const struct state *self, uint64_t id);
 
 /* ---- one node ---- */
@@ -175,13 +181,13 @@ static inline bool state_is_leader(const struct state *self, uint8_t node, int64
 static inline bool state_reported_expired_lease(const struct state_node *node) {
     return node->has_led && node->lease_until_us <= node->lease_granted_us;
 }
-/* Returns true if the node has the leader role and its lease is in the next event. */
+/* Returns true between a node's EVENT_ROLE as leader and the EVENT_LEASE that follows it. */
 bool state_lease_pending(const struct state *self, uint8_t node);
-/* Returns the node itself if it leads, the leader that it follows while its vote is valid, or
- * NODE_NONE. */
+/* Returns the leader that `node` accepts: itself if it leads, otherwise the leader that it follows
+ * while its vote is valid, otherwise NODE_NONE. */
 uint8_t state_accepted_leader(const struct state *self, uint8_t node, int64_t now_us);
-/* Returns the leader that a follower announces, or NODE_NONE.  This is state_accepted_leader(), but
- * only once that node has actually led. */
+/* Like state_accepted_leader(), but only for a follower, and only once the followed node has been
+ * elected.  Otherwise returns NODE_NONE. */
 uint8_t state_named_leader(const struct state *self, uint8_t node, int64_t now_us);
 /* Returns the nodes that would accept a write from `leader`: running, linked to it both ways, and
  * not in a later term.  Includes the leader if it is running. */
@@ -189,8 +195,8 @@ struct node_set state_supporters(const struct state *self, uint8_t leader);
 /* Returns the nodes that will next start with an empty disk. */
 struct node_set state_wiped(const struct state *self);
 /* Returns true if this leader can commit a write.  A program with a term and no lease is assumed to
- * need a majority of supporters, as in Raft.  The assumption is dropped if a minority has elected a
- * leader or two nodes lead in one term. */
+ * need a majority of state_supporters(), as in Raft.  The assumption is dropped if a minority has
+ * elected a leader or two nodes lead in one term. */
 bool state_can_commit(const struct state *self, uint8_t leader);
 /* Returns true if the node's clock rate is within the drift bound of the timers. */
 bool state_drift_is_allowed(const struct state *self, uint8_t node);
@@ -212,7 +218,6 @@ struct node_set state_collected_votes(const struct state *self,
 /* Returns the nodes that are up, including paused ones. */
 struct node_set state_live(const struct state *self);
 struct node_set state_down(const struct state *self);
-/* Returns the nodes that are up and not paused. */
 struct node_set state_running(const struct state *self);
 /* Returns the nodes that are wholly or partly down. */
 struct node_set state_revivable(const struct state *self);
@@ -220,7 +225,6 @@ struct node_set state_revivable(const struct state *self);
 struct node_set state_resumable(const struct state *self);
 /* Returns the live nodes with the leader role, even if their lease has expired. */
 struct node_set state_claimants(const struct state *self);
-/* Returns the nodes for which state_is_leader() holds. */
 struct node_set state_leaders(const struct state *self, int64_t now_us);
 /* Like state_leaders(), but excludes paused nodes. */
 struct node_set state_running_leaders(const struct state *self, int64_t now_us);
@@ -231,14 +235,15 @@ struct node_set state_non_reporting(const struct state *self, int64_t now_us);
 /* Returns true if these are more leaders than the cluster may have.  Multiple primaries conflict
  * only if running ones are partitioned from each other. */
 bool state_leaders_conflict(const struct state *self, struct node_set leaders);
-/* Returns true if `one` is `leader`, or a primary on the same side.  Either may be NODE_NONE. */
+/* Returns true if `one` equals `leader`, or if both are primaries on the same side of a partition.
+ * Either may be NODE_NONE. */
 bool state_is_same_leader_group(const struct state *self, uint8_t one, uint8_t leader);
 /* Returns the node that the selector `leader` stands for, or NODE_NONE: the leader with the highest
  * term, then the lowest ID.  Among multiple primaries it is the first running one, preferably on
  * the side with the most votes. */
 uint8_t state_leader(const struct state *self, int64_t now_us);
-/* Returns the nodes of `among` that must know the leader: those that can lead or claim to, and
- * voters that name a leader.  If there are none, returns `among`. */
+/* Returns the nodes of `among` that must know the leader: nodes that can lead or have the leader
+ * role, and voters that report a leader.  If there are none, returns `among`. */
 struct node_set state_nodes_needing_leader(const struct state *self, struct node_set among);
 /* Returns the leader that all running nodes of state_nodes_needing_leader() accept, or NODE_NONE.
  * Programs that never report a leader are assumed to agree from state_announced_us() on. */
@@ -252,35 +257,32 @@ int64_t state_next_change_us(const struct state *self, int64_t now_us);
 
 /* ---- quorums and links ---- */
 
-/* Returns the nodes whose votes count: the membership, the voters that the nodes report
- * (trace/voters.h), or else all nodes.  Always use this, not the node count, to compute a
- * majority. */
+/* Returns the nodes whose votes count.  Under QUORUM_ACTIVE this is the membership.  Otherwise it
+ * is the voters that the nodes report (trace/voters.h), by default all nodes.  Always use this, not
+ * the node count, to compute a majority. */
 struct node_set state_voters(const struct state *self);
 /* Returns the nodes that can lead, which excludes witnesses and learners. */
 struct node_set state_electable(const struct state *self);
 /* Returns the nodes that vote or can lead. */
 struct node_set state_participants(const struct state *self);
-/* For a subject without a known quorum, returns true if the running, connected nodes must be able
- * to elect a leader. */
+/* Returns true if the running, connected nodes must be able to elect a leader.  For subjects
+ * without has_known_quorum. */
 bool state_can_elect(const struct state *self);
 /* Returns how many of these nodes are voters. */
 uint8_t state_count_votes(const struct state *self, struct node_set votes);
 /* Returns true if `nodes` includes more than half of the voters.  This is the assumed quorum of a
- * subject without a known one. */
+ * subject without has_known_quorum. */
 bool state_is_majority(const struct state *self, struct node_set nodes);
 /* Returns the current quorum size under the run's quorum policy. */
 uint8_t state_quorum_size(const struct state *self);
-/* Returns true if `votes` is a quorum under the run's quorum policy. */
 bool state_is_quorum(const struct state *self, struct node_set votes);
 /* Returns true if the link from `from` to `to` works.  A node always reaches itself. */
 static inline bool state_reaches(const struct state *self, uint8_t from, uint8_t to) {
     return cuts_can_reach(&self->cuts, from, to);
 }
-/* Returns the nodes whose disk hangs or is full. */
 static inline struct node_set state_stuck_disks(const struct state *self) {
     return set_union(self->hung_disks, self->full_disks);
 }
-/* Returns true if a link is cut or a node is obstructed. */
 static inline bool state_needs_heal(const struct state *self) {
     return cuts_any(&self->cuts) || !set_is_empty(self->obstructed);
 }
@@ -295,7 +297,6 @@ bool state_are_partitioned(const struct state *self, struct node_set nodes, stru
 bool state_quorum_is_pending(const struct state *self);
 /* Returns true if the node's component contains a leader. */
 bool state_reaches_leader(const struct state *self, uint8_t node, int64_t now_us);
-/* Returns true if the node's component is a quorum. */
 bool state_reaches_quorum(const struct state *self, uint8_t node);
 /* Returns true if a leader is required despite a partial partition: some running quorum is fully
  * connected, and a lease survives the lost heartbeat that such cuts cause. */

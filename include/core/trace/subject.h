@@ -1,8 +1,12 @@
-/* A subject is the system under test: the built-in election, a program, a real system or a service.
+/* A subject is the system under test.  It is one of:
+ * - the built-in election;
+ * - a node program, which speaks the JSON node protocol;
+ * - a real system: a database or server cluster, run in namespaces through an adapter;
+ * - a service: the user's program, whose instances compete for a lock in a lock store.
  *
- * It consists of traits and one table of hooks per layer.  Any table or hook may be NULL unless
- * documented otherwise; the layer then falls back on the traits.  main() registers the subjects,
- * and each run's header points to one.
+ * A subject consists of traits and one table of hooks per layer.  Any table or hook may be NULL
+ * unless documented otherwise; the layer then falls back on the traits.  main() registers the
+ * subjects, and each run's header points to one.
  */
 #pragma once
 
@@ -34,9 +38,9 @@ struct subject {
 
     /* ---- election traits ---- */
 
-    /* It uses the rules and timers of election/, so its steps can be explained and predicted.
-     * Otherwise only the nodes, ring and hop of its elect_config are real: the other timers are
-     * just units for scenarios, and the policy is QUORUM_NONE. */
+    /* The subject uses the rules and timers of election/, so its steps can be explained and
+     * predicted.  Otherwise only the node count, ring and hop of its elect_config are real: the
+     * other timers are just units for scenarios, and the policy is QUORUM_NONE. */
     bool has_known_rules;
     /* The voters and the quorum size are known. */
     bool has_known_quorum;
@@ -60,21 +64,21 @@ struct subject {
 
     /* ---- execution traits ---- */
 
-    /* It runs only in wall clock time: no speed-up, no stepping, no reproducibility.  Other
-     * subjects can also run in the simulator. */
+    /* The subject runs only in wall clock time: no speed-up, no stepping, no reproducibility.
+     * Other subjects can also run in the simulator. */
     bool runs_in_real_time;
     /* Each node is a process started by header.programs.command. */
     bool runs_command;
-    /* Its processes speak the node protocol on stdin and stdout. */
+    /* The processes speak the node protocol on stdin and stdout. */
     bool speaks_node_protocol;
     /* The cluster takes time to form; the run begins with EVENT_READY. */
     bool has_startup;
 };
 
 /* Registers the subjects.  Call it once, before starting any thread.  The list is borrowed and
- * NULL-terminated.  If several subjects match, the last wins; the first is the default. */
+ * NULL-terminated.  If several subjects match a command line or trace, the last wins.  The first is
+ * the default. */
 void subjects_register(const struct subject *const *list);
-/* Returns the NULL-terminated list of subjects. */
 const struct subject *const *subjects_all(void);
 /* Returns the subject with this name, or NULL. */
 const struct subject *subject_by_name(const char *name);

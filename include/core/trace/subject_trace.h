@@ -1,4 +1,4 @@
-/* The hooks through which a subject extends traces and the state. */
+/* The hooks through which a subject (system under test, subject.h) extends traces and the state. */
 #pragma once
 
 #include <stdbool.h>
@@ -19,10 +19,10 @@ struct subject_trace {
 
     /* The JSON fields of header->programs.private_data; see trace/fields.h. */
     const struct json_field *header_fields;
-    /* Returns true if a header, read with header_fields, belongs to this subject.  If NULL, it does
-     * when the run was started with `-- NAME`, the subject's name. */
+    /* Returns true if a header, read with header_fields, belongs to this subject.  If the hook is
+     * NULL, a header matches when programs.command equals the subject's name. */
     bool (*matches_header)(const struct trace_header *header);
-    /* Returns an error message if such a header is inconsistent, or NULL. */
+    /* Returns an error message if a header of this subject is inconsistent, or NULL. */
     const char *(*check_header)(const struct trace_header *header);
 
     /* Initializes state->private_data, after the rest of the state. */

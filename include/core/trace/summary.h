@@ -60,7 +60,7 @@ extern const struct summary_info {
     const char *key;  /* in JSON: "split_brain_us" */
 } summary_info[SUMMARY_METRIC_COUNT];
 
-/* The outcome of the leadership, which explains an unmeasured failover time. */
+/* What became of the leader by the end of the run.  Explains an unmeasured failover time. */
 enum leadership_outcome {
     LEADERSHIP_UNKNOWN,     /* "failover not measured" */
     LEADERSHIP_NEVER,       /* no leader was elected, or the cluster never became ready */
@@ -70,7 +70,8 @@ enum leadership_outcome {
     LEADERSHIP_SHARED,      /* "no failover": multi-primary, with primaries left */
 };
 
-/* How an application falls short of its baseline. */
+/* How the user's application (--app) falls short of its baseline, its behaviour before the first
+ * fault. */
 enum app_symptom {
     APP_SYMPTOM_STOPPED, /* not served at all */
     APP_SYMPTOM_GAPS,    /* served, but with repeated gaps */
@@ -85,7 +86,8 @@ struct app_metrics {
     int64_t longest_gap_us;
 };
 
-/* An application that uses the cluster.  All zero without an application or its baseline. */
+/* The user's application (--app), a client of the cluster.  struct app_summary is all zero if there
+ * is no application or no baseline. */
 #define SUMMARY_APP_NAME "app downtime"
 #define SUMMARY_APP_KEY "app_downtime_us"
 struct app_summary {
@@ -97,11 +99,13 @@ struct app_summary {
     int64_t lost_jobs; /* may be SUMMARY_UNMEASURED */
     int64_t duplicate_jobs;
 
-    /* Its worst outage. */
+    /* The rest describes the application's worst outage. */
     int64_t worst_outage_us;
-    int64_t missed_limit_us; /* the recovery limit that it missed while the cluster served, or 0 */
+    /* The recovery limit that the application missed while the cluster was available, or 0. */
+    int64_t missed_limit_us;
     enum app_symptom symptom;
-    uint8_t silent_source; /* see systems/subject/trace/app_baseline.h */
+    /* APP_SYMPTOM_SILENT: which process; see systems/subject/trace/app_baseline.h. */
+    uint8_t silent_source;
     struct app_metrics before, after;
 };
 
@@ -119,7 +123,7 @@ struct summary {
     int64_t lost_writes;
 
     enum leadership_outcome leadership;
-    bool is_multi_primary; /* then claim_overlap_us is how long primaries were partitioned */
+    bool is_multi_primary; /* if set, claim_overlap_us is how long primaries were partitioned */
     bool counts_writes;    /* measured by client writes, which can be lost */
     bool stores_nothing;   /* writes are not stored, so lost_writes is unmeasured */
     uint64_t acknowledged_writes;
@@ -130,9 +134,13 @@ struct summary {
     const char *downtime_place;        /* where downtime was measured, or NULL; static */
     int64_t claim_overlap_us;          /* how long two nodes claimed to lead, acting or not */
     struct node_set split_brain_nodes; /* the nodes of a split brain */
-    bool is_split_instantaneous; /* 0 s, yet single leader is violated or two led for an instant */
-    bool is_ongoing[SUMMARY_TIME_METRIC_COUNT]; /* the time may still be 0 */
-    bool is_lower_bound; /* for downtime: only the repair by `survey` ended the outage */
+    /* split_brain_us is 0, but single leader was violated or two nodes led for an instant. */
+    bool is_split_instantaneous;
+    /* The metric had not ended with the run; its value may still be 0. */
+    bool is_ongoing[SUMMARY_TIME_METRIC_COUNT];
+    /* downtime_us is a lower bound, because the outage ended only when `survey` repaired the
+     * fault. */
+    bool is_lower_bound;
 
     struct app_summary app;
     struct job_summary jobs;
@@ -143,21 +151,23 @@ struct summary {
     bool is_busy[SUMMARY_TIME_METRIC_COUNT]; /* CPU waits may have lengthened this nonzero time */
     int64_t cpu_wait_us;                     /* upper bound for the whole run */
 
-    const struct summary_source *source; /* or NULL */
-    PRIVATE_STORAGE(240);                /* further measurements of the source */
+    /* How the metrics were measured (summary_source.h), or NULL. */
+    const struct summary_source *source;
+    PRIVATE_STORAGE(240); /* further measurements of the source */
 };
 
-/* Returns a summary in which nothing is measured. */
 struct summary summary_unmeasured(void);
 /* Returns the metrics from the start of the run to now_us, which must not precede the state's last
  * event. */
 struct summary summary_of(const struct state *state, int64_t now_us);
 
-/* Like summary_of(), for the nodes with the role `store`.  Returns false, with nothing measured, if
- * the subject does not measure them or the run has not started. */
+/* Like summary_of(), for a service's lock store (the nodes with the role `store`).  Returns false,
+ * with nothing measured, if the subject does not measure the lock store or the run has not
+ * started. */
 bool summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
 
-/* For sources: computes the metrics from `availability`, which covers the time up to now_us. */
+/* For a struct summary_source: computes the metrics from `availability`, which covers the time up
+ * to now_us. */
 struct summary summary_from_source(const struct summary_source *source, const struct state *state,
                                    const struct availability *availability, int64_t now_us);
 /* Returns the nodes in a split brain at now_us, or the empty set.  Use this before calling two
@@ -172,8 +182,8 @@ struct summary summary_of_app(const struct summary *self);
 /* Returns true if there is no failover time because the leader stayed or other primaries remain. */
 bool summary_needed_no_failover(const struct summary *self);
 
-/* Returns true if two nodes claimed to lead for at least a second longer than the split brain,
- * which neither a handover nor polling explains.  The metrics alone then understate the problem. */
+/* Returns true if claim_overlap_us exceeds split_brain_us by at least a second, which neither a
+ * handover nor polling explains.  The metrics alone then understate the problem. */
 bool summary_has_excess_claims(const struct summary *self);
 
 /* Returns claim_overlap_us if summary_has_excess_claims() holds in a single-leader cluster,
@@ -252,6 +262,6 @@ void summary_intervals_advance(struct summary_intervals *self, const struct stat
 /* Call this once after the last event, with the time at which the run ended. */
 void summary_intervals_end(struct summary_intervals *self, const struct state *state,
                            int64_t now_us);
-/* For sources: adds downtime or split brain.  Adjacent intervals are merged. */
+/* For a struct summary_source: adds downtime or split brain.  Adjacent intervals are merged. */
 void summary_intervals_add(struct summary_intervals *self, enum summary_metric metric,
                            int64_t from_us, int64_t until_us);

@@ -1,5 +1,5 @@
-/* The faults that a program is designed to survive.  It declares deviations from the default in its
- * `init_ok`, and `test` injects no other faults. */
+/* The faults that a node program is designed to survive.  The program declares deviations from the
+ * default in its `init_ok` reply, and `ringleader test` injects no other faults. */
 #pragma once
 
 #include <stdint.h>
@@ -19,7 +19,7 @@
     X(DRIFT, "drift", "clock drift")                                                               \
     X(SLOW_DISK, "slow-disk", "a slow disk")
 
-/* A name with this prefix waives the fault. */
+/* A name with this prefix declares that the program does not survive the fault. */
 #define SURVIVES_WAIVER_PREFIX "no-"
 
 enum survivable_fault {
@@ -37,7 +37,8 @@ extern const struct survivable_info {
 #define SURVIVES(symbol) (1u << SURVIVES_##symbol)
 #define SURVIVES_OPT_IN (SURVIVES(WIPE) | SURVIVES(CLOCK_STEP) | SURVIVES(DISK_FAILURE))
 
-/* The fault sets that a program has declared; all zero if it has declared nothing. */
+/* The fault sets that a program has declared that it survives (claimed) or does not (waived).
+ * Faults in SURVIVES_OPT_IN are injected only if claimed, and the others unless waived. */
 struct fault_tolerance {
     uint16_t claimed, waived;
 };

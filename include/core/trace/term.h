@@ -13,8 +13,8 @@ static inline bool term_is_newer(uint32_t term, uint32_t known) {
     return term != TERM_NONE && (known == TERM_NONE || term > known);
 }
 
-/* A named term is a number and a node, [3, "B"]; the later node wins a tie.  It is packed so that a
- * newer term is a greater integer. */
+/* A named term is a number and a node, such as [3, "B"].  Of two equal numbers, the one with the
+ * higher node ID is newer.  It is packed so that a newer term is a greater integer. */
 enum { TERM_NAMES = 16, TERM_NUMBER_MAX = 100000000 };
 #define TERM_NAMED UINT32_C(0x80000000)
 /* Packs a number, at most TERM_NUMBER_MAX, and a node or NODE_NONE into a term. */
@@ -25,7 +25,6 @@ static inline uint32_t term_with_name(uint32_t number, uint8_t node) {
 static inline bool term_is_named(uint32_t term) {
     return term != TERM_NONE && term >= TERM_NAMED;
 }
-/* Returns the number of a plain or named term. */
 static inline uint32_t term_number(uint32_t term) {
     return term_is_named(term) ? (term - TERM_NAMED) / TERM_NAMES : term;
 }

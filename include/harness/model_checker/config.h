@@ -1,7 +1,10 @@
-/* Model checker configuration: the number of nodes, the timers in ticks, and the bounds on faults.
+/* Model checker configuration: the number of nodes, the timers, and the bounds on faults.
  *
- * A state holds the remaining budget for each kind of fault.  Reviving or resuming a node and
- * healing links are free, and need never happen.
+ * The checker explores either the built-in election or a node program (a program that speaks the
+ * JSON node protocol).  For the built-in election, time advances in discrete ticks.
+ *
+ * Each fault uses up one of its bound.  Reviving a node, resuming a node and healing links are not
+ * bounded, and a behavior need not contain them.
  */
 #pragma once
 
@@ -31,18 +34,19 @@ enum bound {
 };
 extern const char *const bound_names[BOUND_COUNT];
 
-#define ELECTIONS_PER_NODE 2 /* elections per program that the default term bound allows */
+#define ELECTIONS_PER_NODE 2 /* node programs: determines the default bound on terms */
 #define EXPLORE_TERMS_MAX 14 /* also the default for the built-in election */
 enum {
     BOUND_MAX = 15, /* four bits in a state, as for terms */
     QUEUE_CAPACITY_MAX = 15,
     DELAY_TICKS_MAX = 3,
     EXPLORE_NODES_MAX = 5,
-    EXPLORE_UNTIL_MAX_MS = 65000, /* times in a program state have 16 bits */
-    EXPLORE_UNIT_US = 12,         /* small, but times on fast and slow clocks stay integers */
+    EXPLORE_UNTIL_MAX_MS = 65000, /* a node program's state stores times in 16 bits */
+    /* Time unit of a search.  It is small, but keeps times on drifting clocks integral. */
+    EXPLORE_UNIT_US = 12,
 };
 
-/* A bit for each property that can be checked for programs. */
+/* A bit for each property that can be checked for node programs. */
 enum {
     PROGRAM_CHECK_PROPERTIES = 1 << PROPERTY_ELECTION_SAFETY | 1 << PROPERTY_SINGLE_LEADER |
                                1 << PROPERTY_VOTE_AND_TERM | 1 << PROPERTY_KNOWN_LEADER |
@@ -65,38 +69,45 @@ enum reduction {
 };
 
 struct explore_config {
-    struct elect_config elect;  /* for programs, only `nodes` is used */
+    struct elect_config elect;  /* for node programs, only elect.nodes is used */
     uint8_t bound[BOUND_COUNT]; /* 0..BOUND_MAX */
-    uint8_t queue_capacity;     /* queue capacity of a paused node or of a program's link */
+    uint8_t queue_capacity; /* in messages: of a paused node, or of a link between node programs */
     union {
         uint8_t max_term_spread; /* built-in election: maximum difference between terms */
-        uint8_t highest_term;    /* programs: higher terms are not explored; 0: derive it */
+        /* Node programs: higher terms are not explored.  0 selects a default. */
+        uint8_t highest_term;
     };
     uint32_t properties; /* a bit per enum property to check */
 
     /* The built-in election only. */
     struct explore_ticks {
         uint8_t hop, hop_timeout, heartbeat, lease, vote_timeout, pre_vote_interval;
-    } ticks;                  /* requested timers; 0: derive (for a hop: within the same tick) */
-    int64_t unit_us;          /* time resolution */
-    int64_t tick_us;          /* one unit, or five with drifting clocks */
-    bool has_drift;           /* each clock runs 20% fast or slow, in every combination */
-    bool has_arbitrary_start; /* start from arbitrary local states */
-    bool faults_only_between_ticks; /* nodes and links fail and recover only when nothing is due */
-    /* Derived: quorums are required, no rule is broken, and votes cover leases. */
+        /* Requested timers.  A timer of 0 is derived from the others.  If `hop` is 0, a message
+         * arrives in the tick in which it is sent. */
+    } ticks;
+    int64_t unit_us;                /* time resolution */
+    int64_t tick_us;                /* unit_us, or 5 * unit_us with has_drift */
+    bool has_drift;                 /* each clock runs 20% fast or slow, in every combination */
+    bool has_arbitrary_start;       /* start from arbitrary local states */
+    bool faults_only_between_ticks; /* nodes and links fail and recover only when no event is due */
+    /* Set by explore_configure(): the policy requires a quorum, no election rule is broken
+     * (--break), and the vote timeout covers the lease. */
     bool is_safe_config;
     bool checks_liveness; /* check recovery */
     uint16_t reductions;  /* a bit per enum reduction */
 
-    /* Programs only. */
-    uint32_t first_pass_states;  /* states to search before trying message sets; 0: never */
-    bool has_atomic_responses;   /* no crash partway through a response */
+    /* Node programs only.  In timed mode their timers have real durations; in untimed mode a timer
+     * may fire at any time. */
+    /* Number of states to search before trying the message-set abstraction (messages are never
+     * consumed).  0 disables the abstraction. */
+    uint32_t first_pass_states;
+    bool has_atomic_responses;   /* a node cannot crash partway through its response to an input */
     bool uses_symmetry;          /* symmetry reduction over node names */
     const char *const *messages; /* borrowed: JSON bodies from --send */
     uint8_t message_count;
     uint8_t max_injections; /* --send messages per path: 0..BOUND_MAX */
     bool has_late_bound;    /* timed mode: the user set bound[BOUND_LATE], so random runs obey it */
-    uint16_t until_ms;      /* timed mode: time bound; 0: derive it */
+    uint16_t until_ms;      /* Timed mode: the time bound.  0 selects a default. */
 };
 
 static inline bool explore_checks_property(const struct explore_config *self,
@@ -106,16 +117,17 @@ static inline bool explore_checks_property(const struct explore_config *self,
 
 struct elect;
 
-/* Completes a config from its ticks, drift and elect.nodes, .policy and .broken.  unit_us is
- * EXPLORE_UNIT_US for a search, or more for readable times in a replay (with drift, a multiple of
- * it).  Returns false if a timer exceeds 250 units, or a hop DELAY_TICKS_MAX ticks. */
+/* Derives the rest of the config from ticks, has_drift, elect.nodes, elect.policy and elect.broken.
+ * For a search, unit_us is EXPLORE_UNIT_US.  A replay uses a larger value to get readable times;
+ * with drift, it must be a multiple of EXPLORE_UNIT_US.  Returns false if a timer exceeds 250 units
+ * or ticks.hop > DELAY_TICKS_MAX. */
 bool explore_configure(struct explore_config *self, int64_t unit_us);
 
 /* Returns the number of initial states, or UINT64_MAX on overflow.  explore_run() needs fewer than
  * 2^32. */
 uint64_t explore_initial_state_count(const struct explore_config *config);
 
-/* Removes the next digit from the initial state's *index, and puts the freshly started node `elect`
- * into the local state that the digit encodes. */
+/* Puts the freshly started node `elect` into one of its possible local states.  *index numbers an
+ * initial state in mixed radix: its lowest digit selects the local state and is removed. */
 void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *index,
                                  struct elect *elect);

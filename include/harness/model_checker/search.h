@@ -1,8 +1,8 @@
 /* Parallel breadth-first search of a state space.
  *
- * The violation found has minimal depth.  States are byte strings, of which only 64-bit
- * fingerprints are stored, as in TLC.  With more than one job, runs may find different shortest
- * paths.
+ * States are byte strings, of which only 64-bit fingerprints are stored, as in TLC.  A level is the
+ * set of states at one depth.  A counterexample has minimal length, but with more than one thread
+ * it may differ between searches.
  */
 #pragma once
 
@@ -17,20 +17,21 @@ enum search_limit { LIMIT_NONE, LIMIT_STATES, LIMIT_MEMORY, LIMIT_INTERRUPT };
 
 struct search_stats {
     uint64_t states, transitions;
-    uint64_t liveness_checked_states; /* states checked for liveness */
-    uint64_t beyond_term_bound;       /* transitions skipped because of the term bound */
-    uint64_t overflows;               /* messages that did not fit into a state */
-    uint32_t depth;                   /* all paths of this length have been checked */
-    size_t peak_memory_bytes;         /* peak memory */
-    enum search_limit limit_reached;  /* the limit that stopped the search */
-    uint32_t violation_rank;          /* the lowest rank that the model reported, or 0 */
-    uint32_t violating_state;         /* number of the state with the violating transition */
+    uint64_t liveness_checked_states;
+    uint64_t beyond_term_bound; /* transitions skipped because of the term bound */
+    uint64_t overflows;         /* messages that did not fit into a state */
+    uint32_t depth;             /* all paths of this length have been checked */
+    size_t peak_memory_bytes;
+    enum search_limit limit_reached;
+    /* The lowest successors.violation_rank, or 0 if there was no violation. */
+    uint32_t violation_rank;
+    uint32_t violating_state; /* number of the state with the violating transition */
 };
 
 struct search_limits {
     int jobs; /* threads, 1..SEARCH_JOBS_MAX */
     uint64_t states_max;
-    size_t memory_max_bytes;                            /* bytes */
+    size_t memory_max_bytes;
     bool (*is_interrupted)(void);                       /* polled by every thread; may be NULL */
     void (*progress)(const struct search_stats *stats); /* on the calling thread; may be NULL */
 };
@@ -42,23 +43,27 @@ static inline bool search_is_interrupted(const struct search_limits *limits) {
 /* One transition. */
 struct successor {
     uint16_t bytes; /* size of the new state; 0: count the transition but do not explore it */
-    bool is_fault;  /* this and the next three are for harness/model_checker/search_liveness.c */
+    /* is_fault, ticks, flags and bound_ticks are inputs of the liveness check
+     * (search_liveness.h). */
+    bool is_fault;
     uint8_t ticks, flags, bound_ticks;
-    uint32_t parent; /* this and the next are set by the search */
+    uint32_t parent; /* `parent` and `fingerprint` are set by the search */
     uint64_t fingerprint;
 };
 
-/* Output buffer of a model, which writes a state at states + used and then calls
+/* Output buffer of a model, which writes a state at states + used_bytes and then calls
  * successors_add(). */
 struct successors {
     struct successor *items;
     uint8_t *states; /* back to back */
     size_t count, used_bytes;
     uint64_t beyond_term_bound, overflows; /* as in search_stats */
-    uint32_t violation_rank; /* 0: no violation; else a rank, of which the lowest is reported */
+    /* 0 if no invariant is violated.  Among violations at one depth, the lowest rank is
+     * reported. */
+    uint32_t violation_rank;
 };
 
-/* Appends a successor whose state the model has already written at states + used. */
+/* Appends a successor whose state the model has already written at states + used_bytes. */
 static inline void successors_add(struct successors *self, struct successor next) {
     self->items[self->count++] = next;
     self->used_bytes += next.bytes;
@@ -70,27 +75,29 @@ enum expand_result {
     EXPAND_ABORT,           /* end the search; the model records the reason */
 };
 
+/* A state space, given as callbacks: its initial states and its next-state relation. */
 struct model {
     void *context;
     uint32_t initial_state_count;
     size_t successors_max, state_bytes_max; /* per state */
     uint64_t parallel_min_states;           /* smaller levels are expanded by one thread */
-    bool finishes_level;                    /* after a violation, to find the lowest rank */
-    bool records_edges;                     /* for harness/model_checker/search_liveness.c */
-    const size_t *memory_bytes;             /* memory used by the model; may be NULL */
+    bool finishes_level;        /* finish the level after a violation, to find the lowest rank */
+    bool records_edges;         /* record the fault-free transitions for the liveness check */
+    const size_t *memory_bytes; /* memory used by the model; may be NULL */
 
     void (*initial_state)(void *context, uint32_t index, struct successors *out);
-    /* Adds all successors of a state and checks the invariants.  is_exclusive: no other thread
-     * runs. */
+    /* Adds all successors of a state and checks the invariants.  is_exclusive is true if no other
+     * thread is running. */
     enum expand_result (*expand)(void *context, const uint8_t *state, size_t bytes,
                                  bool is_exclusive, struct successors *out);
-    /* Optional: called before threads start on a level.  False ends the search. */
+    /* Optional.  Called before threads start on a level.  Returns false to end the search. */
     bool (*prepare)(void *context);
-    /* Optional: called once for each state, by any thread.  False: out of memory. */
+    /* Optional.  Called once for each distinct state, by any thread.  Returns false if out of
+     * memory. */
     bool (*visit)(void *context, const uint8_t *state, uint32_t number, uint32_t depth);
-    /* Optional: looks for violations by other means, such as random walks.  Called on the calling
-     * thread at the start of each level, while the workers run.  Returns true if it found one; the
-     * search then continues only briefly. */
+    /* Optional.  Looks for violations by random walks, like TLC's simulation mode.  Runs on the
+     * calling thread at the start of each level, while the workers run.  Returns true if it found a
+     * violation; the search then looks briefly for a shorter counterexample. */
     bool (*simulate)(void *simulate_context, const struct search_stats *stats);
     void *simulate_context;
 };
@@ -132,10 +139,10 @@ enum search_array {
     ARRAY_COUNT
 };
 
-/* Extends an array with zeros to at least `count` elements.  Returns false at a limit.  Requires
- * the lock, or that no other thread runs. */
+/* Extends an array with zeros to at least `count` elements.  Returns false if a limit is reached.
+ * The caller must hold self->lock or be the only running thread. */
 bool search_grow_array(struct search *self, enum search_array array, uint32_t count);
 
-/* Checks for an interrupt and for the limit on memory.  Returns false once any limit is reached.
- * Requires the lock, or that no other thread runs. */
+/* Checks for an interrupt and for the memory limit.  Returns false once any limit is reached.  The
+ * caller must hold self->lock or be the only running thread. */
 bool search_check_limits(struct search *self);

@@ -1,5 +1,6 @@
-/* The `survey` campaign.  Each fault is injected into a fresh cluster, because systems remember an
- * earlier fault for minutes. */
+/* The `survey` command: injects each fault of a catalog into a system and reports the effects, one
+ * table row per fault.  Each fault gets a fresh cluster, because an earlier fault can affect a
+ * system for minutes. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,13 +14,15 @@
 
 struct survey_request {
     struct run_spec spec;
-    const struct fault_template *faults[SURVEY_FAULTS_MAX]; /* of all shards */
+    /* The faults of all shards, not only this one. */
+    const struct fault_template *faults[SURVEY_FAULTS_MAX];
     int fault_count;
     bool requires_all_faults; /* an unsupported fault is an error instead of being skipped */
-    int link_rows_max;        /* maximum rows of `link-cut` */
+    int link_rows_max;        /* maximum number of rows for the fault `link-cut` */
 
-    int64_t fault_us;        /* --set fault-time, or 0 */
-    bool virtualizes_clocks; /* in all rows, not only in those that move a clock */
+    int64_t fault_us; /* duration of each fault (--set fault-time), or 0 for the default */
+    /* Intercept the nodes' clocks in all rows, not only in those that step a clock. */
+    bool virtualizes_clocks;
 
     struct campaign_limits limits;
     struct reporter_request output;

@@ -1,4 +1,5 @@
-/* The faults that `survey` injects, and the subjects to which each applies. */
+/* The faults that `survey` injects into real systems (server clusters) and into services (programs
+ * that compete for a lock). */
 #pragma once
 
 #include <stdbool.h>
@@ -11,30 +12,32 @@
 
 enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 192 };
 
-/* Returns the nth survey fault, for real systems and services together, or NULL after the last. */
+/* Returns the survey fault at `index`, or NULL after the last.  The list covers both real systems
+ * and services. */
 const struct fault_template *survey_fault_at(int index);
 /* Returns the index of a fault for survey_fault_at().  It is below SURVEY_FAULTS_MAX. */
 int survey_fault_index(const struct fault_template *self);
-/* Returns the nth distinct fault name, or NULL after the last. */
+/* Returns the distinct fault name at `index`, or NULL after the last. */
 const char *survey_fault_name_at(int index);
 
-/* Appends the statements that inject the fault.  If params.target is NULL, the table's target is
- * used. */
+/* Appends the statements that inject the fault.  If params.target is NULL, the target is
+ * self->survey->target, or else the leader. */
 void survey_fault_format_injection(const struct fault_template *self, struct fault_params params,
                                    struct text *out);
 /* Returns the statements that repair the fault, or "". */
 const char *survey_fault_repair(const struct fault_template *self);
-/* Returns the name under which a system's file lists the operator procedures for this fault.
- * is_rolling selects the part of the row in which the nodes restart one by one. */
+/* Returns the key under which a system's definition file lists the operator procedures for this
+ * fault.  is_rolling selects the part of the row in which the nodes restart one by one. */
 const char *survey_fault_procedure_key(const struct fault_template *self, bool is_rolling);
 
-/* Returns the named fault for the header's subject, or NULL if it does not apply. */
+/* Returns the named fault, or NULL if it does not apply to header->subject (the system under
+ * test). */
 const struct fault_template *survey_fault_find(const char *name, const struct trace_header *header);
-/* Returns why the named fault does not apply, as static text that follows the name in a
- * sentence. */
+/* Returns why the named fault does not apply.  The text is static, and continues a sentence that
+ * begins with `name`. */
 const char *survey_fault_unsupported_reason(const char *name, const struct trace_header *header);
 
-/* Appends statements as scenario lines.  The first comes after_us after the previous line, and the
+/* Appends statements as scenario lines.  The first runs after_us after the previous line.  The
  * others follow immediately unless they have their own time. */
 void survey_statements_append(const char *statements, int64_t after_us, struct text *out);
 /* Parses scenario lines, which must be valid. */

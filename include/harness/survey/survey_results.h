@@ -1,5 +1,6 @@
-/* The results of `survey`.  A group is a row of its table.  Each line of an entry's notes and
- * advice is a sentence, or a clause that can become one; the main advice comes first. */
+/* The results of `survey`.  A row of its table is an entry group: the repeated runs of one fault.
+ * Each line of entry.notes and entry.advice is a sentence, or a clause that can become one.  The
+ * main advice comes first. */
 #pragma once
 
 #include "campaign/results.h"
@@ -7,19 +8,21 @@
 
 #define SURVEY_HEADING "fault" /* of the first column */
 
-/* Each may be SUMMARY_UNMEASURED. */
+/* Indexes into entry.metric.  Each value may be SUMMARY_UNMEASURED. */
 enum survey_metric {
-    SURVEY_FAILED_BY,    /* the enum summary_metric that fully explains a failure */
-    SURVEY_LAST_STEP_US, /* takeover time of a service in the last step */
-    SURVEY_OUTAGE_US,    /* the longest single outage: of the application, if there is one */
+    SURVEY_FAILED_BY, /* the enum summary_metric that fully explains a failure */
+    /* A service's takeover time when its leader is crashed at the end of the row. */
+    SURVEY_LAST_STEP_US,
+    SURVEY_OUTAGE_US, /* The longest single outage.  With --app, that of the client application. */
     SURVEY_METRIC_COUNT
 };
 
+/* Indexes into results.total. */
 enum survey_total {
     SURVEY_NODES,
     SURVEY_FAULT_US, /* --set fault-time, or 0 */
-    SURVEY_REPEATS,  /* the runs of each row */
-    SURVEY_COLUMNS,  /* this and the next are as in struct table_style */
+    SURVEY_REPEATS,  /* number of runs per row */
+    SURVEY_COLUMNS,  /* as table_style.columns */
     SURVEY_NAME_WIDTH,
 };
 
@@ -30,5 +33,6 @@ enum survey_total {
 
 extern const struct results_kind survey_results;
 
-/* Returns the entry that the conclusion describes, or NULL if nothing was tested. */
+/* Returns the worst entry, which the final verdict line describes, or NULL if nothing was
+ * tested. */
 const struct entry *survey_worst_entry(const struct results *results);

@@ -12,8 +12,9 @@
 
 /* The progress of the model checker between rounds.  Initialize to zero. */
 struct model_progress {
-    bool is_done;        /* another round would be useless */
-    uint64_t sizes_done; /* cluster sizes finished; the rest describes the current size */
+    bool is_done; /* another round would be useless */
+    /* Number of cluster sizes finished.  The members below describe the current size. */
+    uint64_t sizes_done;
     uint64_t states, states_max;
     struct entry *entry;
 };
@@ -21,10 +22,11 @@ struct model_progress {
 /* Returns the cluster sizes to explore; first > last if there are none. */
 struct number_range search_model_cluster_sizes(const struct test_request *request);
 
-/* Runs one round of the model checker, with more work than the last.  As the only search, it is
- * called until it is done, fails, or times out; it then has a deadline only with --time. */
+/* Runs one round of the model checker, with a larger state limit or cluster than the last.  If the
+ * model checker is the only search, a round explores each cluster size completely, and has a
+ * deadline only with --time. */
 void search_model_run_round(const struct test_request *request, struct model_progress *progress,
                             struct reporter *reporter);
 
-/* Writes the coverage in one line, or nothing if the model checker has not run. */
+/* Appends a line on what the model checker covered, or nothing if it has not run. */
 void search_model_describe(const struct results *results, struct text *out);

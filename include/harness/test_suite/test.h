@@ -1,4 +1,5 @@
-/* Divides the time of `test` between the searches that apply to the subject.
+/* The `test` command: divides its time between the searches (scenarios, random faults and the model
+ * checker) that apply to the system under test.
  *
  * The searches alternate in rounds of growing size until one finds a failure.  Work is measured in
  * runs and states, never in seconds.  A simulation therefore finds the same first failure on any

@@ -1,13 +1,13 @@
-/* Definitions shared by the searches of `test`.  Each search adds to the results of one reporter:
- *
- *  - an entry per failure, passed to reporter_add(), with the incident summary and the command
- *    that reproduces it.  Its first note says how it was found.  Entries that do not pass are
- *    reported in full.
- *  - totals, from which its describe function reports the coverage, also across merged shards.
- *  - results_add_checked(), which determines whether two leaders could have been detected at all.
- *  - a line in `notes` for each coverage gap, with the way to close it.
- *  - `ending`, after an error that it has printed or if requested seeds were not run.
- */
+/* Definitions shared by the searches of the `test` command.  A search is one way to look for
+ * failures: scenarios, random faults or the model checker.  Each search adds the following to one
+ * struct results:
+ * - An entry per failure, passed to reporter_add(), with the incident summary and the command that
+ *   reproduces it.  Its first note says how the failure was found.
+ * - Totals, from which the coverage is reported, also across merged shards.
+ * - The checked properties (results_add_checked()), which determine whether two leaders could have
+ *   been detected at all.
+ * - A line in results.notes for each coverage gap, with the way to close it.
+ * - results.ending, after it has printed an error or if requested seeds were not run. */
 #pragma once
 
 #include <stdbool.h>
@@ -22,7 +22,7 @@
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
 
-/* In the order of the words of --only. Real clusters have only SEARCH_RANDOM. */
+/* In the order of the values of --only.  Real clusters have only SEARCH_RANDOM. */
 enum test_search { SEARCH_SCENARIOS, SEARCH_RANDOM, SEARCH_MODEL, TEST_SEARCH_COUNT };
 
 /* The names of the searches, which are also the groups of their entries. */
@@ -32,24 +32,25 @@ enum test_search { SEARCH_SCENARIOS, SEARCH_RANDOM, SEARCH_MODEL, TEST_SEARCH_CO
 
 enum { TEST_DEFAULT_NODES = 3 };
 
-/* Default recovery deadline for programs, without --recover.  It allows ten elections with a
+/* Default recovery deadline for node programs, without --recover.  It allows ten elections with a
  * timeout of two or three seconds. */
 #define TEST_RECOVER_US (30 * US_PER_S)
 
-/* The bounds that the user has set for the model checker. */
 struct model_request;
 
 /* The pointers are borrowed. */
 struct test_request {
-    const struct settings *settings; /* as specified, but without the nodes and the seed */
-    struct run_spec spec;            /* with `required`, and the header for nodes.first */
-    struct campaign_limits limits;   /* includes the deadline, if any */
-    int64_t time_limit_us;           /* from the start to the deadline, or TIME_NEVER */
-    int64_t first_run_deadline_us;   /* replaces the deadline for the first simulated seed */
-    unsigned searches;               /* a bit for each enum test_search */
+    /* As specified by the user, except for the nodes and the seed. */
+    const struct settings *settings;
+    struct run_spec spec; /* spec.required is set, and spec.header is for nodes.first nodes */
+    struct campaign_limits limits; /* includes the deadline, if any */
+    int64_t time_limit_us;         /* from the start to the deadline, or TIME_NEVER */
+    int64_t first_run_deadline_us; /* replaces the deadline for the first simulated seed */
+    unsigned searches;             /* a bit for each enum test_search */
 
-    struct number_range nodes, seeds; /* position 0 is seeds.first */
-    bool has_nodes, has_seeds;        /* specified by the user; otherwise the seeds are unlimited */
+    struct number_range nodes, seeds; /* campaign position 0 is seeds.first */
+    /* Set if the user specified them.  Without has_seeds, the seeds are unlimited. */
+    bool has_nodes, has_seeds;
     const char *const *messages;
     int message_count;
 
@@ -60,10 +61,10 @@ struct test_request {
     const struct model_request *model;
 };
 
-/* symbol, JSON key, how shards are merged */
+/* Counters in results.total.  Columns: symbol, JSON key, how shards are merged. */
 #define TEST_TOTALS(X)                                                                             \
     X(RANDOM_RUNS, "random_runs", SUM)                                                             \
-    X(PERMANENT_FAULT_RUNS, "lasting_runs", SUM) /* a subset */                                    \
+    X(PERMANENT_FAULT_RUNS, "lasting_runs", SUM) /* among RANDOM_RUNS */                           \
     X(TAKEOVER_RUNS, "takeover_runs", SUM)                                                         \
     X(RANDOM_RUNS_REQUIRED, "random_runs_due", MAXIMUM)                                            \
     X(FAULTS, "faults", SUM)                                                                       \
@@ -72,9 +73,9 @@ struct test_request {
     X(WORST_SPLIT_BRAIN, "worst_split_brain_us", MAXIMUM)                                          \
     X(WORST_STALE_LEADER, "worst_lingering_us", MAXIMUM)                                           \
     X(WORST_RECOVERY, "worst_recovery_us", MAXIMUM)                                                \
-    X(SITUATIONS, "situation_bits", BITS)    /* seen, or impossible */                             \
+    X(SITUATIONS, "situation_bits", BITS)    /* sometimes.h: seen, or impossible */                \
     X(REQUIRED, "required_bits", BITS)       /* as run_spec.required */                            \
-    X(WAIVED, "waived_bits", BITS)           /* as survival.waived */                              \
+    X(WAIVED, "waived_bits", BITS)           /* as fault_tolerance.waived */                       \
     X(TWO_LEADERS, "two_leaders_bits", BITS) /* the properties that forbid two leaders */          \
     X(CLUSTER_RUNS, "cluster_runs", SUM)                                                           \
     X(CLUSTERS_PASSED, "clusters_passed", SUM)                                                     \
@@ -112,12 +113,12 @@ int64_t test_recover_us(const struct test_request *request);
 /* Returns true if a failure, an error or a signal has ended the test. */
 bool test_is_over(const struct results *results);
 
-/* Returns true if the run was interrupted, or if its programs may have exited because of the same
- * signal. */
+/* Returns true if the run was interrupted, or if its node programs may have exited because of the
+ * signal that interrupted the test. */
 bool test_run_was_interrupted(const struct run_result *result);
 
-/* Returns a bit for each option requirement (report/option_needs.h) that a test of this subject
- * with only these searches does not meet. */
+/* Returns a bit for each option requirement (report/option_needs.h) that is not met by a test of
+ * `subject` (the system under test) with only these searches. */
 unsigned test_unmet_needs(unsigned searches, const struct subject *subject);
 
 /* Sets the entry's repeat command, which runs only the scenarios or only the random faults, with

@@ -1,4 +1,4 @@
-/* Executes the simulated runs of a campaign on one thread per core. */
+/* Executes the simulated runs of a campaign (a batch of runs) on one thread per core. */
 #pragma once
 
 #include "campaign/executor.h"

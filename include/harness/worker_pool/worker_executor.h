@@ -1,5 +1,5 @@
-/* Runs the real clusters of a campaign in parallel: --jobs of them, or else as many as fit on the
- * machine by their estimated cost.
+/* Runs the real clusters of a campaign (a batch of runs) in parallel.  --jobs sets their number.
+ * By default, as many run as fit on the machine by their estimated cost.
  *
  * Each run has a worker: a forked copy of this process with its own temporary directory, so that a
  * crash affects only that run.  No session may be open in this process meanwhile.

@@ -9,13 +9,14 @@ struct facts;
 
 /* A NULL option is chosen automatically. */
 struct analysis_options {
-    const char *system; /* name or alias of a rule file */
-    const char *group;  /* substring of the name of one election */
+    const char *system; /* name or alias of the system whose log rules to use */
+    /* If the logs contain several elections: a substring of the name of the one to analyze. */
+    const char *group;
 };
 
-/* Analyzes `facts`, which must outlive the analysis.  Free *out even after an error.  ERR_TRACE: no
- * rules match the logs, or the requested group does not exist.  ERR_USAGE: the logs come from too
- * many nodes.  ERR_NO_MEMORY. */
+/* Analyzes `facts` (the log lines that matched a rule), which must outlive the analysis.  Free *out
+ * even after an error.  Returns ERR_TRACE if no rules match the logs or options->group does not
+ * exist, ERR_USAGE if the logs come from too many nodes, or ERR_NO_MEMORY. */
 enum err analysis_new(struct analysis **out, const struct facts *facts,
                       const struct analysis_options *options, struct err_info *info);
 

@@ -1,6 +1,6 @@
-/* Matches the log lines of a running server against the built-in rules, one line at a time.
+/* Matches the log lines of a running server against the built-in log rules, one line at a time.
  *
- * The caller knows the writer and the time of each line, so neither is parsed here.
+ * The caller knows the node and the time of each line, so neither is parsed here.
  */
 #pragma once
 
@@ -11,7 +11,8 @@
 enum { MATCHED_TEXT_BYTES = 200, PROBLEM_NAME_BYTES = 40 };
 
 /* The classification of a line.  MATCH_UNREACHABLE and above indicate a problem.  A higher class is
- * more likely to be relevant to a failure. */
+ * more likely to be relevant to a failure.  The last three correspond to the `symptom`, `cause` and
+ * `obstacle` blocks of a rule file. */
 enum match_class {
     MATCH_NONE,
     MATCH_EVENT,       /* a role change, a start, a stop, or a requested action */
@@ -26,15 +27,15 @@ struct line_match {
     enum match_class class;
     /* The message without timestamp and passwords, truncated around the match.  Untrusted. */
     char text[MATCHED_TEXT_BYTES];
-    /* Deduplication key: equal for lines with the same pattern and peer whose matched text differs
-     * only in words that contain digits.  0 for MATCH_NONE. */
+    /* Equal for two lines with the same pattern and peer if their matched text differs only in
+     * words that contain digits.  0 for MATCH_NONE. */
     uint32_t dedup_key;
     uint32_t min_count; /* occurrences needed to count as a problem */
 
     /* The following are "" if not applicable, and valid until the next line is matched. */
     const char *rule_file; /* name of the rule file: "redis" */
     const char *problem;   /* name of the rule block: "no-fit-replica" */
-    const char *peer;      /* as written in the line */
+    const char *peer;      /* the node that the line mentions, as written there */
 };
 
 struct line_matcher;
@@ -50,7 +51,7 @@ void line_matcher_close(struct line_matcher *self);
 bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out);
 
-/* Returns the advice for `problem` in the rule file `rule_file`, or "" if there is no such problem.
- * The string lives as long as the matcher. */
+/* Returns the advice for `problem` in `rule_file`, or "" if there is no such problem.  The string
+ * lives as long as the matcher. */
 const char *line_matcher_advice(const struct line_matcher *self, const char *rule_file,
                                 const char *problem);

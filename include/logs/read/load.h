@@ -10,7 +10,7 @@ extern const int log_rule_count;
 
 struct log_reader;
 
-/* Creates a reader with the built-in rules and the comma-separated rule files in `rule_paths` (from
- * --rules; may be NULL).  The caller closes *out, which is NULL on failure.  ERR_USAGE: a rule file
- * is invalid or cannot be opened. */
+/* Creates a reader with the built-in rules and the rule files in `rule_paths` (the comma-separated
+ * value of --rules, or NULL).  The caller closes *out, which is NULL on failure.  Returns ERR_USAGE
+ * if a rule file is invalid or cannot be opened. */
 enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_info *info);

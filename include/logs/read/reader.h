@@ -15,9 +15,9 @@ struct log_reader *log_reader_open(void);
 
 void log_reader_close(struct log_reader *self); /* also frees the inputs; NULL is allowed */
 
-/* Adds the rules of one system, replacing any with the same name.  The name is `path` without
- * directory and `.logs`; `text` is copied.  Only allowed before the first line is read or
- * explained. ERR_USAGE: "PATH:LINE:COLUMN: what is wrong". */
+/* Adds the rules of one system, replacing any with the same name.  The name is `path` without its
+ * directory and `.logs`.  `text` is copied.  Call only before the first line is read or explained.
+ * On a syntax error, returns ERR_USAGE with the message "PATH:LINE:COLUMN: reason". */
 enum err log_reader_add_rules(struct log_reader *self, const char *path, const char *text,
                               size_t length, struct err_info *info);
 
@@ -27,6 +27,7 @@ bool log_reader_has_system(const struct log_reader *self, const char *system);
 /* Returns ERR_TRACE if none of the inputs was a log.  Call after reading. */
 enum err log_reader_check_has_logs(const struct log_reader *self, struct err_info *info);
 
-/* Returns the facts of all inputs (possibly no logs), or NULL if memory runs out.  The result lives
- * as long as the reader.  Call once, after all inputs have ended. */
+/* Returns the facts (the lines that matched a rule) of all inputs, or NULL if memory runs out.  The
+ * result may contain no logs, and lives as long as the reader.  Call once, after all inputs have
+ * ended. */
 const struct facts *log_reader_finish(struct log_reader *self);

@@ -1,5 +1,5 @@
-/* Files embedded in the executable.  .ci/embed.mk generates the tables, each terminated by a row of
- * NULLs.  Other directories declare their own tables. */
+/* Files embedded in the executable.  .ci/embed.mk generates the tables, each terminated by an
+ * element whose members are NULL.  Other directories declare their own tables. */
 #pragma once
 
 #include <stddef.h>
@@ -7,12 +7,12 @@
 struct builtin {
     const char *name;     /* the file's name without .ring, .py, .md or .txt */
     const char *title;    /* the comment on its first line, or a page's heading */
-    const char *contents; /* the contents, NUL-terminated */
+    const char *contents; /* NUL-terminated */
     size_t length;        /* without the NUL */
-    const char *section;  /* a scenario's section in menu.txt, otherwise "" */
+    const char *section;  /* for a scenario, its section in menu.txt; otherwise "" */
 };
 
-/* Returns the row of `table` named name[0, length), or NULL. */
+/* Returns the element of `table` whose name is the first `length` bytes of `name`, or NULL. */
 const struct builtin *builtin_lookup(const struct builtin *table, const char *name, size_t length);
 
 extern const struct builtin builtins[];         /* scenarios, in menu.txt order */
@@ -21,17 +21,16 @@ extern const struct builtin manual_pages[];     /* Markdown */
 extern const struct builtin help_texts[];       /* --help texts and shell scripts */
 extern const int builtin_count, example_program_count, manual_page_count;
 
-enum { HIDDEN_EXAMPLE_PROGRAMS = 1 }; /* the last program is the template for `new` */
+enum { HIDDEN_EXAMPLE_PROGRAMS = 1 }; /* the last one is the template for `new` */
 
-/* Returns the number of lessons, which are the first rows of `builtins`. */
+/* Returns the number of lessons (tutorial scenarios), which are the first elements of
+ * `builtins`. */
 int lesson_count(void);
 
-/* Returns the scenario with this name, or NULL. */
 const struct builtin *builtin_find(const char *name);
 
 /* Returns the example program named by the first word of `command`, or NULL. */
 const struct builtin *example_program_find(const char *command);
 
-/* Returns the manual page with this name, or NULL. */
 const struct builtin *manual_page_find(const char *name);
 const char *help_text(const char *name); /* assets/help/NAME.txt, or NULL */

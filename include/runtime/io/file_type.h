@@ -21,9 +21,9 @@ enum file_type {
     FILE_TYPE_EMPTY,   /* empty, or unreadable */
 };
 
-/* Opens the file and detects its type from two lines, since the first may be damaged.  The lines
- * stay unread in *file, so this works on pipes.  The caller closes *file even after an error.
- * Errors: as lines_open(). */
+/* Opens the file and detects its type.  Two lines are examined, since the first may be damaged.
+ * The lines stay unread in *file, so this works on pipes.  The caller closes *file even after an
+ * error.  Errors: as lines_open(). */
 enum err file_type_peek(struct lines *file, const char *path, enum file_type *out,
                         struct err_info *info);
 

@@ -8,6 +8,7 @@
 void signals_install(void);
 /* Returns the first signal received, or 0. */
 int signals_pending(void);
-/* Restarts the grace period after which a signal forces the process to exit: two seconds, or with
- * is_slow long enough to stop real nodes.  Does nothing if no signal is pending. */
+/* Restarts the grace period, after which a pending signal forces the process to exit.  The period
+ * is 2 s.  With `is_slow` it is 15 s, which is long enough to stop a real cluster.  Does nothing if
+ * no signal is pending. */
 void signals_restart_grace_period(bool is_slow);

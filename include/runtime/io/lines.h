@@ -12,9 +12,9 @@
 
 struct lines {
     int fd;           /* owned; a duplicate in the case of stdin */
-    const char *path; /* borrowed; "stdin" for - */
+    const char *path; /* borrowed; "stdin" if the path was "-" */
     struct buffer unread;
-    size_t line_bytes_max;              /* maximum line length */
+    size_t line_bytes_max;
     int64_t file_bytes, consumed_bytes; /* file size (0 for a pipe), and bytes returned so far */
     uint64_t line_no;                   /* of the last line returned, from 1 */
 };
@@ -38,8 +38,8 @@ void lines_close(struct lines *self);
 enum err lines_error(const struct lines *self, int column, const char *message,
                      struct err_info *info);
 
-/* Shows a progress message about waiting for input from `path` ("-" is stdin), unless it is a
- * regular file. */
+/* Shows a progress message about waiting for input from `path` ("-" is stdin).  Does nothing for a
+ * regular file.  Pass the result to waiting_end(). */
 struct wait_handle lines_begin_waiting(const char *path);
 
 /* Like open() for reading, but shows a progress message while a named pipe has no writer. */

@@ -1,5 +1,5 @@
-/* Formats help tables and paragraphs, as wrapped text for --help, `help` and `list`, or as Markdown
- * for the man page. */
+/* Formats help tables and paragraphs, as wrapped text for --help and the `help` and `list`
+ * commands, or as Markdown for the man page. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,9 +9,9 @@
 struct manual {
     FILE *out;
     bool is_markdown;
-    int line_width;   /* text only: maximum line width; 0 disables wrapping */
+    int line_width;   /* text only; 0 disables wrapping */
     int name_width;   /* text only: width of the name column */
-    bool is_indented; /* rows are below a heading */
+    bool is_indented; /* indent the rows, because a heading precedes them */
     bool has_output;
 };
 
@@ -21,8 +21,8 @@ void manual_print_heading(struct manual *self, const char *title);
 /* Prints a name and its description. */
 void manual_print_row(struct manual *self, const char *name, const char *description);
 
-/* Prints paragraphs of newline-terminated lines.  Prose is rewrapped; indented lines are shell
- * commands. */
+/* Prints paragraphs of newline-terminated lines.  Prose is rewrapped.  Indented lines are treated
+ * as shell commands. */
 void manual_print_paragraphs(struct manual *self, const char *text);
 
 /* Prints `prefix` and `text`, which must not contain newlines.  Wrapped lines are indented by the

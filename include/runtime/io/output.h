@@ -25,7 +25,8 @@ enum output_kind {
 struct overwrite_policy {
     bool force; /* also overwrite a file of another kind */
 
-    /* Files that the command itself uses are never overwritten, even with `force`. */
+    /* Files that the command itself uses (the members below) are never overwritten, even with
+     * `force`. */
     char *const *inputs; /* scenarios, traces or logs; "-" is stdin */
     int input_count;
     const char *key_script;
@@ -33,8 +34,8 @@ struct overwrite_policy {
 };
 
 /* Checks that `policy` allows writing to `path`, without modifying the file.  Returns ERR_USAGE if
- * the command uses the file for something else, or if it is of another kind and `force` is not
- * set. */
+ * the command also uses the file for another purpose.  Without policy.force, also returns ERR_USAGE
+ * if the file is of another kind. */
 enum err output_check_overwrite(struct overwrite_policy policy, const char *path,
                                 enum output_kind kind, struct err_info *info);
 /* Checks that `path` could be opened for writing, and leaves it unchanged.  Error: ERR_WRITE. */
@@ -49,12 +50,12 @@ void output_make_parents(const char *path, mode_t mode);
  * returns NULL and sets *info. */
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info);
-/* Creates a file that must not exist yet.  On error, returns NULL and sets *info.  With
- * is_confined, the path must be below the working directory and contain no symlinks, since key
- * scripts are untrusted. */
+/* Creates a file that must not exist yet.  On error, returns NULL and sets *info.  If `is_confined`
+ * is set, `path` must be below the working directory and contain no symlinks.  This is for paths
+ * from files of scripted keystrokes, which are untrusted. */
 FILE *output_create(const char *path, bool is_confined, struct err_info *info);
-/* Closes a file from output_create(), and removes it if a write failed.  Returns false in that case
- * (see *info), or if `file` is NULL. */
+/* Closes a file from output_create().  If a write failed, removes the file, sets *info and returns
+ * false.  Also returns false if `file` is NULL. */
 bool output_close_created(FILE *file, const char *path, struct err_info *info);
 /* Returns true if `path` is the step summary file of GitHub Actions. */
 bool output_is_step_summary(const char *path);
@@ -68,7 +69,8 @@ void output_record_error(FILE *out);
 /* Records that part of stdout was lost to an allocation failure, for output_end() to report. */
 void output_record_out_of_memory(void);
 /* Flushes stdout and returns the final exit code.  A closed pipe (`| head -1`) is not an error.
- * Other write errors are reported and give EXIT_ENVIRONMENT, unless the code is EXIT_VIOLATED. */
+ * Any other write error is printed, and changes the code to EXIT_ENVIRONMENT unless it is
+ * EXIT_VIOLATED. */
 int output_end(int exit_code);
 
 /* Appends `pattern` with its first % replaced by `name`.  Slashes in `name` become dashes, so that

@@ -12,7 +12,6 @@
 /* Prints as fprintf would, at most 32 KiB at a time.  Longer output ends with "...". */
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* Like print(), with a va_list. */
 void print_va_list(FILE *out, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
 
@@ -26,8 +25,8 @@ struct line_text {
     char data[300];
 };
 
-/* Returns "; did you mean `X`?" for the closest of `words`, or "" if none is close.  The leading
- * dashes of an option are preserved. */
+/* Returns "; did you mean `X`?", where X is the closest match for `word` among `words`.  Returns ""
+ * if none is close.  The leading dashes of an option are preserved. */
 struct line_text did_you_mean(const char *word, const char *const *words, int count);
 
 /* Prints the first character of `string` and returns its length in bytes. */
@@ -37,8 +36,8 @@ void print_lines(FILE *out, const char *string);
 /* Like print_lines(), up to `end`. */
 void print_lines_until(FILE *out, const char *string, const char *end);
 
-/* Returns true if the user's locale uses UTF-8.  If the locale is not installed, its name
- * decides. */
+/* Returns true if the user's locale uses UTF-8.  If the locale is not installed, its name is
+ * searched for "utf-8" or "utf8". */
 bool print_is_unicode(void);
 /* Formats a run's metrics as one line, in ASCII unless print_is_unicode().  `style` is as for
  * summary_describe(). */

@@ -19,15 +19,14 @@ struct writer {
     FILE *out;
     bool needs_comma;
     int depth;
-    char closing_brackets[8]; /* brackets of the open objects and lists */
+    char closing_brackets[8]; /* one for each open object or list */
 };
 
 /* Opens an object ('{') or a list ('['). */
 void writer_begin(struct writer *self, const char *key, char bracket);
-/* Closes the innermost object or list that writer_begin() has opened. */
+/* Closes the innermost open object or list. */
 void writer_end(struct writer *self);
 
-/* Starts a new line before the next value. */
 void writer_new_line(struct writer *self);
 
 /* Writes a number, a bool or a string.  A NULL string is written as null. */

@@ -1,5 +1,6 @@
-/* The node protocol (assets/manual/nodes.md): Maelstrom's JSON lines with src, dest and body,
- * and three more messages to `ringleader`: init_ok, state and store. */
+/* Formats and parses the node protocol (assets/manual/nodes.md), which node programs speak on stdin
+ * and stdout.  It consists of Maelstrom's JSON lines with src, dest and body, plus three messages
+ * addressed to `ringleader`: init_ok, state and store. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,14 +16,15 @@
 
 enum parsed_kind {
     PARSED_MESSAGE, /* to a node */
-    PARSED_INIT_OK, /* init_ok */
+    PARSED_INIT_OK,
     PARSED_STATE,
     PARSED_STORE,
     PARSED_UNKNOWN_DEST, /* a message to a receiver that does not exist */
     PARSED_IGNORED,      /* an empty or invalid line, or an `error` sent to ringleader */
 };
 
-/* The fields present in a `state`.  Absent fields keep their values. */
+/* Bits for the fields that are present in a `state` message.  An absent field keeps its previous
+ * value. */
 enum {
     STATE_HAS_ROLE = 1 << 0,
     STATE_HAS_TERM = 1 << 1,
@@ -39,18 +41,18 @@ struct parsed_line {
     enum parsed_kind kind;
     char type[EVENT_WORD_BYTES]; /* the body's type */
     const char *body;            /* NULL if the line is not a message */
-    const char *stored_value;    /* STORE: JSON; the whole body if `value` is missing */
+    const char *stored_value;    /* PARSED_STORE: JSON; the whole body if `value` is missing */
     uint32_t term;               /* TERM_NONE if absent */
-    uint8_t leader;              /* STATE, MESSAGE: the leader it names, or NODE_NONE */
+    uint8_t leader;              /* the leader that a `state` or message names, or NODE_NONE */
     int64_t msg_id;              /* -1: none */
-    /* MESSAGE */
+    /* PARSED_MESSAGE only. */
     uint8_t to;
     bool is_reply; /* has `in_reply_to` */
-    bool has_src;  /* names its sender in `src`, where NODE_NONE is ringleader */
+    bool has_src;  /* `src` is set; NODE_NONE there means ringleader */
     uint8_t src;
-    /* READY */
+    /* PARSED_INIT_OK only. */
     struct fault_tolerance fault_tolerance;
-    /* STATE */
+    /* PARSED_STATE only. */
     unsigned fields; /* STATE_HAS_* bits */
     char role[EVENT_WORD_BYTES];
     int64_t wake_us;    /* from now; TIME_NEVER for null */
@@ -62,8 +64,8 @@ struct parsed_line {
 
 /* The accumulated `state` reports of a program.  Padding is zeroed, for memcmp(). */
 struct reported_state {
-    /* Has ever reported a role; if not, naming itself as leader or holding a lease means that it
-     * leads. */
+    /* The program has reported a role at least once.  If it has not, it counts as the leader while
+     * it names itself as leader or holds a lease. */
     bool has_role;
     uint32_t term;  /* latest term, possibly from an earlier incarnation, or TERM_NONE */
     uint8_t leader; /* the node it follows, itself if it leads, or NODE_NONE */
@@ -83,7 +85,7 @@ static inline bool reported_is_leader(const struct reported_state *self) {
 struct line_envelope {
     uint8_t from, to; /* `from` is NODE_NONE for ringleader */
     int64_t now_ms;
-    int64_t clock_offset_ms; /* `wall_ms` is WALL_EPOCH_MS + now_ms + this */
+    int64_t clock_offset_ms; /* clock skew: `wall_ms` = WALL_EPOCH_MS + now_ms + clock_offset_ms */
     uint32_t seed;
     const char *memory; /* JSON from which the program must restore its state, or NULL */
     uint64_t id;        /* sent to Maelstrom programs instead of the time and seed */
@@ -96,14 +98,15 @@ struct short_text program_peer_name(const struct trace_header *header, uint8_t n
 void program_begin_line(const struct trace_header *header, const struct line_envelope *envelope,
                         struct text *out);
 
-/* Appends the body of `init`.  `stored` is the node's stored value, or NULL, and `incarnation`
- * counts from 1.  Maelstrom programs get neither. */
+/* Appends the body of `init`.  `stored` is the node's stored value, or NULL.  `incarnation` counts
+ * from 1.  Both are omitted for programs written for Maelstrom. */
 void program_append_init(const struct trace_header *header, uint8_t node, const char *stored,
                          uint32_t incarnation, struct text *out);
 
-/* Parses a line written by a program.  If it is invalid, returns false and appends the reason to
- * `error` (empty, or NULL); *out is then PARSED_IGNORED, or a PARSED_STATE without the invalid
- * fields.  A PARSED_UNKNOWN_DEST line may also set `error`. */
+/* Parses a line written by a program.  `error` must be empty or NULL.  If the line is invalid,
+ * appends the reason to `error` and returns false.  *out is then PARSED_IGNORED, or a PARSED_STATE
+ * without the invalid fields.  A PARSED_UNKNOWN_DEST line returns true, but may also set
+ * `error`. */
 bool program_parse_line(const struct trace_header *header, const char *line, size_t length,
                         struct parsed_line *out, struct text *error);
 
@@ -125,8 +128,8 @@ struct reported_state reported_after_crash(const struct reported_state *self);
 /* Resets the node to a follower without a leader, for a new incarnation. */
 void reported_restart(struct reported_state *self);
 
-/* Merges a `state` of `node` into *self and returns the CHANGED_* bits.  An absent field keeps its
- * value but is not asserted again: a new term alone claims neither to lead nor to follow in that
- * term. */
+/* Merges a `state` message from `node` into *self and returns the CHANGED_* bits.  An absent field
+ * keeps its value, but does not count as reported again.  For example, a message with only a new
+ * term does not claim leadership in that term. */
 unsigned reported_update(struct reported_state *self, uint8_t node,
                          const struct parsed_line *state);

@@ -1,8 +1,10 @@
-/* Reuses the processes of one program, since starting one takes longer than most simulated runs.
+/* Reuses the processes of one node program, since starting a process takes longer than most
+ * simulated runs.  Thread-safe.
  *
- * Reuse is sound if `init` makes a used process behave like a new one.  The pool tests this but
- * cannot prove it.  The owner must therefore repeat each failure without the pool, and discard all
- * runs that used a tainted pool.  Thread-safe.
+ * Reuse is sound if the `init` message makes a used process behave like a new one.  The pool tests
+ * this with probes, which replay the input of a new process to a used one and compare the output.
+ * Probes cannot prove soundness, so the pool's owner must repeat each failure without the pool.
+ * The owner must also discard all runs that used a tainted pool (see pool_is_tainted()).
  */
 #pragma once
 
@@ -20,7 +22,7 @@ enum reuse_blocker {
     BLOCKER_FILES,        /* the program has left files in $NODE_DIR */
 };
 
-/* ---- for the owner, which lends the pool to runs as launcher.pool ---- */
+/* ---- for the pool's owner, which provides it to runs as launcher.pool ---- */
 
 /* Returns NULL if out of memory. */
 struct process_pool *pool_open(void);
@@ -36,10 +38,12 @@ const atomic_bool *pool_stopped_flag(const struct process_pool *self);
 /* Returns true if reuse may have changed the result of a run. */
 bool pool_is_tainted(const struct process_pool *self);
 
-/* Taints the pool.  Call when a run ended differently without it. */
+/* Marks the pool as tainted and stops reuse.  Call when a run had a different result without the
+ * pool. */
 void pool_taint(struct process_pool *self);
 
-/* Runs the initial probes that are still outstanding.  No run may be using the pool. */
+/* Probes the idle processes until the initial quota of probes is met.  No run may be using the
+ * pool. */
 void pool_probe_idle(struct process_pool *self);
 
 /* ---- for runs; each function does nothing if `self` is NULL ---- */
@@ -51,7 +55,7 @@ struct pool_run *pool_join(struct process_pool *pool, struct host *host);
 /* Assigns an idle process to a node that is about to start.  Returns false if none is available. */
 bool pool_acquire(struct pool_run *self, uint8_t node);
 
-/* Record the line just sent to a node, and its response. */
+/* These record the line just sent to `node`, and the response to that line. */
 void pool_record_line(struct pool_run *self, uint8_t node);
 void pool_record_response(struct pool_run *self, uint8_t node, const struct response *response,
                           enum response_status status);

@@ -1,4 +1,5 @@
-/* A child process in its own process group, with non-blocking line I/O.  Not thread-safe. */
+/* A child process in its own process group, with non-blocking line I/O.  Each process has a private
+ * directory, $NODE_DIR, and a log file that receives its stderr.  Not thread-safe. */
 #pragma once
 
 #include <dirent.h>
@@ -17,25 +18,28 @@ enum { PROGRAM_LINE_BYTES = 64 * 1024, PROCESS_BACKLOG_BYTES = 8 << 20 };
 struct process {
     struct launcher *launcher; /* borrowed; NULL: never started */
     pid_t pid;                 /* 0: not running */
-    unsigned node_dir_id;      /* number of its $NODE_DIR, unchanged by restarts; 0: none yet */
-    int stdin_fd, stdout_fd;   /* the parent's ends of its stdin and stdout; -1: closed */
+    unsigned node_dir_id;      /* numbers its $NODE_DIR; unchanged by restarts; 0: none yet */
+    int stdin_fd, stdout_fd;   /* the parent's ends of the pipes; -1: closed */
     struct buffer input;       /* not yet written to its stdin */
     struct buffer output;      /* read from its stdout, not yet consumed */
     size_t searched_bytes;     /* prefix of `output` known to have no newline */
     bool is_skipping_line;     /* discarding the rest of an overlong line */
-    int64_t log_offset;        /* offset in its stderr file at the latest start */
+    int64_t log_offset;        /* size of the log file at the latest start */
     uint64_t written_bytes;    /* to its stdin */
-    char *extra_env;           /* for process_start(): "NAME=value\0...\0", borrowed, or NULL */
-    bool stdin_is_socket;      /* for process_start(): use a socket, not a pipe */
-    bool no_terminal;          /* for process_start(): new session, so it cannot open /dev/tty */
-    bool has_persistent_log;   /* see process_set_persistent_log() */
+    /* Additional environment for process_start(), as "NAME=value\0...\0".  Borrowed; may be
+     * NULL. */
+    char *extra_env;
+    bool stdin_is_socket;    /* for process_start(): use a socket, not a pipe */
+    bool no_terminal;        /* for process_start(): new session, so it cannot open /dev/tty */
+    bool has_persistent_log; /* see process_set_persistent_log() */
     bool is_stopped;
     bool is_out_of_memory; /* an I/O buffer could not be grown */
     int wait_status;       /* from waitpid() */
 };
 
-/* Sends the process's stderr to the absolute `path`, which is never trimmed and outlasts the
- * launcher.  Call before the first start.  On error, returns false and sets errno. */
+/* Sends the process's stderr to `path`, which must be absolute.  That file is never trimmed, and is
+ * not removed with the launcher's directory.  Call before the first start.  On error, returns false
+ * and sets errno. */
 bool process_set_persistent_log(struct process *self, struct launcher *launcher, const char *path);
 
 /* Runs the command in a shell.  A restarted process retains its directory and log.  Errors:
@@ -69,16 +73,16 @@ void process_shut_down(struct process *self, int64_t timeout_ns);
 /* Kills the process, frees its buffers, and resets *self. */
 void process_close(struct process *self);
 
-/* Queues a line, given without its newline, for stdin.  Returns false if PROCESS_BACKLOG_BYTES are
- * unread, or if out of memory. */
+/* Queues a line for the process's stdin.  `line` must not include the newline.  Returns false if
+ * the queue already holds more than PROCESS_BACKLOG_BYTES, or if out of memory. */
 bool process_write_line(struct process *self, const char *line, size_t length);
 
 enum process_read_result {
     PROCESS_LINE, /* without its newline; valid until the next call */
     PROCESS_NO_DATA,
-    PROCESS_LINE_TOO_LONG, /* skipped a line of more than PROGRAM_LINE_BYTES, or a further chunk of
-                              it */
-    PROCESS_EXITED,        /* and all its lines have been read */
+    /* Discarded a line longer than PROGRAM_LINE_BYTES, or one more chunk of such a line. */
+    PROCESS_LINE_TOO_LONG,
+    PROCESS_EXITED, /* the process exited, and all its lines have been read */
 };
 
 /* Reads the next line, if available.  *line points into the process's buffer. */
@@ -94,7 +98,8 @@ bool process_trim_log(struct process *self);
 /* Appends the last non-blank line of stderr, which may be from before a restart. */
 void process_append_last_stderr_line(const struct process *self, struct text *out);
 
-/* Appends the stderr line since the latest start that explains a failure; see stderr_tail.h. */
+/* Appends the stderr line that best explains a failure (see stderr_tail.h).  Searches only the
+ * output since the latest start. */
 void process_append_error_line(const struct process *self, struct text *out);
 
 /* Appends how the process exited, such as "signal 9 (Killed)" or "status 1; its last output:
@@ -111,7 +116,7 @@ int process_shell_status(int status);
 struct process_info {
     pid_t pid, parent, group;
     char name[16];
-    bool is_active;            /* running, runnable or waiting for a disk */
+    bool is_active;            /* state R (runnable) or D (uninterruptible sleep) */
     unsigned long cpu_ticks;   /* including reaped children */
     unsigned long start_ticks; /* since boot */
 };
@@ -120,8 +125,8 @@ struct process_info {
  * more. */
 bool process_next_info(DIR *proc, struct process_info *out);
 
-/* Writes queued input until the pipe is full.  Returns true if nothing is left to wait for: all is
- * written, or the program has closed its stdin. */
+/* Writes queued input until the pipe is full.  Returns true if all input was written, or if the
+ * process has closed its stdin. */
 bool process_flush(struct process *self);
 
 /* Returns whether the process's $NODE_DIR contains files. */
@@ -137,8 +142,9 @@ bool process_is_busy(const struct process *self, int64_t *cpu_ns);
 /* Reads /proc/PID/stat.  Returns false if there is no such process. */
 bool process_inspect(long pid, struct process_info *out);
 
-/* Runs /bin/sh with `in` and `out` as its stdin and stdout.  Its stderr, and its stdout if `out` is
- * negative, are appended to the file `log`.  `group` is POSIX_SPAWN_SETPGROUP or
- * POSIX_SPAWN_SETSID.  The guard is not notified.  Returns 0 or an errno. */
+/* Runs /bin/sh with `in` and `out` as its stdin and stdout.  Its stderr is appended to the file
+ * `log`, as is its stdout if `out` is negative.  `spawn_flags` is POSIX_SPAWN_SETPGROUP or
+ * POSIX_SPAWN_SETSID.  The child is not registered with the launcher's cleanup process (see
+ * launcher.h).  Returns 0 or an errno value. */
 int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
                         const char *log, short spawn_flags);

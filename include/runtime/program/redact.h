@@ -1,6 +1,6 @@
 /* Masks known secrets, such as passwords from a configuration file, in program output.  Each byte
- * of a secret becomes an asterisk.  Apply it to free text after any matching, and before
- * truncation.
+ * of a secret becomes an asterisk.  Redact text after matching patterns against it, and before
+ * truncating it.
  *
  * A secret that could be an ordinary word or number is not masked inside a longer one.  A secret of
  * up to three bytes is masked only after a label such as "password", or before the `@` of a URL.

@@ -11,8 +11,8 @@
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 
-/* A response is the lines that a program writes for one input line, up to and including its
- * `state`. */
+/* A response consists of the lines that a program writes for one input line, up to and including
+ * its `state` line. */
 enum { PROGRAM_LINES_MAX = 4096, RESPONSE_BYTES_MAX = 4 << 20 };
 struct response {
     struct buffer lines; /* newline-terminated */
@@ -32,20 +32,20 @@ enum response_status {
     RESPONSE_NO_MEMORY,
 };
 
-/* Timeouts for a response.  That for `init` is longer, to allow for a slow startup. */
+/* Timeouts for a response.  The timeout for `init` is longer, to allow for a slow startup. */
 #define RESPONSE_TIMEOUT_NS (2 * NS_PER_S)
 #define RESPONSE_INIT_TIMEOUT_NS (10 * NS_PER_S)
 
-/* Returns true if the launcher's owner has cancelled the wait, as after Ctrl-C. */
+/* Returns true if launcher.is_cancelled() asks to stop waiting, as after Ctrl-C. */
 bool response_is_cancelled(const struct process *process);
 
-/* Notifies the launcher's owner, once, that a program has not responded to `init` within
- * RESPONSE_TIMEOUT_NS. */
+/* Calls launcher->on_slow_init, at most once, to report that a program has not responded to `init`
+ * within RESPONSE_TIMEOUT_NS. */
 void response_notify_slow_init(struct launcher *launcher);
 
 /* response_read() replaces *self with the program's next response.  Time spent waiting for a CPU
- * does not count against timeout_ns.  If the timeout has not expired after
- * RESPONSE_REAL_TIME_FACTOR times as much real time, the result is RESPONSE_CPU_STARVED. */
+ * does not count against `timeout_ns`.  If RESPONSE_REAL_TIME_FACTOR * timeout_ns of real time pass
+ * before the timeout expires, the result is RESPONSE_CPU_STARVED. */
 enum { RESPONSE_REAL_TIME_FACTOR = 15 };
 enum response_status response_read(struct response *self, struct process *process,
                                    int64_t timeout_ns);
@@ -67,12 +67,14 @@ size_t response_first_difference(const struct response *self, const struct respo
 /* Frees the lines and leaves *self empty. */
 void response_free(struct response *self);
 
+/* Tracks a period in which a program produces no output. */
 struct silence {
     int64_t from_ns;                   /* real time at which the silence began; 0: not silent */
     int64_t first_cpu_ns, last_cpu_ns; /* CPU time at the first and the latest check */
 };
 
-/* Returns true if a real-time program has been silent for too long.  The limit is timeout_ns if the
- * program is idle.  A running program gets several times as long, since the machine may be busy,
- * until it has used half of timeout_ns in CPU time.  Call about once a second. */
+/* Returns true if a program that runs in real time has been silent for too long.  For an idle
+ * program, the limit is `timeout_ns`.  An active program may be slowed by a busy machine, so its
+ * limit is several times longer, unless it has already used timeout_ns / 2 of CPU time.  Call about
+ * once a second. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -1,8 +1,9 @@
 /* Extracts the line that explains a failure from a program's output, in constant memory.
  *
- * This is the last message line: one that is not indented, not just punctuation, not the heading of
- * a list, and not a trailer such as a hint about --help.  If the output ends in a stack trace, it
- * is the last line of that trace that names an error.
+ * Normally this is the last message line.  Any line is a message line unless it is indented,
+ * consists of punctuation, is the heading of a list, or is a trailer such as a hint about --help.
+ * If the output ends in a stack trace, the last line of that trace that names an error is used
+ * instead.
  */
 #pragma once
 
@@ -22,7 +23,7 @@ struct output_line {
 struct stderr_tail {
     struct output_line last;    /* last non-blank line */
     struct output_line message; /* last message line */
-    struct output_line error;   /* last error line, while a stack trace may still belong to it */
+    struct output_line error;   /* last error line; cleared once no stack trace can follow it */
     int messages_since_error;   /* not counting stack frames */
     bool is_last_message;       /* `last` is a message line */
     bool ends_in_stack_trace;   /* an indented line followed the last message line */
@@ -34,7 +35,8 @@ struct stderr_tail {
  * frame such as "main.onError(0x1)". */
 bool stderr_tail_is_error_line(const char *line);
 
-/* Processes one or more complete lines; the last needs no newline.  Redact secrets first. */
+/* Processes one or more complete lines.  The last line needs no newline.  The caller must redact
+ * secrets first. */
 void stderr_tail_add(struct stderr_tail *self, const char *lines, size_t length);
 
 /* Appends the extracted line, and its source location if a traceback gave one.  If `out` is too

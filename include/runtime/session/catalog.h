@@ -1,4 +1,5 @@
-/* A subject's built-in systems, which `-- NAME` runs, and their scenarios. */
+/* The catalog of built-in systems under test, which `ringleader -- NAME` runs, and their scenarios.
+ * Each entry is the embedded adapter of one system. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,7 +14,7 @@ struct catalog_alias {
     bool is_server; /* the alias is also a server binary, which cannot form a cluster by itself */
 };
 
-/* Each table ends with a row of zeroes. */
+/* Each table ends with a zeroed element. */
 struct catalog {
     const struct builtin *entries;
     const struct builtin *scenarios;
@@ -27,14 +28,13 @@ struct catalog {
     enum err (*help)(const char *name, const char **out, struct err_info *info);
 };
 
-/* Returns the catalog of the only subject that has one, or an empty catalog. */
+/* Returns the catalog.  At most one subject (see subject.h) provides one.  If none does, the result
+ * is an empty catalog. */
 const struct catalog *catalog_in_use(void);
 
-/* Returns the entry at `index`, or NULL past the end. */
+/* Returns the entry at `index`, or NULL if `index` is past the end. */
 const struct builtin *catalog_entry_at(int index);
 /* Returns the entry that a command's first word names, or NULL. */
 const struct builtin *catalog_find(const char *command);
-/* Returns the scenario of this name, or NULL. */
 const struct builtin *catalog_find_scenario(const char *name);
-/* Returns the alias that equals `word`, or NULL. */
 const struct catalog_alias *catalog_find_alias(const char *word);

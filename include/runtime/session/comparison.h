@@ -1,9 +1,10 @@
-/* The comparison cluster (--compare): a second run with the same seed and commands, but other
- * settings or nodes.
+/* The comparison cluster (--compare): a second run with the same seed and commands as the user's
+ * run (the first run), but with other settings or nodes.
  *
- * It is simulated from time 0, so it can be opened at any time, and for a trace.  For a real system
- * it is another real cluster, which starts when it is opened.  Commands follow roles rather than
- * names: if the runs have different leaders, one leader is mapped to the other.
+ * Normally the second run is simulated from time 0, so it can be opened at any time, even for a
+ * trace.  If the first run is a real system, the second is another real cluster, which starts when
+ * it is opened.  Commands follow roles rather than names: if the runs have different leaders, one
+ * leader is mapped to the other.
  */
 #pragma once
 
@@ -39,7 +40,7 @@ struct comparison {
     struct history history;
     struct history_cursor cursor, first_cursor;
     size_t events_followed;   /* number of the first run's events processed */
-    int64_t lag_us;           /* how much later a real cluster started */
+    int64_t lag_us;           /* how much later the second run started; real clusters only */
     struct node_map node_map; /* as of the last command */
     int64_t mapped_us;        /* time of the last command */
     struct node_set impaired; /* nodes with a faulty disk, clock or link, which are not remapped */
@@ -61,8 +62,9 @@ struct comparison *comparison_open(const struct trace_header *first,
 
 /* Ends the run and frees it.  `self` may be NULL. */
 void comparison_close(struct comparison *self);
-/* Advances the second run towards to_us, for a few milliseconds.  `first` must be complete up to
- * to_us.  Returns false if the run cannot continue. */
+/* Advances the second run towards `to_us`, working for at most a few milliseconds.  `first` is the
+ * history of the first run, and must be complete up to `to_us`.  Returns false if the second run
+ * cannot continue. */
 bool comparison_follow(struct comparison *self, const struct history *first, int64_t to_us,
                        struct err_info *info);
 
@@ -71,8 +73,8 @@ static inline int64_t comparison_time_us(const struct comparison *self, int64_t 
     return time_max(now_us - self->lag_us, 0);
 }
 
-/* Returns the second run's view at time now_us of the first, or its newest view.  The view is owned
- * by *self. */
+/* Returns the second run's view at the first run's time `now_us`.  If the second run has not
+ * reached that time, returns its newest view.  The view is owned by *self. */
 const struct view *comparison_view(struct comparison *self, int64_t now_us);
 
 /* Appends a label that distinguishes one run from the other, such as "quorum none" or "raft". */

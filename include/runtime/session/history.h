@@ -18,9 +18,10 @@
 enum { HISTORY_BLOCK_EVENTS = 2048, HISTORY_BYTES_MAX = HISTORY_DEFAULT_MIB << 20 };
 
 struct history {
-    uint64_t id;                 /* > 0, and unique among all histories */
-    size_t count;                /* events added; they are numbered [0, count) */
-    size_t first_retained;       /* oldest retained event; a multiple of HISTORY_BLOCK_EVENTS */
+    uint64_t id;  /* > 0, and unique among all histories */
+    size_t count; /* events added; they are numbered [0, count) */
+    /* Number of the oldest event not yet dropped; a multiple of HISTORY_BLOCK_EVENTS. */
+    size_t first_retained;
     size_t bytes, bytes_max;     /* size of the full blocks, and its limit */
     struct history_store *store; /* owned */
 };
@@ -33,16 +34,16 @@ struct history_cursor {
     struct view view;
 };
 
-/* Classes of events, as bits.  Each event is in exactly one class. */
+/* Kinds of events, as bits.  Each event is of exactly one kind. */
 enum history_kind {
-    HISTORY_CHANGES = 1,    /* all events not in another class */
+    HISTORY_CHANGES = 1,    /* all events not of another kind */
     HISTORY_LOSSES = 2,     /* lost messages and skipped nodes */
     HISTORY_REJECTIONS = 4, /* messages that arrived and had no effect */
-    HISTORY_ROUTINE = 8,    /* messages, acknowledgements lost or not, renewals, accepted writes */
+    /* Messages, acknowledgements (even lost), lease renewals, accepted writes. */
+    HISTORY_ROUTINE = 8,
     HISTORY_NOTABLE = HISTORY_CHANGES | HISTORY_LOSSES | HISTORY_REJECTIONS,
 };
 
-/* Returns the class of an event. */
 enum history_kind history_kind(const struct event *event);
 
 /* Starts an empty history.  Returns false if memory runs out. */
@@ -60,11 +61,12 @@ static inline bool history_has(const struct history *self, size_t number) {
 }
 /* Copies the event; returns `out`.  Requires history_has(). */
 const struct event *history_get(const struct history *self, size_t number, struct event *out);
-/* Returns the number of events up to and including t_us, but at least `first_retained`. */
+/* Returns the number of events up to and including `t_us`, counting all dropped events. */
 size_t history_count_until(const struct history *self, int64_t t_us);
 /* Returns the earliest available time, which is 0 unless events were dropped. */
 int64_t history_earliest_us(const struct history *self);
-/* Returns the view after `number` events, stored in *cursor.  Requires first <= number <= count. */
+/* Returns the view (the data that the dashboard draws) after `number` events.  The view is stored
+ * in *cursor.  Requires first_retained <= number <= count. */
 const struct view *history_view(const struct history *self, struct history_cursor *cursor,
                                 size_t number);
 
@@ -73,8 +75,8 @@ const struct view *history_newest_view(const struct history *self);
 
 enum history_direction { HISTORY_BACKWARD, HISTORY_FORWARD };
 
-/* Finds the first event of one of `kinds` from `number` on, or backward the last one before
- * `number`, and copies it to *out.  Returns its number, or `count` if there is none.  Blocks
- * without a match are skipped. */
+/* Finds an event of one of `kinds` and copies it to *out.  A forward search finds the first such
+ * event at or after `number`.  A backward search finds the last one before `number`.  Returns the
+ * event's number, or self->count if there is none. */
 size_t history_find(const struct history *self, unsigned kinds, size_t number,
                     enum history_direction direction, struct event *out);

@@ -1,5 +1,5 @@
-/* Locates and prepares node programs.  One launcher starts the programs of all runs; main() closes
- * it. */
+/* Locates the user's node programs and prepares the commands that start them.  One launcher starts
+ * the programs of all runs, and main() closes it. */
 #pragma once
 
 #include <stdbool.h>
@@ -19,20 +19,21 @@ enum err programs_open(struct err_info *info);
 void programs_close(void);
 
 /* Opens the launcher, and writes the shell command that starts a node to `command`, of size
- * PROGRAM_COMMAND_BYTES.  An example program is unpacked first, and a command from a trace is
- * replaced by the user's.  Errors: ERR_USAGE if the program cannot or may not be run, and those of
- * programs_open() and programs_extract_file(). */
+ * PROGRAM_COMMAND_BYTES.  An embedded example program is extracted first.  A command read from a
+ * trace is untrusted, so the command from programs_set_trusted() is used instead.  Errors:
+ * ERR_USAGE if the program cannot or may not be run, and those of programs_open() and
+ * programs_extract_file(). */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
-/* Writes an embedded file, named with `suffix`, to the open launcher's directory unless it exists,
- * and appends its path to `path`.  Error: ERR_WRITE. */
+/* Extracts `file` to the launcher's directory as file->name + `suffix`, unless a file of that name
+ * exists.  Appends the resulting path to `path`.  The launcher must be open.  Error: ERR_WRITE. */
 enum err programs_extract_file(const struct builtin *file, const char *suffix, struct text *path,
                                struct err_info *info);
 
-/* Returns true if PATH has an executable of this name, or is not set. */
+/* Returns true if `word` is an executable on PATH.  Also returns true if PATH is unset. */
 bool programs_is_on_path(const char *word);
 
-/* Returns ERR_USAGE if the first word of this shell command names no program that can be run.
- * Shell syntax is accepted unchecked. */
+/* Returns ERR_USAGE unless the first word of the shell command names a program that can be run.
+ * The word is not checked if it is a shell builtin or contains quotes, operators or expansions. */
 enum err programs_check_command(const char *command, struct err_info *info);
 
 /* Marks a command from a trace as untrusted, so that it is never started.  Call before any run
@@ -45,8 +46,9 @@ void programs_set_trusted(const char *command);
 /* Returns ERR_USAGE if `command` is the untrusted command and differs from the user's. */
 enum err programs_reject_untrusted(const char *command, struct err_info *info);
 
-/* Returns true if the run that is starting should check its programs for determinism.  This holds
- * only for the first caller, or for the seed from programs_set_determinism_seed(). */
+/* Returns true if the run that is starting should check its programs for determinism.  If
+ * programs_set_determinism_seed() selected a seed, this is true for runs with that seed.  Otherwise
+ * it is true for the first caller only. */
 bool programs_claim_determinism_check(uint64_t seed);
 
 /* Selects the seed whose runs check determinism, for when many runs start concurrently. */

@@ -1,5 +1,6 @@
-/* A session is one complete run.  Every subcommand and the dashboard open one, read its events with
- * session_next(), and close it. */
+/* A session is one complete run.  It connects an engine, which produces events, with a monitor,
+ * which checks them, and with the runner of a scenario.  Every subcommand and the dashboard open a
+ * session, read its events with session_next(), and close it. */
 #pragma once
 
 #include <stdbool.h>
@@ -30,7 +31,8 @@ struct session_options {
     enum engine_clock clock;
     bool interactive; /* the caller ends the run; otherwise it ends by itself */
     int64_t min_duration_us;
-    /* Before ending, wait for a single leader if the subject has a startup phase. */
+    /* Wait for a single leader before ending.  Applies only if the system under test has a startup
+     * phase (subject.has_startup). */
     bool waits_for_leader;
     bool observes_last_fault; /* see session_observation_end_us() */
     bool skips_member_check;  /* see struct pending_work */
@@ -49,14 +51,15 @@ struct session {
     FILE *trace_stream; /* the trace file; owned unless it is stdout */
     bool interactive;
     bool defers_signals; /* set by the caller to keep signals from ending the run */
-    bool reads_trace;    /* events are already numbered and checked */
+    bool reads_trace;    /* the events come from a trace, already numbered and checked */
     bool waits_for_leader;
     bool observes_last_fault;
     bool skips_member_check;
     struct observation observation;
-    /* A subject command that was submitted and whose event is pending, or NULL. */
+    /* A command defined by the subject (see subject.h) that was submitted, and whose event has not
+     * arrived yet.  NULL if there is none. */
     const struct command_info *awaited_command;
-    bool has_timed_out;         /* the timeout note has been submitted */
+    bool has_timed_out;         /* a wait timed out, and the note about it was submitted */
     struct wait_handle waiting; /* progress line on stderr for a long wait */
     int64_t waiting_since_us;   /* start of that wait */
     int64_t waiting_updated_ns; /* real time of the line's last update */
@@ -77,8 +80,8 @@ struct session {
 
     /* The rest is large, so session_open() does not clear it. */
     struct monitor monitor;
-    struct session_expect {   /* checked in the background while the scenario continues */
-        struct runner runner; /* count 0: the slot is free */
+    struct session_expect {   /* an `expect` statement, checked while the scenario continues */
+        struct runner runner; /* the slot is free if runner.count is 0 */
         struct scenario_line line;
     } expects[SESSION_EXPECTS_MAX];
     /* Events to return: missed deadlines, an event, and the violations that it caused. */
@@ -95,12 +98,14 @@ void session_write_trace(struct session *self, FILE *file);
 /* Like engine_next(), but the event is also numbered, checked and written to the trace.  After
  * ENGINE_END or ENGINE_FAILED, the verdict has been written too. */
 enum engine_status session_next(struct session *self, enum engine_wait wait, struct event *out);
-/* A faster alternative to session_next() for a simulation without a scenario: runs one step of the
- * simulator, and checks each event as it is emitted, without queuing it.  `after` gets the event
- * once the state includes it, and must not call into the session.  Violations go only to self->to.
+/* A faster alternative to session_next() for a simulation without a scenario.  Runs one step of the
+ * simulator, and checks each event as it is emitted, without queuing it.  `after` receives each
+ * event once the state includes it, and must not call into the session.  Violations go only to
+ * self->observer.
  *
- * Returns false if anything else is due first or in the same instant, or if the run is of another
- * kind.  The caller must then call session_next(). */
+ * Returns false if the run is not such a simulation, or if a deadline or time limit is due no later
+ * than the step.  The caller must then call session_next().
+ */
 bool session_stream_step(struct session *self, struct event_sink *after);
 
 /* Stops the nodes. */
@@ -108,30 +113,35 @@ void session_end(struct session *self);
 /* Like session_end().  If `signal` is not 0, a run that has not failed exits with 128 + signal. */
 void session_end_by_signal(struct session *self, int signal);
 
-/* Counts the undecided expectations in the monitor's verdict.  Called automatically at the end;
- * call it to get a verdict earlier. */
+/* Stores the number of undecided expectations in the monitor's verdict.  This happens automatically
+ * when the run ends, so call it only to get a verdict earlier. */
 void session_count_unreached(struct session *self);
 
 /* Closes the session, first draining the remaining events if session_end() was called.  The monitor
  * stays readable.  Returns self->err.  Safe on a closed or zeroed session. */
 enum err session_close(struct session *self);
 
-/* Returns the expected end of the last fault's observation period, or 0 without
- * observes_last_fault.  The run continues until then, unless its scenario has an `end`. */
+/* Returns the expected end of the observation period, in which the run watches the effect of its
+ * last fault (see observation.h).  The run continues until then, unless its scenario has an `end`
+ * command.  Returns 0 unless observes_last_fault is set. */
 int64_t session_observation_end_us(const struct session *self);
-/* Returns the current deadline for a single leader or for a command to finish, or TIME_NEVER. */
+/* Returns the time at which the run stops waiting for a single leader or for a command to finish,
+ * or TIME_NEVER. */
 int64_t session_deadline_us(const struct session *self);
-/* Returns the latest end time of a run whose scenario has ended, if nothing changes. */
+/* Returns the time by which the run will end if nothing changes.  Requires that the scenario has
+ * ended. */
 int64_t session_latest_end_us(const struct session *self);
 
-/* Switches to `scenario` (borrowed, or NULL for none), ignoring its header.  For a recording it
- * must be NULL.  Returns false and sets *info if the scenario is not valid for this run. */
+/* Switches to `scenario`, ignoring its header.  `scenario` is borrowed and may be NULL.  It must be
+ * NULL if the session reads a trace.  Returns false and sets *info if the scenario is not valid for
+ * this run. */
 bool session_set_scenario(struct session *self, const struct scenario *scenario,
                           struct err_info *info);
-/* Starts checking an expectation, whose result will be an `expect` event with line 0.  Not allowed
- * for a recording.  On failure, returns false and sets *info. */
+/* Starts checking an `expect` statement, whose result will be an EVENT_EXPECT with scenario line 0.
+ * Not allowed if the session reads a trace.  On failure, returns false and sets *info. */
 bool session_start_expectation(struct session *self, const struct statement *statement,
                                struct err_info *info);
-/* Records the result of the caller's own check as an `expect` event with line 0.  A failure is
- * never attributed to machine load.  All pending events must have been returned. */
+/* Records the result of the caller's own check as an EVENT_EXPECT with scenario line 0.  A failure
+ * is never attributed to machine load.  session_next() must already have returned all pending
+ * events. */
 void session_add_expectation(struct session *self, const char *text, bool is_met);

@@ -1,4 +1,5 @@
-/* Loads scenarios, and builds the header of a run from a scenario and settings. */
+/* Loads scenarios, and builds a run's header (its complete configuration) from a scenario and
+ * settings. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,21 +12,22 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 
-#define PROGRAM_HOP_US (5 * US_PER_MS) /* default; far above a program's response time */
+/* Default message latency for node programs.  It is far above a program's response time. */
+#define PROGRAM_HOP_US (5 * US_PER_MS)
 
 #define INLINE_SCENARIO_SOURCE "--scenario"
 
 /* Errors and warnings.  The setup_load...() functions and setup_build_header() start by clearing
  * them. */
 struct diagnostics {
-    const char *source;          /* the scenario's file; borrowed */
-    int exit_code;               /* exit code of the first error; EXIT_PASS: only warnings */
-    struct err_info first_error; /* the first error */
-    char lines[16384];           /* all messages, as printed by diagnostics_print() */
+    const char *source; /* the scenario's file; borrowed */
+    int exit_code;      /* of the first error; EXIT_PASS if there are only warnings */
+    struct err_info first_error;
+    char lines[16384]; /* all messages, as printed by diagnostics_print() */
 };
 
-/* Loads a scenario from a file (`-` is stdin), or else the built-in one of that name.  The
- * caller frees it.  Returns NULL on an error. */
+/* Loads a scenario from the file `path` (`-` is stdin).  If there is no such file, loads the
+ * built-in scenario of that name.  The caller frees the result.  Returns NULL on error. */
 struct scenario *setup_load(const char *path, struct diagnostics *diagnostics);
 
 /* Loads a built-in scenario, which must exist.  The caller frees it.  Returns NULL on an error. */
@@ -37,8 +39,8 @@ struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagno
 
 /* Returns true if `path` is readable and not a directory. */
 bool setup_is_readable_file(const char *path);
-/* Reads at most `bytes` from a file or stdin (-), and sets errno.  Returns EXIT_PASS, EXIT_USAGE
- * for a wrong path, or EXIT_ENVIRONMENT for any other failure. */
+/* Reads at most `bytes` bytes from a file, or from stdin for "-".  Returns EXIT_PASS on success.
+ * On failure, sets errno and returns EXIT_USAGE for a wrong path, or EXIT_ENVIRONMENT otherwise. */
 int setup_read_file(const char *path, char *out, size_t bytes, size_t *length);
 
 /* Applies `overrides` to the scenario's header (or to the defaults if `scenario` is NULL), derives
@@ -47,19 +49,20 @@ int setup_read_file(const char *path, char *out, size_t bytes, size_t *length);
 bool setup_build_header(const struct settings *overrides, const struct scenario *scenario,
                         const char *source, struct trace_header *out,
                         struct diagnostics *diagnostics);
-/* Returns true if a recorded run can be checked against `limits`.  Otherwise sets *info. */
+/* Returns true if the recorded run with header `run` can be checked against `limits`, such as
+ * --max-downtime.  Otherwise sets *info. */
 bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
                         struct err_info *info);
-/* Adds an error, or with EXIT_PASS a warning.  Line 0 is the command line.  The first error also
- * sets self->exit and self->first. */
+/* Adds an error, or a warning if `exit` is EXIT_PASS.  Line 0 means the command line.  The first
+ * error also sets self->exit_code and self->first_error. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message);
 
 /* Prints all errors and warnings on stderr, and returns the exit code of the first error. */
 int diagnostics_print(const struct diagnostics *self);
 
-/* Prints the error on stderr, and returns its exit code.  ERR_NONE and ERR_PIPE_CLOSED are
- * silent and give EXIT_PASS.  `info` may be NULL. */
+/* Prints the error on stderr, and returns its exit code.  For ERR_NONE and ERR_PIPE_CLOSED, prints
+ * nothing and returns EXIT_PASS.  `info` may be NULL. */
 int exit_code_report(enum err err, const struct err_info *info);
 
 /* Prints a usage error on stderr, and returns EXIT_USAGE. */

@@ -1,4 +1,4 @@
-/* The ring election of core/election as a subject. */
+/* The subject (system under test) for the built-in ring election of core/election. */
 #pragma once
 
 #include "core/trace/subject.h"

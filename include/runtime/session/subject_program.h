@@ -1,4 +1,5 @@
-/* The subject for programs that implement the node protocol (assets/manual/nodes.md). */
+/* The subject (system under test) for node programs, which implement the node protocol
+ * (assets/manual/nodes.md). */
 #pragma once
 
 #include "core/trace/subject.h"

@@ -1,5 +1,5 @@
-/* The session part of a subject: command-line matching, run setup and node startup.  See
- * session/subject_builtin.c for a minimal example. */
+/* The session hooks of a subject (the system under test; see subject.h): command-line matching, run
+ * setup and node startup.  See session/subject_builtin.c for a minimal example. */
 #pragma once
 
 #include <stdbool.h>
@@ -28,20 +28,22 @@ struct run_draft {
     struct diagnostics *diagnostics; /* receives errors and warnings */
 };
 
-/* Work that must finish before a run can end.  The texts complete "waiting for ...". */
+/* Work that must finish before a run can end.  Each description completes the phrase "waiting for
+ * ...". */
 struct pending_work {
-    /* Nodes that are still executing a command, which extends the scenario. */
+    /* Nodes that are still executing a command.  The scenario does not end until they finish. */
     struct node_set busy_nodes;
     const char *busy_description; /* "the end of the backup" */
 
-    /* A subject command to submit when the scenario ends, or NULL. */
+    /* A command defined by the subject, to be submitted when the scenario ends.  May be NULL. */
     const struct command_info *last_command;
     const char
-        *result_description; /* describes that command's result while it is pending, or NULL */
+        *result_description; /* names the result of last_command while it is pending, or NULL */
     bool needs_leader;       /* the result requires a leader */
     int64_t submitted_us;    /* when last_command was last submitted, or TIME_NEVER */
 
-    /* A subject command that starts the final check of the nodes it names, or NULL. */
+    /* A command defined by the subject that starts the final health check of the given cluster
+     * members.  May be NULL. */
     const struct command_info *member_check;
 
     /* A current problem, appended to any wait message: "; the app waits on A", or "". */
@@ -62,8 +64,9 @@ struct subject_session {
     void (*apply_defaults)(struct run_draft *draft);
     /* Checks, as the last step, that this machine has what the run needs. */
     void (*check_machine)(const struct run_draft *draft);
-    /* For --dry-run: performs the checks that starting would.  May append lines for the user to
-     * `notes`, and set *unchecked to what it could not check, such as "the roles". */
+    /* For --dry-run: performs the checks of start() without starting anything.  May append lines
+     * for the user to `notes`, and set *unchecked to what it could not check, such as "the
+     * roles". */
     enum err (*dry_run)(const struct trace_header *header, struct text *notes,
                         const char **unchecked, struct err_info *info);
 
@@ -94,8 +97,9 @@ const struct subject *subject_select(const struct settings *settings);
 /* Returns ERR_USAGE, with the message that this subject cannot run in virtual time. */
 enum err subject_reject_simulation(const struct subject *subject, struct err_info *info);
 
-/* Creates the log directory, removes earlier logs, and stores its absolute path in the header.
- * `run` names a subdirectory if the command has several runs, and is otherwise NULL.  Errors:
- * ERR_USAGE if the subject has no logs or existing logs may not be removed, and ERR_WRITE. */
+/* Creates the log directory, removes earlier logs, and stores the directory's absolute path in
+ * `header`.  If the command has several runs, `run` names a subdirectory.  Otherwise it is NULL.
+ * Errors: ERR_USAGE if the subject has no logs or existing logs may not be removed, and
+ * ERR_WRITE. */
 enum err log_dir_open(struct log_dir logs, const char *run, struct trace_header *header,
                       struct err_info *info);

@@ -6,7 +6,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 
-/* Writes header, events and verdict; each line is flushed. */
+/* A trace is a header line, the events and a verdict line.  Each line is flushed. */
 struct trace_file {
     FILE *file;                        /* borrowed; NULL: nothing is written */
     int write_errno;                   /* of the failed write, or 0 */

@@ -16,13 +16,13 @@ struct trace_source {
     struct trace_header header;
     bool has_verdict;
     struct trace_verdict verdict;
-    int64_t last_t_us; /* time of the last event read */
+    int64_t last_t_us;
     uint64_t last_seq;
     bool is_nonblocking; /* set it to get ENGINE_IDLE instead of blocking on a pipe */
 };
 
-/* Opens a trace and reads its header.  Errors: ERR_READ, ERR_TRACE, ERR_NO_MEMORY; nothing is then
- * left open. */
+/* Opens a trace and reads its header.  Errors: ERR_READ, ERR_TRACE, ERR_NO_MEMORY.  Nothing is left
+ * open after an error. */
 enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info);
 
 /* Like trace_source_open(), for an open file from which no line has been consumed.  Takes ownership

@@ -23,18 +23,18 @@ struct cpu_totals {
 struct cpu_meter {
     long root_pid;              /* root of the measured process tree */
     bool has_schedstat;         /* otherwise only cpu_meter_add_lateness() contributes */
-    char cgroup_stat_path[300]; /* the path of `cpu.stat` of the cgroup that has a quota, or "" */
+    char cgroup_stat_path[300]; /* `cpu.stat` of the cgroup that has a CPU quota, or "" */
     struct cpu_totals totals;   /* at the last reading */
     struct buffer threads, previous_threads; /* owned; from this reading and the previous one */
-    int64_t late_ns;                         /* accumulated since the last reading */
+    int64_t late_ns;                         /* timer lateness since the last reading */
     int64_t starved_ns;                      /* how long some thread has been mostly waiting */
     int64_t saturated_ns;                    /* how long the cores have been nearly saturated */
     bool was_contended;                      /* as of the last reading */
 };
 
-/* Declares that other clusters share the cores on purpose, causing brief and harmless waits.  From
- * then on only the longest-waiting thread counts, and only if it mostly waits or the cores have
- * been saturated for a second. */
+/* Declares that other clusters intentionally share the cores, which causes brief and harmless
+ * waits.  From then on, only the longest-waiting thread counts.  Its wait counts only if it is at
+ * least half of the elapsed time, or if the cores have been saturated for a second. */
 void cpu_meter_expect_shared_cores(void);
 /* Returns the system-wide totals only. */
 struct cpu_totals cpu_meter_read_cores(void);
@@ -43,13 +43,13 @@ struct cpu_totals cpu_meter_read_cores(void);
 void cpu_meter_open_process(struct cpu_meter *self, long process);
 void cpu_meter_close(struct cpu_meter *self);
 
-/* Records that a timer fired late_ns late. */
+/* Records that a timer fired `late_ns` after it was due. */
 void cpu_meter_add_lateness(struct cpu_meter *self, int64_t late_ns);
 
 /* Returns an upper bound of the time spent waiting for a CPU since the last reading.  Brief waits
  * that the measured processes cause each other on an otherwise idle machine do not count. */
 int64_t cpu_meter_read_contention_ns(struct cpu_meter *self);
 
-/* Like cpu_meter_read_contention_ns(), but counts all waiting, whatever its cause.  Returns 0
- * without kernel support. */
+/* Like cpu_meter_read_contention_ns(), but counts all waiting, whatever its cause.  Returns 0 if
+ * the kernel has no schedstat. */
 int64_t cpu_meter_read_wait_ns(struct cpu_meter *self);

@@ -22,9 +22,9 @@ int64_t sys_wall_clock_us(void);
 static inline int64_t clock_now_us(void) {
     return sys_now_ns() / 1000;
 }
-/* Makes sys_now_ns() stay at 0 except when clock_advance() advances it, so that a simulated run
- * without a terminal shows the same screens on every machine.  Call before the clock is first read,
- * and not with threads, which wait in real time. */
+/* Freezes sys_now_ns() at 0, so that only clock_advance() moves it.  A simulated run without a
+ * terminal then shows the same screens on every machine.  Call before the clock is first read.  Do
+ * not use with the threads engine, which waits in real time. */
 void clock_set_manual(void);
 
 bool clock_is_manual(void);
@@ -32,8 +32,9 @@ bool clock_is_manual(void);
 /* Moves sys_now_ns() forward. */
 void clock_advance(int64_t us);
 
-/* Creates a pipe whose ends are non-blocking and closed on exec; main() ensures that they are not
- * 0..2.  On error, returns false, sets errno, and sets both ends to -1. */
+/* Creates a pipe whose ends are non-blocking and closed on exec.  They are never descriptors 0 to
+ * 2, which main() ensures are open.  On error, returns false, sets errno, and sets both ends to
+ * -1. */
 bool sys_pipe(int fds[2]);
 
 /* Like sys_pipe(), but both ends can read and write. */
@@ -47,7 +48,7 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
 /* Starts a thread with signals blocked.  On error, returns false and sets errno. */
 bool sys_start_thread(pthread_t *out, void *(*run)(void *), void *argument);
 
-/* Returns NULL if this platform has threads, otherwise a message for the user. */
+/* Returns NULL if this platform has threads.  Otherwise returns a message for the user. */
 const char *sys_threads_unavailable_reason(void);
 /* Returns true if this platform can start user programs. */
 bool sys_has_processes(void);

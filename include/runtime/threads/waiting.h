@@ -14,14 +14,14 @@
 
 enum { WAITING_BYTES = 600, WAITING_TASKS_BYTES = 16000 };
 
-/* Identifies a wait.  All functions accept a zeroed handle, which means none. */
+/* Identifies a wait.  A zeroed handle means no wait, and all functions accept it. */
 struct wait_handle {
     int slot;
 };
 
 struct waiting_style {
     bool is_terminal; /* stderr supports in-place updates */
-    int64_t delay_us; /* before a wait is shown, and between log lines; 0: defaults */
+    int64_t delay_us; /* delay before a wait is shown, and between log lines; 0: defaults */
 };
 
 /* Enables progress output.  This and the next three functions are for the main thread only. */
@@ -31,20 +31,20 @@ void waiting_disable(void);
 /* Stops the background thread, so that the process can fork.  The next waiting_begin() restarts
  * it. */
 void waiting_stop_thread(void);
-/* Redirects progress to `callback`, for a worker whose parent shows it.  The callback receives the
- * description of each wait that begins or changes, and "" when one ends. */
+/* Redirects progress to `callback`, for a worker process whose parent shows it.  The callback
+ * receives the description of each wait that begins or changes, and "" when a wait ends. */
 void waiting_redirect(void (*callback)(const char *description, bool is_urgent));
 
-/* Sets the headline: "MESSAGE, about 2 min left".  left_us may be TIME_NEVER.  `tasks` has one line
- * per task in progress, or is "".  A terminal shows as many as fit, and a log only the first.  The
- * line is drawn by this call when due, not by the thread, so call it often. */
+/* Sets the headline: "MESSAGE, about 2 min left".  `left_us` may be TIME_NEVER.  `tasks` has one
+ * line per task in progress, or is "".  A terminal shows as many tasks as fit, and a log only the
+ * first.  Call this often, because the background thread may not be running to redraw the line. */
 void waiting_set_headline(const char *message, int64_t left_us, const char *tasks);
 /* Removes the headline, also from the terminal. */
 void waiting_clear_headline(void);
 /* Temporarily erases the line, before other output.  io/print.h does this automatically. */
 void waiting_erase(void);
-/* Immediately prints a warning about a wait for something broken.  Only the first warning is
- * printed. */
+/* Immediately prints "still waiting for DESCRIPTION", for a wait that is caused by a failure.  Only
+ * the first such warning is printed. */
 void waiting_warn(const char *description);
 
 /* Returns the delay before a wait is shown, or TIME_NEVER. */

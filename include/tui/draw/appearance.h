@@ -15,13 +15,16 @@ extern const struct appearance {
     uint32_t line; /* line character in the space-time diagram */
 } appearance_of_status[STATUS_COUNT], appearance_of_message[MESSAGE_COUNT];
 
-/* An event's symbol in the event list and the space-time diagram. */
+/* An event's symbol in the event list and the space-time diagram.  A lane is one node's line in the
+ * diagram. */
 enum { GLYPH_WEIGHT_MAX = 9 };
 struct glyph {
     enum style style;
     const char *symbol;
-    int weight;        /* the highest weight wins a cell of a node's lane; 0: not drawn there */
-    const char *label; /* shown beside the lane; may be NULL */
+    /* If several events fall on one cell of a lane, the highest weight is drawn.  Weight 0 is never
+     * drawn on a lane. */
+    int weight;
+    const char *label; /* shown next to the lane; may be NULL */
 };
 /* Returns the glyph of an event.  The default is a dim dot. */
 struct glyph appearance_of_event(const struct event *event);

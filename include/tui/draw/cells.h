@@ -33,7 +33,7 @@ enum click_target {
     CLICK_KEY,
     CLICK_ROW,   /* a menu row */
     CLICK_EVENT, /* an event in the history */
-    CLICK_STEP,  /* a step of the incident summary */
+    CLICK_STEP,  /* a line of the incident summary */
     CLICK_TIME,  /* a column of the timeline */
 };
 
@@ -67,12 +67,12 @@ static inline int cell_style_key(const struct cell *cell) {
 /* Returns true if terminals and fonts may disagree about the cell's width: wide characters,
  * combining marks and non-Latin scripts. */
 bool cell_has_uncertain_width(const struct cell *cell);
-/* Appends the cell's character and combining marks; nothing for a right half. */
+/* Appends the cell's character and combining marks.  Appends nothing for RUNE_RIGHT_HALF. */
 void cell_append_text(const struct cell *cell, struct text *out);
 
 /* Resizes the grid and fills it with unclickable blanks. */
 void cells_clear(struct cells *self, int rows, int cols);
-/* Draws a character that is one column wide; an invisible one becomes '?'. */
+/* Draws a character that is one column wide.  An unprintable character becomes '?'. */
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
                enum style style);
 /* Draws a text and returns its unclipped width.  Control characters are shown as \uXXXX.  A wide
@@ -92,12 +92,10 @@ static inline void cells_begin_clickable(struct cells *self, enum click_target t
                                          uint32_t number) {
     self->current_click = (struct click){ target, number };
 }
-/* Makes subsequently drawn cells unclickable. */
 static inline void cells_end_clickable(struct cells *self) {
     self->current_click = (struct click){ CLICK_NOTHING, 0 };
 }
-/* Sets the click target of a whole rectangle. */
 void cells_set_rect_click(struct cells *self, struct rect rect, enum click_target target,
                           uint32_t number);
-/* Returns the click target at a position; CLICK_NOTHING outside the grid. */
+/* Returns the click target at a position, or CLICK_NOTHING outside the grid. */
 struct click cells_get_click(const struct cells *self, int row, int col);

@@ -8,13 +8,13 @@
 
 enum { LAYOUT_COLS_MIN = 30, LAYOUT_BORDER_COLS_MIN = 100 };
 
-/* Depends only on the screen size and the number of nodes, so that nothing moves under the
- * pointer. */
+/* The layout depends only on the arguments of layout_compute(), so that nothing moves under the
+ * mouse pointer. */
 struct layout {
     bool is_too_small;
     int rows_needed;
-    bool has_borders;                                     /* pages have space for frames */
-    struct rect title, status, timeline, message, footer; /* rows == 0: hidden */
+    bool has_borders; /* the screen is large enough to draw borders around pages */
+    struct rect title, status, timeline, message, footer; /* an area with 0 rows is hidden */
     struct rect body;                                     /* where the page draws */
     struct rect lesson;                                   /* a lesson's text, below the body */
 };

@@ -1,10 +1,13 @@
 /* The styles that a cell can have. */
 #pragma once
 
-/* Styles name meanings, not colours.  The columns are: attributes (bold, dim, reverse, underline)
- * for monochrome; attributes and colours (on dark, on light) for 8 colours; attributes and one
- * colour per entry of THEMES for 256 colours.  Leaders are gold, followers green, warnings amber
- * and down nodes red.  tests/unit/tui/draw.c checks contrast and colour-blind safety. */
+/* Styles name meanings, not colours.  The columns after the name are:
+ *     1  attributes in monochrome (B bold, D dim, R reverse, U underline)
+ *     2  attributes with 8 colours
+ *     3  colour with 8 colours: { on a dark background, on a light one }
+ *     4  attributes with 256 colours
+ *     5  colour with 256 colours, one per entry of THEMES
+ * tests/unit/tui/draw.c checks contrast and colour-blind safety. */
 #define STYLES(X)                                                                                  \
     X(PLAIN, 0, 0, { NONE, NONE }, 0, { NONE, NONE, NONE, 231, NONE, NONE })                       \
     X(DIM, D, D, { NONE, NONE }, 0, { 244, 245, 242, 250, 245, 242 })                              \

@@ -1,9 +1,10 @@
-/* The dashboard's model: the run, and what is shown of it.
+/* The dashboard's model: the state of the run and of the screen.
  *
- * Pages draw the model, key handlers change it, and the main loop calls both.  The model does not
- * draw or use the terminal, and each page keeps its private state in its own file.  The cluster's
- * state comes from `view`, which is computed from events, never from a node's memory.
- * Single-threaded.
+ * A page is a screen of the dashboard, such as the event list.  An overlay is a page drawn over the
+ * current full page.  Pages draw the model, key handlers change it, and the main loop calls both.
+ * The model does not draw or use the terminal, and each page keeps its private state in its own
+ * file.  The cluster's state comes from `view`, which is computed from events, never from a node's
+ * memory.  Single-threaded.
  */
 #include <stdbool.h>
 #include <stddef.h>
@@ -38,17 +39,17 @@ enum { OVERLAYS_MAX = 4 };
 /* The name of the main page. */
 #define HOME_PAGE_NAME "dashboard"
 
-/* Opaque here; used by the layers above. */
 struct asciicast;
 struct cells;
 struct page;
 struct page_set;
 
-/* The selected step of the last incident. */
+/* The selected step of the last incident (a fault and the recovery from it). */
 struct incident_cursor {
     bool is_selected;
     int step;
-    /* Snapshot at selection; the incident would shrink on moving back in time. */
+    /* A copy taken at selection, because the view's incident loses steps when the user moves back
+     * in time. */
     struct incident incident;
 };
 
@@ -64,28 +65,28 @@ struct dashboard {
     struct breakpoint breakpoint;
     struct pending pending;
     struct lesson lesson;
-    struct comparison *comparison; /* owned; the comparison cluster if it is shown, or NULL */
-    int64_t present_us;            /* current cluster time, even while the past is shown */
-    bool is_up_to_date;            /* the history has all events up to present_us */
-    bool is_live;                  /* false for a recording, which is always shown as the past */
-    bool is_loading;               /* the recording is still being loaded */
-    bool is_seeking;               /* fast-forwarding to the time of --at */
-    bool is_readonly;              /* keys may not change the cluster */
+    /* Owned; the second cluster of --compare if it is shown, or NULL. */
+    struct comparison *comparison;
+    int64_t present_us; /* current cluster time, even while the past is shown */
+    bool is_up_to_date; /* the history has all events up to present_us */
+    bool is_live;       /* false for a recording, which is always shown as the past */
+    bool is_loading;    /* the recording is still being loaded */
+    bool is_seeking;    /* fast-forwarding to the time of --at */
+    bool is_readonly;   /* keys may not change the cluster */
     bool is_paused;
-    bool has_ended;                   /* the live run is over */
-    uint32_t speed_permille;          /* of the cluster's clock; 0: automatic */
-    uint32_t playback_speed_permille; /* playback speed; 0: automatic */
-    struct pace pace;                 /* as last sent to the engine */
+    bool has_ended;
+    uint32_t speed_permille;          /* cluster clock speed; 0 means automatic */
+    uint32_t playback_speed_permille; /* 0 means automatic */
+    struct pace pace;                 /* the speed last sent to the engine */
 
     /* ---- the view ---- */
     const struct view *view;         /* the present, or the past at the playhead */
     int64_t now_us;                  /* cluster time of `view` */
     const struct page_set *page_set; /* the pages available in this run */
     const char *page_name;           /* name of the full page; static storage */
-    /* Stack of open sheets and dialogs; the last is on top. */
     const struct page *overlays[OVERLAYS_MAX];
     int overlay_count;
-    uint8_t selected_node; /* node, always < nodes */
+    uint8_t selected_node; /* always < view->nodes */
     struct incident_cursor incident_cursor;
     struct history_cursor *page_cursor; /* owned; history cursor for pages that show another time */
 
@@ -93,7 +94,8 @@ struct dashboard {
     int last_key;                              /* enum key_code */
     char status_message[STATUS_MESSAGE_BYTES]; /* "" for none */
     bool status_is_error;
-    bool status_is_echo; /* only echoes the command: shown briefly, and replaced by any warning */
+    /* The message only echoes a command.  It expires sooner, and any warning replaces it. */
+    bool status_is_echo;
     int64_t status_shown_us;
 
     /* ---- the screen; times are real time ---- */
@@ -105,17 +107,17 @@ struct dashboard {
     int rows, cols;
     bool is_ascii;
     bool is_too_small;  /* the last frame had no space for the cluster */
-    bool shows_welcome; /* no key has been pressed yet, so suggest some */
+    bool shows_welcome; /* show suggested keys; true until the first key press */
     bool needs_redraw;
-    int64_t real_now_us;      /* now */
-    int64_t last_draw_us;     /* time of the last frame */
-    int64_t last_poll_us;     /* when events were last polled */
-    int64_t last_playback_us; /* when the playback last advanced */
+    int64_t real_now_us;
+    int64_t last_draw_us;
+    int64_t last_poll_us;
+    int64_t last_playback_us;
 
     /* ---- exit and run control ---- */
     bool should_exit; /* ends the main loop */
     int exit_code;
-    struct next_run *next_run; /* this run, and the one that replaces it */
+    struct next_run *next_run; /* settings of this run; updated to start the next run */
     bool is_scenario_finished; /* the run's initial scenario has reached its last page */
     bool can_quit;             /* the display has a shell to return to */
     bool is_scripted;          /* keys come from a file */
@@ -123,10 +125,9 @@ struct dashboard {
     /* ---- the following members persist across runs ---- */
     int script_rows, script_cols; /* size requested by a key script, or 0 */
     enum theme theme;
-    bool is_theme_chosen; /* if false, the display may choose the theme */
+    bool is_theme_chosen; /* if false, the display (terminal or browser) may choose the theme */
 };
 
-/* Returns true if the current full page is the main page. */
 static inline bool dashboard_is_home(const struct dashboard *d) {
     return text_equal(d->page_name, HOME_PAGE_NAME);
 }
@@ -157,7 +158,8 @@ static inline bool dashboard_is_running_scenario(const struct dashboard *d) {
     return dashboard_scenario_step(d, &unused);
 }
 
-/* Returns the scenario started by `:play`, else the run's initial scenario, else NULL. */
+/* Returns the scenario started by `:play`, if any.  Otherwise returns the run's initial scenario,
+ * which may be NULL. */
 static inline const struct scenario *dashboard_scenario(const struct dashboard *d) {
     return d->started.scenario != NULL ? d->started.scenario : d->session->scenario;
 }
@@ -174,19 +176,20 @@ bool dashboard_shows_lesson(const struct dashboard *d);
 /* Returns true if the nodes have log files rather than just stderr. */
 bool dashboard_has_logs(const struct dashboard *d);
 
-/* Returns true if keys may change the cluster; otherwise shows the reason as an error. */
+/* Returns true if keys may change the cluster.  Otherwise shows the reason as an error. */
 bool dashboard_may_act(struct dashboard *d);
 /* Returns the reason why keys may not change the cluster, or NULL if they may. */
 const char *dashboard_readonly_reason(const struct dashboard *d);
 
 /* Updates `view` and `now_us` after the playhead or the present has moved. */
 void dashboard_update_view(struct dashboard *d);
-/* Returns the cluster time of the present, or of a recording's newest event. */
+/* Returns the latest known cluster time: the present of a live run, or the time of a recording's
+ * newest event. */
 int64_t dashboard_newest_us(const struct dashboard *d);
 /* Returns the number of events up to the displayed time. */
 size_t dashboard_shown_event_count(const struct dashboard *d);
 
-/* Exits the dashboard with the exit code for `signal`.  Does nothing if it is 0. */
+/* Makes the main loop exit with the code for `signal`.  Does nothing if `signal` is 0. */
 void dashboard_exit_on_signal(struct dashboard *d, int signal);
 
 /* Iterates over the events up to the displayed time, skipping messages and lease renewals.  Start

@@ -1,8 +1,8 @@
-/* Lessons: scenarios with pages of text.
+/* Lessons: scenarios with pages of text, which the user turns with Enter.
  *
- * A page describes the screen, so Enter first restores the view that the page expects.  A fault
- * that the page did not ask for interrupts the lesson; Enter then restores the page and the cluster
- * from the journal (journal.h).
+ * The text of a page refers to the screen, so Enter first restores the view that the page expects.
+ * A fault that the page did not ask for interrupts the lesson.  Enter then restores the page and
+ * the cluster by replaying the user's earlier input (journal.h).
  */
 #pragma once
 
@@ -17,7 +17,8 @@
 
 struct dashboard;
 
-/* The view that a lesson expects. */
+/* The state of the screen that a lesson expects.  The comparison is the second cluster of
+ * --compare. */
 struct lesson_view {
     const char *page_name;
     bool is_past, is_paused, has_comparison;
@@ -27,30 +28,31 @@ struct lesson_view {
 
 struct lesson {
     const struct scenario_line *page; /* first line of the last page shown, or NULL */
-    bool is_handling_key;             /* a key that the page requested is being handled */
-    bool has_paused_clock;            /* the page has paused the clock */
-    struct node_set requested_nodes;  /* nodes that the user still has to act on */
-    struct lesson_view view;          /* for the current page */
-    struct lesson_view initial_view;  /* at the start of the lesson */
-    struct command interrupted_by;    /* the command that interrupted the lesson */
+    bool is_handling_key;            /* true while a key that the page requested is being handled */
+    bool has_paused_clock;           /* the page, not the user, paused the clock */
+    struct node_set requested_nodes; /* nodes that the user still has to act on */
+    struct lesson_view view;         /* for the current page */
+    struct lesson_view initial_view; /* at the start of the lesson */
+    struct command interrupted_by;
 };
 
 /* Updates the clock, selection and view for the current page.  Call it after anything that may turn
  * a page. */
 void lesson_update(struct dashboard *d);
-/* Interrupts the lesson if its page does not allow these user commands. */
+/* Interrupts the lesson if its page does not allow `commands`.  Call it before they are
+ * submitted. */
 void lesson_check_commands(struct dashboard *d, const struct command *commands, int count);
-/* Returns true if the view differs from what the lesson expects. */
+/* Returns true if the lesson is interrupted, waits on a paused clock, or expects another view. */
 bool lesson_is_off_track(const struct dashboard *d);
 
-/* Like lesson_is_off_track(), and also appends the difference and what Enter does. */
+/* Like lesson_is_off_track(), and also appends the reason and what Enter does. */
 bool lesson_describe_off_track(const struct dashboard *d, struct text *out);
-/* Lets a lesson continue without its comparison cluster, after that has failed. */
+/* Lets the lesson continue without its comparison cluster.  Call it when that cluster fails. */
 void lesson_drop_comparison(struct dashboard *d);
-/* Restarts an interrupted lesson, on the same page if possible.  Otherwise restores the expected
- * view, and starts the clock if the page needs it. */
+/* If the lesson is interrupted, restarts it, on the same page if possible.  Otherwise restores the
+ * expected view, and starts the clock if the page needs it. */
 void lesson_return_to_page(struct dashboard *d);
-/* Ends the replay requested by lesson_return_to_page(), and gives control back to the user. */
+/* Ends the journal replay requested by lesson_return_to_page(), and returns control to the user. */
 void lesson_resume(struct dashboard *d);
 /* Makes the current view the one that the lesson expects. */
 void lesson_adopt_view(struct dashboard *d);

@@ -12,10 +12,9 @@
 
 struct dashboard;
 
-/* Finds and reads the file.  Call it before the other functions.  With --keys, only --set progress
- * is used, so that a script's output does not depend on the user. */
+/* Finds and reads the file.  Call it before the other functions.  With scripted key presses
+ * (--keys), the default file is ignored, so that the output is the same for every user. */
 void progress_read(const struct tui_options *options);
-/* Returns true if the scenario has been finished. */
 bool progress_is_finished(const struct builtin *scenario);
 /* Returns the index in `builtins` of the first unfinished lesson, or -1. */
 int progress_next_lesson(void);

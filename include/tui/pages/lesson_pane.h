@@ -1,4 +1,4 @@
-/* The pane that shows a lesson's text below the page. */
+/* The pane at the bottom of the screen that shows the current page of a lesson. */
 #pragma once
 
 #include <stdbool.h>
@@ -19,11 +19,10 @@ void lesson_pane_append_button_label(const struct dashboard *d, const struct run
                                      struct text *out);
 /* Returns true if a lesson page describes the screen, so that no other hint is needed. */
 bool lesson_pane_replaces_hints(const struct dashboard *d);
-/* Returns the pane's height, which is the same for all pages of up to three lines, or 0 without a
- * lesson. */
+/* Returns the pane's height in rows, or 0 if there is no lesson.  All pages of up to three lines
+ * get the same height. */
 int lesson_pane_rows(const struct dashboard *d);
-/* Appends what the user should do next.  Returns true if that is to return to the lesson
- * (lesson_is_off_track()). */
+/* Appends what the user should do next.  Returns lesson_is_off_track(). */
 bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_page *page,
                                  struct text *out);
 /* Draws the lesson's page and prompt, if a lesson is running.  If the text does not fit, the last

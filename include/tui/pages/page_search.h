@@ -1,4 +1,4 @@
-/* The dialog that searches the sheet below it. */
+/* The search dialog, which filters the sheet (a scrollable overlay) below it. */
 #pragma once
 
 #include <stdbool.h>
@@ -6,7 +6,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/widgets/page.h"
 
-/* Opens the dialog, which edits the `search` of the sheet on top. */
+/* Opens the dialog.  It edits sheet_state.search of the current top page. */
 void search_open(struct dashboard *d);
 /* Returns true if `page` is directly below the search dialog. */
 bool search_is_open_on(const struct dashboard *d, const struct page *page);

@@ -1,7 +1,8 @@
-/* The display: the dashboard's output, keyboard and signals.  Single-threaded.
+/* The display: the dashboard's output, keyboard and signals.  A frame is one rendered screen.
+ * Single-threaded.
  *
  * With --no-terminal, frames exist only as cells and keys come from a script.  If the clock is
- * simulated too (threads/sys.h), waiting advances it, so every run draws the same frames.
+ * simulated too (threads/sys.h), waiting advances the clock, so every run draws the same frames.
  */
 #pragma once
 
@@ -13,15 +14,15 @@
 #include "tui/terminal/keycodes.h"
 #include "tui/themes.h"
 
-/* Catches all signals that are not ignored (nohup), and sets up the terminal: alternate screen, raw
- * keys, mouse, bracketed paste.  On ERR_NO_FD or ERR_NO_TERMINAL, the terminal is left
- * untouched. */
+/* Installs signal handlers, except for signals that are already ignored (as under nohup).  If
+ * uses_terminal, also sets up the terminal: alternate screen, raw keys, mouse and bracketed paste.
+ * On ERR_NO_FD or ERR_NO_TERMINAL, the terminal is left untouched. */
 enum err display_open(bool uses_terminal, struct err_info *info);
 /* Restores the terminal and the signal handlers.  Does nothing if the display is not open. */
 void display_close(void);
 /* Restores the terminal and stops the process like SIGTSTP.  Returns after SIGCONT. */
 void display_suspend(void);
-/* Sets up the terminal again after a stop. */
+/* Sets up the terminal again after the process was stopped. */
 void display_resume(void);
 /* Replaces stdin, if it is a pipe or file, with stdout's terminal. */
 void display_reopen_stdin(void);
@@ -31,13 +32,14 @@ bool display_has_terminal(void);
 /* Returns true if non-ASCII characters can be shown. */
 bool display_is_unicode(void);
 
-/* Features of a display.  All are zero for a terminal. */
+/* Features of the browser front end, which implements this interface too.  All are zero for a
+ * terminal. */
 struct display_traits {
     bool has_buttons;     /* buttons replace the footer */
-    bool has_fixed_width; /* the user cannot make it wider */
+    bool has_fixed_width; /* the user cannot widen the display */
     bool is_touch;
     bool reduces_motion; /* the user prefers reduced motion */
-    /* Hint shown instead of quitting, if there is no shell to return to. */
+    /* If not NULL, there is no shell to return to, and this hint is shown instead of quitting. */
     const char *quit_hint;
 };
 /* Returns the display's traits, which may change between frames. */
@@ -47,8 +49,8 @@ static inline bool display_can_quit(void) {
     return display_traits().quit_hint == NULL;
 }
 
-/* Gets the size to draw at: the terminal's, capped by the cell grid, or 80x24 without a terminal.
- * A size change forces a full redraw. */
+/* Gets the size to draw at: the terminal's size, at most CELLS_ROWS_MAX by CELLS_COLS_MAX.  Without
+ * a terminal it is 80x24.  A size change forces a full redraw. */
 void display_get_size(int *rows, int *cols);
 /* Shows a frame without blocking.  Returns false if the previous frame is still being sent; try
  * again later. */
@@ -56,14 +58,14 @@ bool display_draw(const struct cells *cells, enum theme theme);
 /* Forces a full redraw of the next frame. */
 void display_invalidate(void);
 
-/* Waits up to `timeout_ms` (-1: forever) for a key or signal.  Returns true if keys are ready.  If
+/* Waits up to timeout_ms (-1: forever) for a key or signal.  Returns true if keys are ready.  If
  * real time is simulated, advances the clock instead of sleeping. */
 bool display_wait(int timeout_ms);
-/* Returns the next key, or CODE_NONE if there is none. */
+/* Returns the next key.  Its code is CODE_NONE if no key is waiting. */
 struct term_key display_read_key(void);
 
-/* Pending signals.  Handlers only write to a pipe, which wakes display_wait(); handlers of fatal
- * signals restore the terminal and re-raise. */
+/* Pending signals.  Signal handlers only write to a pipe, which wakes display_wait().  Handlers of
+ * fatal signals instead restore the terminal and re-raise the signal. */
 struct display_signals {
     int terminating_signal; /* the first terminating signal, or 0 */
     bool stop;              /* SIGTSTP */

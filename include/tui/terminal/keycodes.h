@@ -34,7 +34,7 @@ enum key_code {
     CODE_PASTE_BEGIN, /* bracketed paste: what follows is text, never keys */
     CODE_PASTE_END,
     CODE_OTHER,
-    CODE_TERMINAL_LOST, /* not a key: the terminal is gone */
+    CODE_TERMINAL_LOST,
 #define X(symbol, name, curses) CODE_##symbol,
     FUNCTION_KEYS(X)
 #undef X
@@ -43,10 +43,11 @@ enum key_code {
 
 struct term_key {
     int code;
-    int row, col; /* of CODE_MOUSE, 0-based */
+    int row, col; /* position of a CODE_MOUSE click, 0-based */
 };
 
-/* Names of non-character keys, as written in scripts and `wait key`. */
+/* Names of non-character keys, as written in key scripts and in the scenario statement `wait
+ * key`. */
 enum { KEY_CODE_NAME_COUNT = 21 };
 extern const struct key_code_name {
     const char *name;

@@ -8,7 +8,7 @@
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"
 
-/* Opens a PAGE_INPUT that edits this line; `changed` is called after each edit. */
+/* Opens `page`, a PAGE_INPUT, to edit *edited.  `changed` is called after each edit. */
 void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d));
 /* Inserts a character.  Returns false if no line is being edited. */

@@ -13,12 +13,13 @@ struct line {
 
 /* Replaces the text, and puts the cursor at the end. */
 void line_set(struct line *self, const char *text);
-/* Replaces the characters from `from` up to the cursor.  Does nothing if they do not fit. */
+/* Replaces the characters from offset `from` up to the cursor with `text`.  Does nothing if the
+ * result would not fit. */
 void line_replace(struct line *self, int from, const char *text, size_t length);
 
 enum { LINE_NO_ERROR = PROMPT_LINE_BYTES }; /* a position beyond every line */
 
-/* Draws the line after `glyph`, in the error style from error_at on.  Returns the offset of the
- * first visible byte. */
+/* Draws the line after the prompt character `glyph`.  Characters from offset error_at on get the
+ * error style.  Returns the offset of the first visible byte. */
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells);

@@ -1,4 +1,5 @@
-/* The page interface and the stack of open pages.  pages/pages.h shows how to add a page. */
+/* The page interface and the stack of open pages.  One full page fills the screen's body.  Sheets
+ * and dialogs are overlays, which are drawn over it.  pages/pages.h shows how to add a page. */
 #pragma once
 
 #include <stdbool.h>
@@ -14,7 +15,7 @@
 
 enum page_kind {
     PAGE_FULL,   /* fills the body; the fault and time keys work on it */
-    PAGE_SHEET,  /* an overlay, closed by Esc or its own key */
+    PAGE_SHEET,  /* an overlay of scrolling text, closed by Esc or the key that opened it */
     PAGE_DIALOG, /* an overlay, cancelled by Esc */
     PAGE_INPUT,  /* a dialog for text input; see input_open() */
 };
@@ -26,24 +27,28 @@ typedef void page_draw_function(struct dashboard *d, const struct layout *layout
 /* Only the title, and `fill` or `draw`, are required. */
 struct page {
     const char *name;  /* for --view; a PAGE_FULL must have one */
-    const char *title; /* heading of its keys in the manual */
+    const char *title; /* heading of the page's keys in the manual */
     enum page_kind kind;
-    struct key_binding key; /* opens it from any full page; the handler is key_toggle_page */
-    const struct key_binding *keys; /* its own keys; they take precedence over shared ones */
-    /* For a sheet or dialog: a fault key that it does not bind closes it and takes effect. */
+    struct key_binding key; /* opens the page from any full page; the handler is key_toggle_page */
+    /* The page's own keys, which take precedence over shared keys. */
+    const struct key_binding *keys;
+    /* For overlays.  If true, a fault key that the page does not bind closes the page and takes
+     * effect. */
     bool passes_fault_keys;
     /* Adds the lines of a scrolling PAGE_SHEET.  Called twice per frame. */
     void (*fill)(const struct dashboard *d, struct sheet *sheet);
-    page_draw_function *draw; /* called per frame; if NULL, a sheet gets the default placement */
-    /* Called when the page's key is pressed.  Returns false, usually with an error message, to stay
-     * closed. */
+    /* Called once per frame.  If NULL, the sheet from `fill` is drawn at the default position. */
+    page_draw_function *draw;
+    /* Called when the page's key is pressed.  If it returns false, usually after showing an error,
+     * the page stays closed. */
     bool (*open)(struct dashboard *d);
     void (*close)(void); /* called when a sheet or dialog closes */
     /* Handles a click on a clickable region.  Returns false if it is not handled. */
     bool (*handle_click)(struct dashboard *d, struct click click);
-    /* Appends the text for a screen reader after a key press.  NULL: all text of the page. */
+    /* Appends the text for a screen reader after a key press.  If NULL, all text of the page is
+     * read. */
     void (*describe_for_screen_reader)(const struct dashboard *d, struct text *out);
-    void *state; /* private to its file; zeroed when a run begins */
+    void *state; /* private to the page; zeroed when a run begins */
     size_t state_bytes;
 };
 
@@ -58,7 +63,7 @@ enum { SHEET_NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been o
 
 /* Per-sheet state, reset when the sheet closes. */
 struct sheet_state {
-    int top, top_max; /* first visible line, and its maximum */
+    int top, top_max; /* index of the first visible line, and the largest such index */
     struct line search;
 };
 
@@ -70,12 +75,11 @@ const struct page *page_current_full(const struct dashboard *d);
 const struct page *page_on_top(const struct dashboard *d);
 /* Switches to a full page, or pushes a sheet or dialog. */
 void page_open(struct dashboard *d, const struct page *page);
-/* Opens the page of this name; a sheet or dialog replaces those that are open.  Returns false only
- * if there is no such page, not if the page declines to open. */
+/* Opens the page called `name`.  An overlay replaces all open overlays.  Returns false if there is
+ * no such page.  Returns true even if page->open() fails. */
 bool page_open_named(struct dashboard *d, const char *name);
 /* Closes the topmost sheet or dialog, if any. */
 void page_close(struct dashboard *d);
-/* Closes all sheets and dialogs. */
 void page_close_overlays(struct dashboard *d);
 /* Returns the state of a sheet.  For a sheet that is not open, returns the state that it will get
  * on opening. */

@@ -1,4 +1,4 @@
-/* The `exec` command: runs a command inside a member of a running real system. */
+/* The `exec` command: runs a command inside a node of a running real system. */
 #include <unistd.h>
 
 #include "cli/option_row.h"

@@ -97,7 +97,6 @@ static enum err print_analysis(const struct analysis *analysis, const struct opt
     return err;
 }
 
-/* Writes the --report files.  Returns the exit code. */
 static int write_analysis_report(const struct analysis *analysis,
                                  const struct report_request *request) {
     struct text command = text_local(COMMAND_LINE_BYTES);

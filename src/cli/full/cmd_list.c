@@ -73,7 +73,6 @@ static void list_nodes(struct manual *out) {
         manual_print_row(out, example_programs[i].name, example_programs[i].title);
 }
 
-/* Lists the common lock stores and the environment variables that point a service to each. */
 static void list_stores(struct manual *out) {
     manual_print_heading(out, "Stores for the lock of your service (--store)");
     for (const char *const *name = stores_common; *name != NULL; name++) {
@@ -121,7 +120,6 @@ static void print_query_result(struct manual *out, struct system_query *query) {
     print(out->out, "   install: %s\n", query->install);
 }
 
-/* Lists the supported real systems with their versions and install commands. */
 static void list_systems(struct manual *out) {
     enum { PARALLEL_QUERIES = 6 };
     struct system_query queries[PARALLEL_QUERIES];
@@ -154,7 +152,6 @@ static void list_break_hints(struct manual *out) {
     manual_print_row(out, "term-at-once", "--only random -n 4 --quorum majority");
 }
 
-/* Lists the rules of the built-in election: trigger, action and source location. */
 static void list_rules(struct manual *out) {
     help_print_rules(out);
     list_break_hints(out);
@@ -172,7 +169,6 @@ static void list_rules(struct manual *out) {
     manual_print_wrapped(out, "   ", PROTOCOL_ORDER);
 }
 
-/* Lists the trace event types and their fields. */
 static void list_events(struct manual *out) {
     const struct event_info *kind;
     for (int i = 0; (kind = subjects_event_at(i)) != NULL; i++) {
@@ -207,14 +203,13 @@ static const struct list {
     { 0 },
 };
 
-/* Gets the name and summary of list `index` (from 0).  Returns false past the last list. */
+/* Gets the name and summary of lists[index].  Returns false past the last list. */
 static bool get_list_name(int index, const char **word, const char **help) {
     *word = lists[index].name;
     *help = lists[index].help;
     return *word != NULL;
 }
 
-/* Prints the list named by the operand, or the names of all lists. */
 static int list_main(const struct options *options) {
     const struct list *list = lists;
     struct pager pager;

@@ -32,7 +32,6 @@ static void print_template(FILE *out, const char *path) {
     print_lines(out, expanded.data);
 }
 
-/* Sets *out to the text of the built-in scenario `name`. */
 static enum err find_scenario(const char *path, const char *name, const char **out,
                               struct err_info *info) {
     const struct builtin *scenario =
@@ -60,9 +59,10 @@ static enum err find_subclass(const struct builtin *system, const char *name, co
     return systems_generate_subclass(system, out, info);
 }
 
-/* Creates the file named by the operand, which must not exist: a subclass if a system or store
- * follows `--`, a copy of the built-in scenario for NAME.ring, and otherwise the template.  Makes a
- * program executable and prints how to run it. */
+/* Creates the file named by the operand, which must not exist.  If a system or lock store follows
+ * `--`, the file is a subclass of its adapter.  Otherwise NAME.ring is a copy of the built-in
+ * scenario NAME, and NAME.py is the node program template.  Makes a program executable and prints
+ * how to run it. */
 static int new_main(const struct options *options) {
     const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');

@@ -40,7 +40,8 @@ static const struct option_row survey_options[] = {
     { 0 },
 };
 
-/* The following functions return EXIT_PASS, or print an error and return its exit code. */
+/* This function and the following ones return EXIT_PASS, or print an error and return its exit
+ * code. */
 
 static int make_header(const struct options *options, struct trace_header *out) {
     if (!systems_match(&options->settings.programs))

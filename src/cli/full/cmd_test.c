@@ -28,9 +28,11 @@
 #include "systems/subject/trace/setup.h"
 
 #define SIMULATED_TIME_S 30
-#define FIRST_RUN_TIME_S 300 /* limit without --time; lets even a busy machine complete one run */
+/* Time allowed for the first run if --time is not given; enough for a busy machine. */
+#define FIRST_RUN_TIME_S 300
 #define CLUSTERS_TIME_MINUTES 10
-#define CLUSTERS_TIME_PERIODS 60 /* multiples of --every, used if that is longer */
+/* The default limit for real clusters is max(CLUSTERS_TIME_MINUTES, this * --every). */
+#define CLUSTERS_TIME_PERIODS 60
 
 /* Settings that the model checker ignores, because it counts time in abstract ticks. */
 #define TIMING_SETTINGS                                                                            \
@@ -149,8 +151,7 @@ static struct test_request read_request(const struct options *options) {
     return request;
 }
 
-/* ---- validation: each function returns EXIT_PASS, or prints an error and returns its exit code
- * ---- */
+/* ---- validation (each function prints its error and returns an exit code) ---- */
 
 /* Rejects an unwritable trace path now rather than after a long search. */
 static int check_trace(const struct options *options) {

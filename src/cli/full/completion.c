@@ -23,7 +23,6 @@ static void offer(const char *typed, const char *prefix, const char *word, const
         print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", candidate, help);
 }
 
-/* Offers the names of `count` built-in scenarios, programs or systems. */
 static void offer_builtins(const char *typed, const struct builtin *rows, int count) {
     for (int i = 0; i < count; i++)
         offer(typed, "", rows[i].name, rows[i].title);
@@ -115,7 +114,7 @@ enum completion completion_print(const char *line) {
     while (rest != NULL) {
         const char *word = strsep(&rest, " ");
         if (*word == '\0' && rest != NULL)
-            continue; /* consecutive spaces */
+            continue;
         /* `previous` is still two words before `word` here. */
         in_program |= command->takes_program && text_equal(previous, "--");
         previous = typed;

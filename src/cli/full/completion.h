@@ -5,8 +5,9 @@
  * cursor. */
 #define COMPLETION_ARGUMENT "__complete"
 
-/* What the shell should complete in addition.  Returned as the exit code. */
+/* What the shell should offer besides the printed words.  Returned to the shell as the exit
+ * code. */
 enum completion { COMPLETE_NOTHING, COMPLETE_FILES, COMPLETE_COMMANDS };
-/* Prints the completions for the last word of `line`, one per line, each followed by a tab and its
- * help. */
+/* Prints the completions for the last word of `line`, one per line.  A tab and a description may
+ * follow each completion. */
 enum completion completion_print(const char *line);

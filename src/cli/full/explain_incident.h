@@ -1,5 +1,5 @@
-/* Formats the incident summary of a whole run, as text or JSON.  The run record must be
- * complete. */
+/* Formats the incident summary of a whole run, as text or JSON.  The summary is a list of steps,
+ * such as faults and leader changes, taken from a finished run_record. */
 #pragma once
 
 #include <stdint.h>
@@ -11,11 +11,10 @@
 
 enum { EXPLAIN_INCIDENT_BYTES = (RECORD_LIST_MAX + 1) * INCIDENT_SENTENCE_BYTES };
 
-/* Appends every step. */
 void explain_incident_append_all(const struct run_record *record, struct text *out);
 
-/* Appends at most lines_max lines.  If the steps do not fit, keeps only the faults, leader changes
- * and alarming steps around focus_us. */
+/* Appends at most lines_max lines.  If the steps do not fit, appends only the faults, leader
+ * changes and highlighted steps near focus_us. */
 void explain_incident_append_around(const struct run_record *record, int64_t focus_us,
                                     int lines_max, struct text *out);
 

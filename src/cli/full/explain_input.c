@@ -74,7 +74,7 @@ static enum err add_if_trace(struct explain_input *self, const char *dir, const 
     return content == FILE_TYPE_TRACE ? add_trace(self, path.data) : ERR_NONE;
 }
 
-/* Adds the traces in `directory`, unless it also contains logs.  A --keep directory has its logs in
+/* Adds the traces in `dir`, unless `dir` also contains logs.  A --keep directory has its logs in
  * subdirectories. */
 static enum err add_saved_traces(struct explain_input *self, const char *dir) {
     struct dirent **files;
@@ -156,8 +156,8 @@ static const char *pipe_name(const char *path, int number, struct text *out) {
     return out->data;
 }
 
-/* Reads the pipe request->paths[index] as a log.  Closes the log reader instead if the pipe holds
- * results, or is the first path and holds a trace. */
+/* Reads the pipe request->paths[index] as a log.  If the pipe holds results, or if it is the first
+ * path and holds a trace, closes the log reader and switches to that type of input. */
 static enum err read_pipe(struct explain_input *self, const struct explain_request *request,
                           int index, struct err_info *info) {
     const char *path = request->paths[index];

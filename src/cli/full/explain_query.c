@@ -23,8 +23,8 @@ struct query_context {
     const struct history *history;
     uint8_t nodes;
     int64_t end_us;
-    struct history_cursor node_cursor, event_cursor; /* cursors in the history */
-    bool is_plain;                                   /* see explanation_simplify() */
+    struct history_cursor node_cursor, event_cursor;
+    bool is_plain; /* see explanation_simplify() */
     struct text *out;
 };
 

@@ -13,16 +13,16 @@
 
 enum { EXPLAIN_QUERY_BYTES = 2 * NODES_MAX * EXPLANATION_LINES_MAX * EXPLANATION_TEXT_BYTES };
 
-/* A query about one event, or else about the nodes at a given time. */
+/* If event_seq is not 0, a query about that event.  Otherwise a query about the nodes at at_us. */
 struct query {
-    uint64_t event_seq; /* sequence number, from 1; 0: none */
+    uint64_t event_seq; /* the event's sequence number, from 1 */
     int64_t at_us;      /* TIME_NEVER: the end of the run */
     const char *node;   /* borrowed; node letter in either case, or NULL for all nodes */
     bool shows_rules;   /* also list the built-in election's rules and their conditions */
 };
 
-/* Appends the answer to `query` for a run that ended at end_us.  Returns ERR_USAGE if the event or
- * node does not exist, or the run is of a real system or a service.  Returns ERR_NO_MEMORY if out
- * of memory or the history has dropped events. */
+/* Appends the result of `query` for a run that ended at end_us.  Returns ERR_USAGE if the event or
+ * node does not exist, or if the subject is polled (a real system or a service).  Returns
+ * ERR_NO_MEMORY if out of memory or if `history` has dropped events. */
 enum err explain_query_execute(const struct history *history, int64_t end_us,
                                const struct query *query, struct text *out, struct err_info *info);

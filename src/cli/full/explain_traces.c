@@ -148,7 +148,8 @@ static void describe_setup(const struct campaign_run *run, struct text *out) {
                  compact_timestamp(run->result.end_us).data);
 }
 
-/* Returns the time of the first failure, else of an ongoing outage, else of the longest outage. */
+/* Returns the time of the first failure, if any.  Otherwise returns the end of the run if an outage
+ * is ongoing, or else the start of the longest outage. */
 static int64_t find_focus_us(const struct run_result *result) {
     const struct summary *summary = &result->verdict.summary;
     if (result->failure_count > 0)
@@ -212,8 +213,8 @@ static bool is_reportable(const struct campaign_run *run) {
            (run->result.err == ERR_TRACE && trace != NULL && trace->has_verdict);
 }
 
-/* Adds the trace's results entry.  An error in the trace goes into the entry; a returned error
- * aborts the command. */
+/* Adds the trace's results entry.  An error in the trace is recorded in the entry.  A returned
+ * error aborts the command. */
 static enum err report_trace(struct trace_check *self, struct reporter *reporter,
                              struct err_info *info) {
     const struct traces_request *request = self->request;

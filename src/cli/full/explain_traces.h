@@ -16,8 +16,8 @@
 /* The pointers are borrowed. */
 struct traces_request {
     const struct settings *limits;
-    uint64_t required;         /* as in struct run_spec */
-    const struct query *query; /* if not NULL, answered instead of printing the incident summary */
+    uint64_t required;              /* as in struct run_spec */
+    const struct query *query;      /* if not NULL, its result replaces the incident summary */
     enum print_level print_level;   /* how much of the event log to print before the verdict */
     struct reporter_request output; /* FOR_QUIET prints only what the original run printed */
 };

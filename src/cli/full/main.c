@@ -1,7 +1,7 @@
 /* ringleader - watch a leader election, break it, and test how systems fail over.
  *
- * Entry point of the full build.  The program also re-executes itself to supervise a real system's
- * member, and shells run it for completions.
+ * Entry point of the full build.  The program also re-executes itself to supervise a node of a real
+ * system, and shells run it for completions.
  */
 #include <string.h>
 

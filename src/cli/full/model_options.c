@@ -26,7 +26,7 @@ enum { BASE_BYTES = 6 << 20 };      /* resident memory outside the search */
     }
 #define SETTING(...) SETTING_FOR(0, __VA_ARGS__)
 
-/* The model of programs does not have these faults. */
+/* Faults that only the model of the built-in election has. */
 enum { ELECTION_BOUNDS = 1 << BOUND_PAUSES | 1 << BOUND_PARTITIONS | 1 << BOUND_CUTS };
 
 const struct option_row model_options[] = {

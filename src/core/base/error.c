@@ -23,7 +23,6 @@ enum exit_code err_exit_code(enum err err) {
     return errors[err].code;
 }
 
-/* Returns the rank of an exit code; higher is more severe. */
 static int severity(int code) {
     /* Codes outside this table are 128 plus a signal number. */
     static const int severities[] = {

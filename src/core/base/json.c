@@ -27,7 +27,6 @@ static void skip_blanks(struct scan *scan) {
         scan->pos++;
 }
 
-/* Consumes `c` if it is the next character. */
 static bool consume(struct scan *scan, char c) {
     if (scan->pos == scan->end || *scan->pos != c)
         return false;
@@ -80,7 +79,7 @@ static bool check_string(struct scan *scan) {
             continue;
         }
 
-        const bool ascii = (unsigned char)*scan->pos < 0x80; /* fast path */
+        const bool ascii = (unsigned char)*scan->pos < 0x80;
         const size_t bytes =
             ascii ? 1 : text_char_length(scan->pos, (size_t)(scan->end - scan->pos));
         if (bytes == 0 || (unsigned char)*scan->pos < 0x20) {
@@ -298,7 +297,6 @@ bool json_parse_integer(const char *value, int64_t min, int64_t max, int64_t *ou
     return true;
 }
 
-/* Returns the value of four hexadecimal digits. */
 static uint32_t parse_hex4(const char *digits) {
     const char copy[5] = { digits[0], digits[1], digits[2], digits[3] };
     return (uint32_t)strtoul(copy, NULL, 16);
@@ -315,7 +313,7 @@ static uint32_t decode_escape(const char **at) {
 
     const uint32_t code = parse_hex4(*at - 4);
     const uint32_t low = (*at)[0] == '\\' && (*at)[1] == 'u' ? parse_hex4(*at + 2) : 0;
-    if (code >= 0xD800 && code < 0xDC00 && low >= 0xDC00 && low < 0xE000) { /* a surrogate pair */
+    if (code >= 0xD800 && code < 0xDC00 && low >= 0xDC00 && low < 0xE000) {
         *at += 6;
         return 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
     }
@@ -338,7 +336,7 @@ void json_decode_string(const char *string, struct text *out) {
 bool json_string_equals(const char *string, const char *expected) {
     /* Decode only if the comparison reaches an escape. */
     size_t matched = 0;
-    /* string[0] is the opening quote.  A quote or backslash in `word` can match only an escape,
+    /* string[0] is the opening quote.  A quote or backslash in `expected` can match only an escape,
      * so the plain comparison stops there. */
     while (string[matched + 1] == expected[matched] && expected[matched] != '"' &&
            expected[matched] != '\\')

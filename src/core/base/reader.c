@@ -359,7 +359,6 @@ bool reader_symbolic_duration(struct reader *self, struct duration *out) {
 
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts_with_any(self, "+");
-    /* Skip the plus sign, if any. */
     return read_duration(self, *relative, true, "a time such as 2s or +200ms", out);
 }
 

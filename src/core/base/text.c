@@ -111,7 +111,7 @@ static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprinta
 size_t text_append_escaped_char(struct text *self, const char *string) {
     size_t bytes;
     bool unprintable;
-    if (*string >= 0x20 && *string < 0x7f) { /* fast path */
+    if (*string >= 0x20 && *string < 0x7f) {
         text_append_char(self, *string);
         return 1;
     }
@@ -132,7 +132,6 @@ size_t text_append_escaped_char(struct text *self, const char *string) {
     return bytes;
 }
 
-/* Returns true if the word contains a character that may be special to a shell. */
 static bool needs_quotes(const char *word) {
     for (; *word != '\0'; word++) {
         if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL)

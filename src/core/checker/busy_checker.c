@@ -23,7 +23,8 @@
 #include "core/trace/summary.h"
 #include "core/trace/summary_source.h"
 
-#define UNREPORTED_WAIT_US (500 * US_PER_MS) /* delay that no EVENT_BUSY may have reported yet */
+/* Longest delay that may still be awaiting its EVENT_BUSY. */
+#define UNREPORTED_WAIT_US (500 * US_PER_MS)
 
 /* ---- timing-dependent failures ---- */
 

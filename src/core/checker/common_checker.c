@@ -32,7 +32,7 @@
 
 /* ---- channel: messages arrive only if sent, in order, over intact links, at live nodes ---- */
 
-enum { COMPACT_THRESHOLD = 256 }; /* compact once ended slots outnumber the others by this */
+enum { COMPACT_THRESHOLD = 256 }; /* compact when ended_count >= in_flight_count + this */
 
 /* Reports a channel violation.  `problem` completes "message 7 from A to B ...". */
 static void report_message(struct monitor *monitor, const struct event *event,
@@ -147,7 +147,6 @@ static int64_t outage_deadline_us(const struct monitor *monitor, const struct av
     return time_plus(time_max(from_us, monitor->exempt_until_us), limit_us);
 }
 
-/* Reports each outage that exceeds `max-downtime` once. */
 static void check_outage(struct monitor *monitor, int64_t now_us) {
     const int64_t limit_us = monitor->header.max_downtime_us;
     const struct availability now = state_availability(&monitor->state, now_us);

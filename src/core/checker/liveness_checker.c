@@ -289,7 +289,7 @@ static void on_stop(struct liveness_checker *self, const struct state *state, ui
 
     self->last_crash_us = state->now_us;
 
-    /* A revived node cannot vote for P, so only followers can renew the lease. */
+    /* A revived node cannot vote for one vote timeout, so only followers can renew the lease. */
     const struct node_set voters =
         set_intersect(followers_of(state, self->stable_leader), state_running(state));
     if (self->stable_leader == node || self->is_stability_suspended ||
@@ -358,7 +358,8 @@ void liveness_checker_handle_event(struct monitor *monitor, const struct event *
     case EVENT_PAUSE:
     case EVENT_RESUME:
         self->drained_us =
-            time_max(self->drained_us, event->t_us); /* its messages queue up meanwhile */
+            /* The node's messages queue up during a pause. */
+            time_max(self->drained_us, event->t_us);
         suspend_stability(self, state);
         break;
     case EVENT_LEASE:

@@ -131,7 +131,7 @@ static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
     }
 }
 
-/* Returns true if the node's last report reflects its current state.  Polling a library that is
+/* Returns true if the node's last report reflects its current state.  Polling a node that is
  * shutting down may return an empty status. */
 static bool is_responsive(const struct state *state, uint8_t node) {
     return !state->subject->is_polled ||
@@ -204,7 +204,6 @@ static void report_term_regression(struct monitor *monitor, const struct event *
         text_append(&text, " and had stored nothing");
 }
 
-/* Checks the term in a role report. */
 static void check_term(struct monitor *monitor, const struct event *event) {
     struct program_checker_node *node = &monitor->programs.node[event->node];
     const bool is_polled = monitor->state.subject->is_polled;
@@ -267,8 +266,8 @@ static void track_leaders(struct program_checker *self, const struct state *stat
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         struct program_checker_node *node = &self->node[i];
         const bool leads = state_is_leader(state, i, state->now_us) && !state->node[i].paused;
-        /* node->lease_until_us is from the previous call.  If it has expired since, leadership was
-         * interrupted, even if there is a new lease. */
+        /* node->lease_until_us is from the previous call.  If that lease has expired since,
+         * leadership was interrupted, even if there is a new lease. */
         const bool led =
             node->leading_since_us != TIME_NEVER && state->now_us <= node->lease_until_us;
         node->lease_until_us = state->node[i].lease_until_us;
@@ -283,7 +282,6 @@ static void track_leaders(struct program_checker *self, const struct state *stat
     }
 }
 
-/* Marks the overlap of a and b as reported. */
 static void mark_overlap(struct program_checker *self, uint8_t a, uint8_t b) {
     self->node[a].reported_overlaps = set_with(self->node[a].reported_overlaps, b);
     self->node[b].reported_overlaps = set_with(self->node[b].reported_overlaps, a);
@@ -379,8 +377,9 @@ static int64_t overlap_since_us(const struct monitor *monitor, uint8_t a, uint8_
     return monitor->state.is_multi_primary ? time_max(from_us, self->last_fault_us) : from_us;
 }
 
-/* Returns when two leaders violate the single leader property, or TIME_NEVER.  Once a total has
- * been reported, only an overlap that is too long by itself is reported. */
+/* Returns when two leaders violate the single leader property, or TIME_NEVER.  Overlaps are summed
+ * until the sum has been reported.  After that, only an overlap that is too long by itself is
+ * reported. */
 static int64_t split_brain_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct overlap_tracker *overlap = &monitor->programs.overlap;
     const int64_t from_us = overlap_since_us(monitor, a, b);
@@ -463,7 +462,6 @@ static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
                            short_term(state->node[newer].lease_term).data);
 }
 
-/* Reports each pair of leaders that is past its deadline. */
 static void check_overlaps(struct monitor *monitor) {
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
@@ -509,7 +507,7 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
            (node->ever_led && node->term == TERM_NONE);
 }
 
-/* Such a node cannot have requested votes. */
+/* A node that has never sent a message cannot have requested votes. */
 static bool has_never_sent(const struct program_checker *self, uint8_t node) {
     return self->node[node].sent_us == TIME_DISTANT_PAST;
 }
@@ -751,7 +749,6 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
     return time_max(quiescent_us, since_us) + monitor->header.programs.recover_us;
 }
 
-/* Records whether recovery failed under a one-way or partial partition. */
 static void record_partition_kind(struct program_checker *self, const struct cuts *cuts) {
     self->stuck_partition = cuts_are_clean(cuts) ? STUCK_NONE : STUCK_PARTIAL;
     for (uint8_t from = 0; from < cuts->node_count; from++) {
@@ -762,7 +759,6 @@ static void record_partition_kind(struct program_checker *self, const struct cut
     }
 }
 
-/* Returns true if a running leader reaches any of `nodes`. */
 static bool leader_reaches_any(const struct state *state, struct node_set nodes) {
     const struct node_set leaders = state_running_leaders(state, state->now_us);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -999,12 +995,12 @@ struct timed_failure program_checker_timed_failure(const struct monitor *monitor
     switch (violation->property) {
     case PROPERTY_RECOVERY:
         return timed_failure_from_limit(monitor->header.programs.recover_us, t_us, OVERDUE_OUTAGE);
-    case PROPERTY_SINGLE_LEADER: /* leases must not overlap at all; other leaders have a time to
-                                    step down */
+    /* Leases must never overlap.  Leaders without a lease get time to step down. */
+    case PROPERTY_SINGLE_LEADER:
         if (monitor->programs.reports_lease)
             return TIMED_FAILURE_CERTAIN;
         return timed_failure_from_limit(monitor->programs.max_overlap_us, t_us, OVERDUE_OVERLAP);
-    case PROPERTY_KNOWN_LEADER: /* a program has a time to say that it leads */
+    case PROPERTY_KNOWN_LEADER: /* a program gets a grace period to report that it leads */
         return timed_failure_from_limit(GRACE_MIN_US, t_us, OVERDUE_UNTRACKED);
     default:
         return TIMED_FAILURE_CERTAIN;

@@ -243,7 +243,6 @@ static void check_heartbeat(struct safety_checker *self, const struct event *eve
     }
 }
 
-/* Checks that the followed leader has sent a heartbeat in that term. */
 static void check_follow(const struct safety_checker *self, const struct event *event,
                          struct violations *out) {
     if (event->leader < NODES_MAX &&

@@ -81,7 +81,6 @@ static int64_t delay_to_leader_us(const struct monitor *monitor, uint8_t node_id
 
 /* ---- faults ---- */
 
-/* Marks all of a node's messages in flight as tainted. */
 static void taint_messages(struct stability_checker_node *node) {
     node->tainted_count = node->in_flight_count;
     node->last_tainted_id = node->last_id;
@@ -119,7 +118,6 @@ static void disturb(struct monitor *monitor, uint8_t node_id) {
     unsettle(monitor, node_id);
 }
 
-/* Returns true if the node's clock is within the allowed drift and has not been stepped. */
 static bool has_accurate_clock(const struct state *state, uint8_t node_id) {
     return state_drift_is_allowed(state, node_id) && state->clock_offset_us[node_id] == 0;
 }
@@ -246,7 +244,6 @@ static void on_send(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* Handles a delivered or dropped message. */
 static void on_arrival(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     struct stability_checker_node *sender = &self->node[event->from],

@@ -157,7 +157,6 @@ static void describe_expectation(const struct verdict *self, const char *file, s
         text_append(out, " was not met");
 }
 
-/* Describes how --max-downtime was exceeded. */
 static void describe_outage(const struct verdict *self, struct text *out) {
     const struct summary *summary = &self->summary;
     const int64_t limit_us = self->max_downtime_us;
@@ -226,7 +225,6 @@ static void describe_success(const struct verdict *self, struct text *out) {
         text_append(out, ", but no expectations were given");
 }
 
-/* Describes the required properties that could not be checked. */
 static void describe_unchecked(const struct unchecked *unchecked, uint64_t required,
                                struct text *out) {
     if (properties_with_reason(unchecked, UNCHECKED_NOT_STARTED) != 0) {

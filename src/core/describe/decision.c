@@ -1,5 +1,5 @@
 /* Explains the decisions of the built-in election.  Tables map the reason in an event to the rule,
- * its guards (the conditions that the rule tests), and what would have changed the outcome. */
+ * its guards and its what-ifs. */
 #include "core/describe/decision.h"
 
 #include "core/base/node.h"
@@ -189,7 +189,7 @@ static const struct rule_description by_message[MESSAGE_COUNT][2] = {
 };
 /* clang-format on */
 
-/* Finds the table row for an event, and adds its rule to *out.  The row is chosen by the drop
+/* Returns the table entry for an event, and adds its rule to *out.  The entry is chosen by the drop
  * reason, else by the event's reason, else by the kind of message. */
 static const struct rule_description *find_rule_description(const struct decision *decision,
                                                             const struct event *event,
@@ -208,8 +208,8 @@ static const struct rule_description *find_rule_description(const struct decisio
     if (event->kind == EVENT_DELIVER && event->direct && !is_own)
         reason = decision->t_us < decision->decider->vote_until_us ? REASON_VOTE_STILL_VALID
                                                                    : REASON_LOW_TERM;
-    /* A reason without a row has no guard.  reason_table[] maps reasons to rules, but a direct
-     * request is always rule 8. */
+    /* A reason without a table entry has no guard.  reason_table[] maps reasons to rules, but a
+     * direct request is always PROTOCOL_DIRECT. */
     if (by_reason[reason].clauses[0].guard != NO_GUARD) {
         const bool is_request = event->kind == EVENT_SEND && event->direct && is_own;
         explanation_add_rule(
@@ -300,12 +300,12 @@ static bool guard_holds(const struct decision *decision, enum guard guard) {
     case VOTE_COVERED:
         return decision->decider->term <= message->term;
     default:
-        /* No other guard is FROM_STATE in the tables, or has a rule in rule_for_guard(). */
+        /* Other guards are never FROM_STATE, and cannot be skipped. */
         UNREACHABLE();
     }
 }
 
-/* Returns the rule whose breaking skips this guard, or RULE_COUNT. */
+/* Returns the rule that skips this guard when broken with --break, or RULE_COUNT. */
 static enum rule rule_for_guard(const struct decision *decision, enum guard guard) {
     const bool pre_vote = decision->message.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
@@ -470,9 +470,10 @@ static struct phrase describe_leader_guard(const struct decision *decision, enum
     }
 }
 
-/* Adds the line for one guard.  Its outcome comes from the table, or from the state if the table
- * says so or a broken rule skips the test.  If the node proceeded despite a failed guard, the
- * broken rule is named.  Guards that did not decide, or nearly always hold, are marked as minor. */
+/* Adds the line for one guard.  The outcome normally comes from the table.  For FROM_STATE, or if a
+ * broken rule skips the test, it is computed from the state.  If the node proceeded despite a
+ * failed guard, the broken rule is named.  Guards that did not decide, or nearly always hold, are
+ * marked as minor. */
 static void describe_clause(const struct decision *decision, struct clause clause,
                             struct explanation *out) {
     const enum guard guard = clause.guard;
@@ -501,8 +502,6 @@ static void describe_clause(const struct decision *decision, struct clause claus
     const bool is_routine =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
     explanation_add_guard(out, is_satisfied, "%s", description.data);
-    /* Mark the line that explanation_add_guard() has just added.  The short form omits minor
-     * lines. */
     const bool is_described_below = guard == RING_ELECTED; /* by describe_after_pre_vote() */
     out->line[out->count - 1].is_minor =
         clause.outcome == FROM_STATE || (is_routine && held) || is_described_below;
@@ -599,10 +598,8 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
             compact_timestamp(decision->decider->lease_until_us).data,
             state_quorum_size(decision->state), set_count(state_voters(decision->state)));
     if (what_ifs & IF_TERM)
-        /* The next term, without overflow. */
         explanation_add_what_if(out, "with term %u or later it would have got the vote",
                                 decision->decider->term + (decision->decider->term < UINT32_MAX));
-    /* The rest needs the message's votes or its send time. */
     if (!message->is_known)
         return;
 
@@ -623,7 +620,6 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
 
     if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
         !rule_is_broken(broken, rule_for_guard(decision, HAS_QUORUM))) {
-        /* Negative if votes are missing. */
         const int surplus =
             state_count_votes(decision->state, message->votes) - state_quorum_size(decision->state);
         if (surplus >= 0)
@@ -734,7 +730,7 @@ static void describe_after_role(const struct decision *decision, const struct ev
             out, "with quorum none, votes are not counted, so a split brain is possible");
         break;
     default:
-        /* What remains is REASON_VOTED_FOR_ANOTHER. */
+        /* REASON_VOTED_FOR_ANOTHER */
         explanation_add_effect(out, "a node that votes for another stops leading");
     }
 }
@@ -745,7 +741,6 @@ static void describe_after_send(const struct decision *decision, const struct ev
                                 struct explanation *out) {
     const struct state *state = decision->state;
     const char *forwards = event->direct ? "sends it straight back" : "passes it on";
-    /* is_request: the message carries a higher term that a voter needs. */
     const bool is_own = event->origin == event->from,
                is_request = event->needed_term > decision->decider->term;
     if (event->message == MESSAGE_RESIGNATION) {
@@ -763,7 +758,7 @@ static void describe_after_send(const struct decision *decision, const struct ev
             state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
         explanation_add_effect(out, "it has no objection, and %s", forwards);
-        /* The node has forwarded a better candidate's pre-vote, and should give way. */
+        /* The node has forwarded a better candidate's pre-vote, and should yield. */
         if (event->origin < event->from)
             (void)explanation_add_if_broken(state, RULE_GIVE_WAY, out);
     } else if (set_has(event->votes, event->from)) {
@@ -864,7 +859,6 @@ static struct seen_message message_as_sent(const struct state *state, const stru
                                     .is_direct = sent->direct };
     const struct state_message *in_flight = state_find_message(state, sent->id);
 
-    /* Direct replies are counted together. */
     if (in_flight != NULL)
         message.votes = set_union(message.votes, state_collected_votes(state, in_flight));
     return message;
@@ -949,7 +943,7 @@ void decision_explain(const struct state *before, const struct explanation_query
 
     const struct rule_description *rule_description =
         find_rule_description(&decision, outcome, out);
-    /* Every row has fewer clauses than its array holds, so NO_GUARD ends the list. */
+    /* Every entry has fewer clauses than its array holds, so NO_GUARD ends the list. */
     for (const struct clause *clause = rule_description->clauses; clause->guard != NO_GUARD;
          clause++)
         describe_clause(&decision, *clause, out);

@@ -1,4 +1,5 @@
-/* Explains the decisions of a node in the built-in election. */
+/* Explains the decisions of a node in the built-in election.  A guard is a condition that a
+ * protocol rule tests.  A what-if is a change that would have led to another outcome. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,15 +12,15 @@
 #include "core/describe/explanation_lines.h"
 #include "core/trace/state.h"
 
-/* Adds the rule, its guards and the what-ifs for an event that results from a decision. */
+/* Adds the rule, guards, what-ifs and consequences of the decision that produced query->event. */
 void decision_explain(const struct state *before, const struct explanation_query *query,
                       struct explanation *out);
 
-/* Describes the guard "free to vote" for explanation_add_guard().  `is_satisfied` is whether `node`
- * is free at `now_us`. */
+/* Returns the text of the guard "free to vote", for explanation_add_guard().  `holds` is true if no
+ * vote binds `node` at `now_us`. */
 struct phrase decision_describe_free_guard(const struct state *state, uint8_t node, int64_t now_us,
                                            bool holds);
 
-/* Describes the guard that a message of this kind has the votes of a quorum. */
+/* Returns the text of the guard "`votes` are a quorum", for a message of this kind. */
 struct phrase decision_describe_quorum_guard(const struct state *state, enum message_kind kind,
                                              struct node_set votes);

@@ -56,7 +56,6 @@ static void describe_message(const struct event *event, struct text *out) {
         text_appendf(out, ", needs term %u", event->needed_term);
 }
 
-/* Appends why a message was ignored or lost. */
 static void describe_drop(const struct event *event, struct text *out) {
     if (drop_table[event->drop_reason].arrived) {
         const char *whose =
@@ -183,7 +182,6 @@ static void describe_lease(const struct event *event, struct text *out) {
     }
 }
 
-/* Appends the node's view of the voters. */
 static void describe_voters(const struct event *event, struct text *out) {
     if (set_is_empty(event->voters)) {
         text_appendf(out, "%s does not report who votes", node_name(event->node));
@@ -327,7 +325,6 @@ void event_append_body(const struct event *send, struct text *out) {
         if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
             continue;
 
-        /* Strip the quotes from the name. */
         text_appendf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
         json_copy_raw(field.value, out);
         count++;

@@ -53,7 +53,7 @@ static const char *const effects[COMMAND_COUNT] = {
     [COMMAND_HEAL] = "the links were healed",
 };
 
-/* A command without a row here is explained by its help text alone. */
+/* A command without an entry here is explained by its help text alone. */
 static const struct fixed_lines by_command[COMMAND_COUNT] = {
     [COMMAND_KILL] = { .what_if = "a paused node would have kept its memory, and under quorum "
                                   "active its place in the membership" },
@@ -99,8 +99,6 @@ static void describe_side(const struct state *state, struct node_set side,
                            state_quorum_size(state), forecast);
 }
 
-/* Explains a command: what it does and how to undo it.  Adds the effect on each side for a
- * partition or isolation, and whether a drift is within the allowed bound. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct explanation *out) {
     const enum command_shape shape = command_info_of(command)->shape;
@@ -147,9 +145,8 @@ static void explain_command(const struct state *state, const struct command *com
     }
 }
 
-/* ---- the network, and rule 7 ----------------------------------------------------------------- */
+/* ---- the network and hops ---- */
 
-/* Explains a lost message: the cause, how to prevent it, and what the waiting node does next. */
 static void explain_loss(const struct state *state, const struct explanation_query *query,
                          struct explanation *out) {
     const struct event *event = query->event;
@@ -196,8 +193,8 @@ static void explain_loss(const struct state *state, const struct explanation_que
     explanation_add_reference(out, "ringleader list statements");
 }
 
-/* Explains why a node gave up waiting for the next one on the ring.  The node sees only silence;
- * the state shows the real cause. */
+/* Explains why a node skipped its successor on the ring.  The node sees only a timeout, but the
+ * state shows the real cause. */
 static void explain_skip(const struct state *state, const struct explanation_query *query,
                          struct explanation *out) {
     const uint8_t node = query->event->node, next = query->event->skipped;
@@ -245,7 +242,7 @@ static void explain_skip(const struct state *state, const struct explanation_que
 }
 
 /* Explains a SEND, DELIVER or DROP.  Losses, duplicates, acknowledgements and retries belong to the
- * network and rule 7; all others follow from a decision of the election. */
+ * network and PROTOCOL_HOP.  All others follow from a decision of the election. */
 static void explain_message(const struct state *state, const struct explanation_query *query,
                             struct explanation *out) {
     static const struct fixed_lines duplicate = {
@@ -403,8 +400,6 @@ static void explain_start(const struct state *state, const struct event *event,
              "vote (--break wait-after-revive shows it)");
 }
 
-/* Explains a membership event under `quorum active`: whether the membership has changed, the
- * resulting quorum, and why pending changes must wait. */
 static void explain_membership(const struct state *state, const struct event *event,
                                struct explanation *out) {
     const struct elect_config *elect = &state->elect;
@@ -441,7 +436,6 @@ static void explain_membership(const struct state *state, const struct event *ev
     (void)explanation_add_if_broken(state, RULE_MEMBERSHIP_DELAY, out);
 }
 
-/* Explains a violation: what the property requires, and which settings allow the violation. */
 static void explain_violation(const struct state *state, const struct event *event,
                               struct explanation *out) {
     const enum property property = (enum property)event->property;
@@ -482,8 +476,6 @@ static bool has_valid_nodes(const struct state *state, const struct event *event
     }
 }
 
-/* Explains any event of the built-in election: the constant lines of its kind, then the computed
- * ones. */
 static void explain_election(const struct state *state, const struct explanation_query *query,
                              struct explanation *out) {
     const struct event *event = query->event;
@@ -597,7 +589,7 @@ static void mark_details(struct explanation *out) {
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
-/* Describes what a node was doing when a leader was due. */
+/* Adds the status of a node at the recovery deadline. */
 static void describe_node_status(const struct state *state, uint8_t node, struct explanation *out) {
     const struct state_node *self = &state->node[node];
     struct text text = text_local(EXPLANATION_TEXT_BYTES);
@@ -634,7 +626,7 @@ static void explain_recovery(const struct state *state, struct explanation *out)
                            "they had the time of --recover to settle on one leader, and did not");
 }
 
-/* Returns true if the command heals a held link. */
+/* Returns true if the command heals a link that holds messages back. */
 static bool releases_messages(const struct cuts *before, const struct command *command) {
     struct cuts after = *before;
     (void)cuts_apply(&after, command);
@@ -677,7 +669,6 @@ static void explain_from_reports(const struct state *state, const struct explana
         explanation_add_effect(out, "a new list of voters takes effect once a majority of it uses "
                                     "it, and no majority of the old list still uses the old one");
 
-    /* HANG: the node waits for a disk that hangs, in the middle of storing a value. */
     if (event->kind == EVENT_HANG)
         explanation_add_effect(
             out, "it neither receives nor sends until its disk is freed. If it is killed first, "

@@ -25,7 +25,6 @@
 
 /* ---- the built-in election ------------------------------------------------------------------- */
 
-/* Adds the guard that the node is connected to a quorum, unless votes are not counted. */
 static void add_reachability_guard(const struct state *state, uint8_t node,
                                    struct explanation *out) {
     const struct node_set reach = set_intersect(state_component(state, node), state_voters(state));
@@ -37,7 +36,6 @@ static void add_reachability_guard(const struct state *state, uint8_t node,
                           state_quorum_size(state));
 }
 
-/* Adds the guard that the node is bound by no vote. */
 static void add_free_to_vote_guard(const struct state *state, uint8_t node, int64_t now_us,
                                    struct explanation *out) {
     const bool is_free = now_us >= state->node[node].vote_until_us;
@@ -45,8 +43,6 @@ static void add_free_to_vote_guard(const struct state *state, uint8_t node, int6
                           decision_describe_free_guard(state, node, now_us, is_free).data);
 }
 
-/* Explains a node that is down or has not started: what it has stored, and what reviving it would
- * do. */
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us,
                          struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
@@ -102,8 +98,6 @@ static void explain_paused(const struct state *state, uint8_t node, int64_t now_
         name);
 }
 
-/* Explains a node in the leader role: whose votes granted its lease, or that the lease has
- * expired. */
 static void explain_leader(const struct state *state, uint8_t node, int64_t now_us,
                            struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
@@ -143,12 +137,9 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
                             short_time(left_us).data);
 }
 
-/* Explains a candidate: it has won the pre-vote and collects votes, and gives up after one lease
- * duration. */
 static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
                               struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
-    /* The nodes that have voted for it in its term, itself included. */
     const struct node_set votes = state_votes_for(state, node);
     const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
     /* Between its role event and its first lease, a new leader still counts as a candidate. */
@@ -173,7 +164,6 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
                             short_time(time_minus(until_us, now_us)).data);
 }
 
-/* Explains a node whose pre-vote is under way: what may stop it, and when it tries again. */
 static void explain_pre_candidate(const struct state *state, uint8_t node, int64_t now_us,
                                   struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
@@ -292,8 +282,8 @@ static void (*const explain_by_status[STATUS_COUNT])(const struct state *, uint8
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
-/* Adds the voters and the node's part in elections, unless all nodes are alike, and the node's own
- * list of voters if that differs. */
+/* Adds the voters if some nodes do not vote, whether `node` can lead, and the node's own list of
+ * voters if it differs from the cluster's. */
 static void add_voters(const struct state *state, uint8_t node, struct explanation *out) {
     const struct node_set voters = state_voters(state),
                           local_voters = state->voters.view[node].voters;
@@ -310,13 +300,12 @@ static void add_voters(const struct state *state, uint8_t node, struct explanati
                                                                      : "has not agreed on");
 }
 
-/* Adds the status of a program, and what it has reported. */
+/* Adds the status of a node program, and what it has reported. */
 static void explain_from_reports(const struct view *view, uint8_t node, int64_t now_us,
                                  struct explanation *out) {
     const struct state *state = view->state;
     const struct view_report *report = &view->reported[node];
     const struct state_node *node_state = &state->node[node];
-    /* The status is "follows" unless the switch overrides it.  node_name() accepts NODE_NONE. */
     const uint8_t leader = node_state->follows == node ? NODE_NONE : node_state->follows;
     const char *status = text_temp("follows %s", node_name(leader));
 

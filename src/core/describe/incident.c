@@ -152,8 +152,8 @@ static void on_heartbeat_drop(struct incident *self, const struct state *before,
         incident_add_step(self, before, kind, event->t_us, leader);
 }
 
-/* Returns true if the node's election attempts are worth reporting.  They are not if it has a
- * leader, or is in the minority while another side can elect one. */
+/* Returns false if the node has a leader, or is in the minority while another side can elect
+ * one. */
 static bool should_report_attempts(const struct incident *self, const struct state *state,
                                    uint8_t node, int64_t t_us) {
     if (self->is_over || state_reaches_leader(state, node, t_us))
@@ -213,8 +213,6 @@ static void on_denial(struct incident *self, const struct state *before,
         incident_add_denial(self, before, &step);
 }
 
-/* Adds the step for a change of role in the built-in election: a node asks for votes, gives up
- * without a majority, or steps down. */
 static void on_role(struct incident *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
     if (event->role == ROLE_CANDIDATE) {
@@ -297,7 +295,7 @@ static void on_lease(struct incident *self, const struct state *before, const st
     }
 }
 
-/* Returns true if all nodes of a INCIDENT_FOLLOW step still follow its leader. */
+/* Returns true if all nodes of an INCIDENT_FOLLOW step still follow its leader. */
 static bool all_still_follow(const struct incident_step *step, const struct state *state,
                              int64_t t_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -445,7 +443,7 @@ static void on_violation(struct incident *self, const struct state *before,
 /* ---- timeouts ---- */
 
 /* Adds a step for the expiry of a node's vote for a former leader.  It is added once per leader and
- * term, and only if the node is awake, has no leader, and reaches a quorum. */
+ * term, and only if the node is running, has no leader, and can reach a quorum. */
 static void add_vote_expiry(struct incident *self, const struct state *state, uint8_t node,
                             int64_t t_us) {
     const struct state_node *voter = &state->node[node];
@@ -494,7 +492,6 @@ static void add_no_quorum(struct incident *self, const struct state *state, int6
                       self->quorum_change_event);
 }
 
-/* Adds a step if the set of voters has changed. */
 static void add_voters(struct incident *self, const struct state *state) {
     const struct node_set reported =
         set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
@@ -617,7 +614,7 @@ static void evaluate_instant(struct incident *self, const struct state *state, i
     const uint8_t count = set_count(leaders), leader = state_leader(state, now_us);
     add_voters(self, state);
 
-    /* Polled members may briefly appear to lead together, so their conflict must persist. */
+    /* Polled nodes may briefly appear to lead together, so their conflict must persist. */
     if (!state->subject->is_polled && leaders_are_several(leaders) && !may_have_more_events)
         add_two_leaders(self, state, leaders, now_us, now_us);
     else if (leaders_are_several(leaders) && availability->has_conflict &&
@@ -685,10 +682,8 @@ static void record_event(struct incident *self, const struct state *before,
         self->node[event->node].vote_event = before->event_count;
 }
 
-/* Adds the step for an event that is specific to the built-in election. */
 static void on_election_event(struct incident *self, const struct state *before,
                               const struct event *event) {
-    /* `origin` is the node that created the message; NODE_NONE is above all node numbers. */
     const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DROP) &&
                             event->origin < before->elect.nodes;
     if (is_message && event->kind == EVENT_DROP && event->message == MESSAGE_HEARTBEAT)
@@ -704,7 +699,6 @@ static void on_election_event(struct incident *self, const struct state *before,
         on_role(self, before, event);
     if (event->kind == EVENT_VOTE)
         on_follow(self, before, event);
-    /* A write that the resource did not accept was stopped by fencing. */
     if (event->kind == EVENT_WRITE && !event->accepted)
         add_damage(self, before, event, INCIDENT_WRITE_REFUSED);
 }

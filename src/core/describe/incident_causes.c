@@ -212,7 +212,6 @@ struct incident_step *incident_causes_add_command(struct incident *self, struct 
     return step;
 }
 
-/* A set of directed links. */
 struct directed_links {
     struct node_set to[NODES_MAX]; /* indexed by sender */
 };

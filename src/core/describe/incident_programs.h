@@ -10,7 +10,7 @@
 void incident_programs_handle_event(struct incident *self, const struct state *before,
                                     const struct event *event);
 
-/* Sets the reason of `step` to the program's own explanation of `event`, or else to the message
- * that preceded the event, if any. */
+/* If the node reported an explanation with `event`, makes that the reason of `step`.  Otherwise
+ * uses the message that preceded the event, if any. */
 void incident_programs_set_reason(const struct incident *self, const struct state *before,
                                   const struct event *event, struct incident_step *step);

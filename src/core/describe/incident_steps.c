@@ -146,7 +146,7 @@ struct incident_step *incident_find_step(struct incident *self, int kind, uint8_
     return NULL;
 }
 
-/* After such a step, a repeated event gets a new step. */
+/* Returns true if events after `step` get new steps instead of counting as repetitions. */
 static bool starts_new_phase(const struct incident_step *step) {
     return incident_step_is_cause(step) || step->kind == INCIDENT_LEAD;
 }
@@ -315,7 +315,7 @@ struct incident_step *incident_insert_step(struct incident *self, struct inciden
     return &self->steps[at];
 }
 
-/* Begins a new incident.  Unless `first` is a cause, a pending pending_loss becomes the first
+/* Begins a new incident.  Unless `first` is a cause, pending_loss, if set, becomes the first
  * step. */
 static void begin_incident(struct incident *self, const struct incident_step *first) {
     const bool began_earlier =

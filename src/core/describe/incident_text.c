@@ -119,8 +119,9 @@ void sentence_expand(const struct sentence *self, const char *pattern) {
 
 /* ---- links ---- */
 
-/* Appends a partition as "partition: AB | CDE", or else only the number of sides.  Their sizes
- * would include nodes that are down, and disagree with the votes. */
+/* Appends a partition as "partition: AB | CDE", or in the counting formats only the number of
+ * sides.  Side sizes are not shown: they would include nodes that are down, and disagree with the
+ * vote counts. */
 static void add_partition(const struct sentence *self) {
     const struct node_set *side = self->step->side;
     int count = 0;
@@ -480,7 +481,7 @@ static void add_main_clause(const struct sentence *self) {
 
 /* ---- details and reasons ---- */
 
-/* step->quorum_size is 0 for programs. */
+/* Appends the detail that follows the main clause.  step->quorum_size is 0 for node programs. */
 static void add_detail(const struct sentence *self) {
     const struct incident_step *step = self->step;
     struct text *out = self->out;

@@ -23,12 +23,12 @@
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 
-/* Chooses between "is" and "are", and the like. */
+/* Returns `many` if `nodes` has several nodes, else `one`. */
 static const char *verb(struct node_set nodes, const char *one, const char *many) {
     return set_count(nodes) > 1 ? many : one;
 }
 
-/* " term 3", or nothing for a program that reports none. */
+/* Returns " term 3", or an empty phrase for TERM_NONE. */
 static struct phrase term_suffix(uint32_t term) {
     return term == TERM_NONE ? NO_PHRASE : phrase_format(" term %s", compact_term(term).data);
 }
@@ -46,8 +46,8 @@ static struct phrase format_lease_terms(const struct state *state, struct node_s
     return phrase_format("%s", list.data);
 }
 
-/* Returns the awake nodes that do not acknowledge the leader; none if no program reports whom it
- * follows. */
+/* Returns the running nodes that do not acknowledge the leader.  Returns none if no program reports
+ * whom it follows. */
 static struct node_set non_acknowledging_nodes(const struct state *state, uint8_t leader,
                                                int64_t now_us) {
     struct node_set set = set_intersect(
@@ -79,7 +79,6 @@ static struct node_set nodes_with_status(const struct state *state, enum node_st
                                          int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        /* A node whose component is no quorum will never lead. */
         if (state->subject->has_known_quorum && !state_reaches_quorum(state, node))
             continue;
         if (state_status(state, node, now_us) == status)
@@ -123,8 +122,8 @@ struct node_set situation_joining_nodes(const struct state *state) {
 
 /* ---- status sentences; these also set out->severity and out->advice ---- */
 
-/* Returns how to restore a quorum: heal if enough nodes are awake, else resume if enough are live,
- * else revive. */
+/* Returns how to restore a quorum: heal if enough voters are running, resume if enough are running
+ * or paused, else revive. */
 static enum advice advice_for_quorum(const struct state *state) {
     const uint8_t needed = state->subject->has_known_quorum
                                ? state_quorum_size(state)
@@ -206,7 +205,6 @@ static struct phrase describe_polled_leaders(const struct state *state, struct n
     out->severity = are_stale ? SITUATION_WARN : SITUATION_BAD;
     out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_EXPLAIN;
 
-    /* The terms differ here, so the others have not heard of `newest` yet. */
     if (are_stale)
         return phrase_format("%s %s not heard yet that %s leads%s", compact_node_names(old).data,
                              verb(old, "has", "have"), node_name(newest),
@@ -263,7 +261,6 @@ static struct phrase describe_program_leaders(const struct state *state, struct 
         set_count(set_intersect(supporters, counted)), set_count(counted), voters_noun(state));
 }
 
-/* Returns the awake nodes that have no path to the leader. */
 static struct node_set partitioned_from(const struct state *state, uint8_t leader) {
     return set_minus(state_running(state), state_component(state, leader));
 }
@@ -277,10 +274,10 @@ static struct phrase describe_not_following(const struct state *state, struct no
                          verb(nodes, "does", "do"), node_name(leader));
 }
 
-/* "all 5 nodes", "both nodes" or "the 3 running nodes" */
+/* Returns "all 5 nodes", "both nodes" or "the 3 running nodes". */
 static struct phrase describe_running_nodes(const struct state *state) {
     const uint8_t running = set_count(state_running(state));
-    /* With two nodes both are awake: the callers handle a single awake node first. */
+    /* With two nodes both are running: the callers handle a single running node first. */
     if (state->elect.nodes == 2)
         return phrase_format("both nodes");
     return phrase_format(running == state->elect.nodes ? "all %u nodes" : "the %u running nodes",
@@ -329,15 +326,15 @@ static struct phrase describe_lease_problem(const struct state *state, uint8_t l
                          state_quorum_size(state));
 }
 
-/* Describes the built-in election with one lease holder.  Reports the first that applies: an
- * expired claimant, a lease problem, partitioned or non-following nodes, a reduced membership;
- * otherwise that all is well. */
+/* Describes the built-in election with one lease holder.  Reports the first of these that applies:
+ * an old leader with an expired lease, a lease problem, partitioned or non-following nodes, a
+ * reduced membership, normal operation. */
 static struct phrase describe_lease_holder(const struct state *state, uint8_t leader,
                                            int64_t now_us, struct situation *out) {
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
-    /* An expired claimant in the leader's term violates election safety; in another term it is
+    /* An expired leader in the same term violates election safety.  In another term it is
      * harmless. */
     const uint8_t old = set_first(set_without(state_expired_leaders(state, now_us), leader));
     if (old != NODE_NONE) {
@@ -427,8 +424,8 @@ static struct phrase describe_program_problem(const struct state *state, uint8_t
     return NO_PHRASE;
 }
 
-/* Describes a single leading program or member: its own problem, else partitioned or non-following
- * nodes, else that all agree. */
+/* Describes external nodes with a single leader: the leader's problem, else partitioned or
+ * non-following nodes, else that all agree. */
 static struct phrase describe_program_leader(const struct state *state, uint8_t leader,
                                              int64_t now_us, struct situation *out) {
     const char *name = node_name(leader);
@@ -466,7 +463,7 @@ static struct phrase describe_program_leader(const struct state *state, uint8_t 
     return phrase_format("%s agree that %s leads", describe_running_nodes(state).data, name);
 }
 
-/* Describes programs or members without a leader: the candidates, or else the followers of a former
+/* Describes external nodes without a leader: the candidates, or else the followers of a former
  * leader. */
 static struct phrase describe_no_program_leader(const struct state *state, int64_t now_us,
                                                 struct situation *out) {
@@ -584,7 +581,6 @@ static struct phrase describe_no_lease_holder(const struct state *state, int64_t
     const struct node_set candidates = nodes_with_status(state, STATUS_CANDIDATE, now_us);
     const struct node_set pre_candidates = nodes_with_status(state, STATUS_PRE_CANDIDATE, now_us);
     const struct node_set waiting = nodes_with_status(state, STATUS_FOLLOWER, now_us);
-    /* Check for a resignation in flight. */
     bool releasing = false;
     for (int i = 0; i < state->in_flight_count; i++)
         releasing |= state->in_flight[i].message == MESSAGE_RESIGNATION &&

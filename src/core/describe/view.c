@@ -78,7 +78,6 @@ static bool is_notable(const struct view *self, const struct event *event) {
             return false;
         return node == NULL || node->follows != event->leader || node->follows_term != event->term;
     case EVENT_LEADER_WRITE:
-        /* Writes are counted from 1 in each term, so this is a leader's first. */
         return event->write_number == 1;
     case EVENT_WRITE:
         /* Log only writes that were rejected for a stale fencing token. */
@@ -181,7 +180,6 @@ static void log_event(struct view *self, const struct event *event) {
     /* Search the recent lines, since the repetitions of several nodes interleave.  The limit is
      * arbitrary: beyond it a repetition just gets a new line. */
     for (int age = 0; age < view_log_count(self) && age < 24; age++) {
-        /* The line that view_log_at() returns, but not const. */
         struct view_line *line = &self->log[view_log_at(self, age) - self->log];
         const struct event *old = &line->event;
 
@@ -335,7 +333,6 @@ static void record_arrival(struct view *self, const struct event *event) {
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
         if (self->drop_count == VIEW_DROPS_MAX)
-            /* Evict the oldest entry. */
             memmove(self->drops, self->drops + 1,
                     (size_t)--self->drop_count * sizeof self->drops[0]);
         self->drops[self->drop_count++] = (struct view_drop){ *in_flight, reason };
@@ -362,7 +359,6 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
                : NODE_NONE;
 }
 
-/* Advances the simulated clients; see struct side_clients. */
 static void update_clients(struct side_clients *self, const struct state *before,
                            const struct event *event) {
     const bool both =
@@ -386,7 +382,6 @@ static void update_clients(struct side_clients *self, const struct state *before
     if (event->kind != EVENT_COMMAND)
         return;
 
-    /* New sides have new clients. */
     struct cuts cuts = before->cuts;
     struct node_set side[NODES_MAX];
     const bool was_cut = self->is_partitioned;

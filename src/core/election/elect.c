@@ -40,7 +40,6 @@ struct step_context {
     struct effects *out;
 };
 
-/* Returns true if `--break` has disabled this safeguard. */
 static bool is_broken(const struct step_context *step, enum rule rule) {
     return rule_is_broken(step->config->broken_rules, rule);
 }
@@ -647,7 +646,6 @@ static void on_message(const struct step_context *step, struct message message) 
     const uint8_t id = step->self->id;
     const uint8_t nodes = step->config->nodes;
 
-    /* Ignore malformed messages. */
     if (message.from >= nodes || message.from == id || message.origin >= nodes)
         return;
 

@@ -31,7 +31,6 @@ enum { HOP_NUMBER_SPACING = 1000003 };
 
 /* ---- membership ---- */
 
-/* Emits the current membership, if the quorum policy uses it. */
 static void emit_membership(struct network *self) {
     struct event event;
     if (self->config.policy != QUORUM_ACTIVE)
@@ -158,7 +157,6 @@ static void run_step(struct network *self, uint8_t node, enum input_kind kind,
         emit_effect(self, node, effect, envelope);
     }
 
-    /* Save the IDs of the pending hops for the next step. */
     for (int i = 0; i < state->elect.pending_hop_count; i++)
         state->pending_hop_ids[i] =
             find_attempt(&attempts, state->elect.pending_hops[i].message.hop).id;

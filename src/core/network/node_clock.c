@@ -15,7 +15,7 @@ static int64_t subsecond_drift(const struct node_clock *self, int64_t elapsed_us
 }
 
 int64_t node_clock_to_local(const struct node_clock *self, int64_t cluster_us) {
-    /* The clock gains `ppm` microseconds per whole second, plus subsecond_drift() for the
+    /* The clock gains drift_ppm microseconds per whole second, plus subsecond_drift() for the
      * remainder. */
     if (cluster_us == TIME_DISTANT_PAST || cluster_us == TIME_NEVER)
         return cluster_us;

@@ -8,15 +8,15 @@
 #include "core/base/text.h"
 #include "core/trace/state.h"
 
-/* Returns the nodes that `leader` can reach, directly or through other awake nodes. */
+/* Returns the nodes that `leader` can reach, directly or through other running nodes. */
 struct node_set agreement_reachable_from(const struct state *state, uint8_t leader);
 /* Returns true if `role` is a common name for a follower, or is "" (nothing reported yet). */
 bool agreement_is_follower_role(const char *role);
 /* Returns the time from which a revived node that reports no leader is assumed to have rejoined. */
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node);
 
-/* Returns true if all awake nodes in `among` follow one leader that is awake and can reach them.
- * Sets *recheck_us to the time at which the result may change without an event, or to
+/* Returns true if all running nodes in `among` follow one leader that is running and can reach
+ * them.  Sets *recheck_us to the time at which the result may change without an event, or to
  * TIME_NEVER. */
 bool agreement_holds(const struct state *state, struct node_set among, int64_t now_us,
                      int64_t *recheck_us);
@@ -29,8 +29,9 @@ void agreement_append_caveat(const struct state *state, struct node_set among, i
 void agreement_append_reasons(const struct state *state, struct node_set among, int64_t now_us,
                               struct text *out);
 
-/* Returns the non-voters in `named` that do not follow the agreed leader or are unreachable from
- * it.  Learners and other non-voters count only if the condition names them. */
+/* Returns the non-voters in `named` that do not follow the leader of `among`, or that this leader
+ * cannot reach.  `named` holds the nodes that the condition lists by name.  Other non-voters, such
+ * as learners, need not agree. */
 struct node_set agreement_dissenting_non_voters(const struct state *state, struct node_set among,
                                                 struct node_set named, int64_t now_us);
 /* Appends "; not followed by ..." for the result of agreement_dissenting_non_voters(), unless it is

@@ -569,8 +569,8 @@ static struct node_set acting_leaders(const struct condition *self,
     return set_intersect(state_leaders(state, now_us), set_union(acting, self->who));
 }
 
-/* Returns true if `leader` is awake and leads, and no other awake leader has the same or a later
- * term. */
+/* Returns true if `leader` is running and leads, and no other running leader has the same or a
+ * later term. */
 static bool is_sole_leader(const struct state *state, uint8_t leader, int64_t now_us) {
     const struct node_set running = state_running_leaders(state, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -616,7 +616,7 @@ static bool has_caught_up(const struct condition *self, const struct condition_w
     return meter_of(state)->has_caught_up(&query, watch, recheck_us);
 }
 
-/* A split brain that was too short to measure also counts. */
+/* Returns true if there has been a split brain, even one too short to measure. */
 static bool had_split_brain(const struct summary *summary) {
     return summary->split_brain_us > 0 || summary->is_ongoing[SUMMARY_SPLIT_BRAIN] ||
            summary->is_split_instantaneous;
@@ -745,8 +745,8 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     UNREACHABLE();
 }
 
-/* Returns the time until which the condition may rest on stale or assumed reports, or
- * TIME_DISTANT_PAST. Polled roles are stale from a fault until the next poll.  A starting program
+/* Returns the time until which the condition may depend on stale or assumed reports, or
+ * TIME_DISTANT_PAST.  Polled roles are stale from a fault until the next poll.  A starting program
  * is assumed to be a follower in its old term until it responds. */
 static int64_t stale_until_us(const struct condition *self, const struct state *state,
                               int64_t now_us) {

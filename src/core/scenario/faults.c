@@ -11,7 +11,7 @@
 
 /* The weights favour the faults that found bugs fastest in several election algorithms, such as
  * pausing a node while its messages are held, so that it resumes with stale state.  Changing the
- * rows, their order or their weights changes the faults of every seed. */
+ * entries, their order or their weights changes the faults of every seed. */
 static const struct fault_template common[] = {
     { "kill", "kill {target}", "revive all", .family = FAMILY_RESTART,
       .traits = TRAIT_FORCES_FAILOVER | TRAIT_REPAIR_OPTIONAL | TRAIT_MILD,
@@ -132,7 +132,7 @@ static const struct fault_template common[] = {
       .traits = TRAIT_PROGRAMS, .stage_weight = { 2, 2 } },
     { "hold-link", "hold {from} > {to}", "heal", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS | TRAIT_FIXED_TARGET, .stage_weight = { 4, 1 } },
-    /* A turn that only repairs the previous fault. */
+    /* A stage that only repairs the previous fault. */
     { "nothing", "", "", .family = FAMILY_HOLD,
       .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET | TRAIT_MILD, .stage_weight = { 3, 3 } },
 

@@ -11,8 +11,8 @@
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
 
-/* Returns why a follower is not ready, or NULL.  A silent follower also needs a leader, and time to
- * find it. */
+/* Returns why a follower is not ready, or NULL.  A follower that never reports its leader is ready
+ * once there is a leader and the follower has had time to find it. */
 static const char *follower_unready_reason(const struct state *state, uint8_t node,
                                            int64_t now_us) {
     const bool is_silent = set_has(state_non_reporting(state, now_us), node);

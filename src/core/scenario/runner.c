@@ -30,7 +30,6 @@ static const struct statement *current_statement(const struct runner *self) {
     return &self->lines[self->line_index].statement;
 }
 
-/* Converts a duration, which may be counted in timers (`2P`), to microseconds. */
 static int64_t length_us(const struct runner *self, struct duration duration) {
     return timers_duration_us(&self->state->elect.timers, duration);
 }
@@ -278,7 +277,6 @@ static bool wait_until(int64_t until_us, struct runner_action *out) {
     return true;
 }
 
-/* Sets the note that is shown with the current page to `prefix` + `text`. */
 static void set_page_note(struct runner *self, bool is_failure, const char *prefix,
                           const char *text) {
     self->this_page.is_failure = is_failure;
@@ -358,9 +356,9 @@ void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
     out->interval = (struct condition_interval){ .needs_leader = false }; /* not timing-related */
 }
 
-/* Returns true if all programs have exited and there is no user to restart them.  `outage below`
- * still waits, since the outage grows until it fails, and so do conditions with `for`, which may
- * hold. */
+/* Returns true if all programs have exited and there is no user to restart them.  Returns false for
+ * `outage below`, since the outage grows until the condition fails, and for conditions with `for`,
+ * which may still hold. */
 static bool is_wait_futile(const struct runner *self) {
     const struct state *state = self->state;
     if (!state->subject->runs_command || self->is_interactive ||
@@ -452,7 +450,7 @@ static bool begin_watch(struct runner *self, int64_t now_us, struct runner_actio
 }
 
 /* Returns the nodes that will confirm the command with an event, i.e. those not yet in the
- * requested state.  A midway command acts only during a later write or reply, so no node is
+ * requested state.  A deferred command acts only during a later write or reply, so no node is
  * awaited. */
 static struct node_set affected_nodes(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
@@ -552,7 +550,6 @@ static bool await_user(struct runner *self, int64_t now_us, struct runner_action
     if (self->stage == STAGE_ASK && !done)
         return submit(self, now_us, out); /* the user pressed Enter to have it executed */
 
-    /* A question is several `choice` lines in a row; go to the last of them. */
     if (self->stage == STAGE_CHOICE)
         self->line_index +=
             scenario_count_choices(self->lines, self->line_count, self->line_index) - 1;
@@ -599,7 +596,6 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
         return wait_until(TIME_NEVER, out);
     case STATEMENT_SAY:
         self->page = self->line_index;
-        /* A page is a run of consecutive `say` lines; go to the last of them. */
         self->page_lines =
             scenario_count_page_lines(self->lines, self->line_count, self->line_index);
         self->line_index += self->page_lines - 1;
@@ -879,7 +875,6 @@ bool runner_get_page(const struct runner *self, int64_t now_us, struct runner_pa
             text_append(&text, "leader");
         else
             condition_print(condition, &text);
-        /* Append the cluster's state in parentheses, as for an unmet condition. */
         if (!self->is_interrupted)
             condition_explain(condition, &self->watch, false, self->state, now_us, &text);
     }

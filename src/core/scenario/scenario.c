@@ -144,9 +144,9 @@ static bool read_requirements(struct reader *in, uint32_t line, struct scenario 
     return true;
 }
 
-/* Reads `demands`, `requires`, `needs`, `intended_for` or a header line.  Only header lines are
- * rejected after a timed line.  `needs` names a required feature of the built-in election, and
- * `intended_for` the programs that the scenario is intended for. */
+/* Reads `demands`, `requires`, `needs`, `suits` or a header line.  Only header lines are rejected
+ * after a timed line.  `needs` names a required feature of the built-in election, and `suits` the
+ * programs that the scenario is intended for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
                          struct scenario *out) {
     if (reader_word_equals(in, "demands"))
@@ -433,7 +433,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
          * number. */
         reader_init(&in, text, size, NODES_MAX);
         if (!in.failed && !reader_has_word(&in))
-            continue; /* the line is empty or a comment */
+            continue;
 
         const bool timed = is_timed(&in, out);
         if (consume_word(&in, "for")) {
@@ -468,7 +468,6 @@ static bool is_skipped(const struct scenario_line *line, const struct subject *s
     return line->is_built_in_only && !subject->has_known_rules;
 }
 
-/* Returns the minimum cluster size that includes all named nodes. */
 static uint8_t count_named_nodes(const struct scenario *self) {
     uint8_t count = 0;
     for (int i = 0; i < self->count; i++) {
@@ -539,7 +538,6 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
 }
 
 uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject) {
-    /* A skipped line does not make a violation expected. */
     uint32_t expected = 0;
     for (int i = 0; i < self->count; i++) {
         if (!is_skipped(&self->line[i], subject))
@@ -579,7 +577,6 @@ struct node_set scenario_expected_exits(const struct scenario *self) {
         if (!is_command || (!command_kills(kind) && kind != COMMAND_SHUTDOWN))
             continue;
 
-        /* The first list has a bit for each selector in the command. */
         if (statement->selectors.selectors[0] != 0)
             return SET_EMPTY; /* a selector such as `leader` may match any node */
         killed = set_union(killed, statement->command.nodes);

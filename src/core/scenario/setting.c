@@ -175,7 +175,6 @@ static bool read_rules(struct reader *in, struct settings *self) {
     if (!reader_has_word(in))
         return reader_fail_with(in, "expected a rule (ringleader list rules)");
 
-    /* Suggest the most similar rule, if any is close.  Overlong words are truncated. */
     struct text word = text_local(40);
     text_append_n(&word, in->text + in->word_start, in->word_end - in->word_start);
     const char *nearest = text_closest_match(word.data, choices, (size_t)count);
@@ -183,7 +182,6 @@ static bool read_rules(struct reader *in, struct settings *self) {
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
 
-/* Reads the names of at least one voter. */
 static bool read_voters(struct reader *in, struct settings *self) {
     uint8_t node;
     self->programs.voters = SET_EMPTY;
@@ -228,8 +226,8 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     }
 }
 
-/* Reads the rest of the line as the value of this setting, and stores it in its member of *self.
- * An error about the value points at its beginning. */
+/* Reads the rest of the line as the value of this setting, and stores it in *self.  An error about
+ * the value points at its beginning. */
 static bool read_value(struct reader *in, enum setting setting, struct settings *self) {
     const struct setting_info *info = setting_info_of(setting);
     const struct reader before = *in;
@@ -331,7 +329,6 @@ static bool set_command(struct settings *self, enum setting setting, struct text
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
 }
 
-/* Appends a command to a repeatable setting. */
 static bool add_command(struct settings *self, enum setting setting, const char *command,
                         struct statement_error *error) {
     const struct setting_info *info = setting_info_of(setting);
@@ -383,7 +380,6 @@ static bool add_pattern(struct settings *self, enum setting setting, const char 
     return true;
 }
 
-/* Appends a path to a repeatable setting. */
 static bool add_path(struct settings *self, enum setting setting, const char *path,
                      struct statement_error *error) {
     const struct setting_info *info = setting_info_of(setting);
@@ -519,7 +515,6 @@ bool settings_check_ring(const struct settings *self, struct statement_error *er
     struct node_set missing = set_all(self->nodes);
     for (uint8_t i = 0; i < ring->count; i++) {
         const uint8_t node = ring->node[i];
-        /* column[] is indexed by node, not by place in the ring. */
         if (node >= self->nodes)
             return statement_fail(error, ring->column[node], NO_SUCH_NODE, node_name(node),
                                   node_name(self->nodes - 1));
@@ -596,7 +591,6 @@ void settings_from_header(const struct trace_header *header, struct settings *ou
     settings_override(out, &all);
 }
 
-/* Implements append_value() for settings that need no special case. */
 static void append_generic_value(const struct settings *self, const struct setting_info *info,
                                  struct text *out) {
     const void *member = (const char *)self + info->offset;
@@ -629,7 +623,6 @@ static void append_value(const struct settings *self, enum setting setting, stru
         text_appendf(out, " %s", engine_name(self->engine));
         break;
     case SETTING_PROGRAM:
-        /* An empty command stands for the built-in election. */
         text_appendf(out, " %s", settings_have_command(self) ? self->programs.command : "none");
         break;
     case SETTING_RING:

@@ -107,7 +107,6 @@ static bool is_followed_by_nodes(const struct reader *in) {
 
     ahead.node_count = NODES_MAX; /* even a nonexistent node shows the intent */
 
-    /* Skip the current word, and test whether a node list follows. */
     (void)reader_any_word(&ahead, &skipped);
     return node_list_read(&ahead, 0, &selectors, &names);
 }
@@ -158,8 +157,6 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
 
-    /* The kind is now STATEMENT_COMMAND, which is 0; all kinds from STATEMENT_EXPECT on have a
-     * keyword. */
     bool is_ok = command_read(in, &out->command, &out->selectors);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !is_ok; kind++) {
         /* `wait key` is read as a `wait`, and distinguished by its arguments. */
@@ -259,8 +256,8 @@ struct node_set selector_follower_candidates(const struct state *state, uint8_t 
     return set_is_empty(electable) ? connected : electable;
 }
 
-/* Returns true if `node` has a better claim than `other` to lead the store.  A stale claimant may
- * be paused or partitioned, and unaware of its successor. */
+/* Returns true if `node` is more likely than `other` to be the current leader of the lock store.  A
+ * stale leader may be paused or partitioned, and unaware of its successor. */
 static bool outranks(const struct state *state, uint8_t node, uint8_t other) {
     const struct node_set running =
         set_intersect(state_running(state), state->voters.by_status[VOTER_STATUS_STORE]);
@@ -273,7 +270,7 @@ static bool outranks(const struct state *state, uint8_t node, uint8_t other) {
            set_count(set_intersect(running, cuts_two_way_peers(&state->cuts, other)));
 }
 
-/* Returns the node that leads the store, or its only node, as a set that may be empty. */
+/* Returns the lock store's leader, or its only node, as a set that may be empty. */
 static struct node_set find_store_leader(const struct state *state) {
     const struct node_set stores = state->voters.by_status[VOTER_STATUS_STORE];
     uint8_t found = NODE_NONE;
@@ -455,7 +452,6 @@ int statement_resolve_commands(const struct statement *self, const struct select
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
 
     for (int i = 0; i < NODES_MAX; i++) {
-        /* `next`, `others`, `minority` and `majority` are relative to the anchor. */
         const bool needs_anchor = (selectors[i] & SELECTORS_GROUP) != 0 ||
                                   has_selector(selectors[i], SELECTOR_OLD_LEADER);
         if (has_selector(selectors[i], SELECTOR_STORE) && set_is_empty(context->stores))
@@ -480,7 +476,6 @@ int statement_resolve_commands(const struct statement *self, const struct select
     if (command_affects_links(&command) && (selectors[0] != 0 || selectors[1] != 0))
         return resolve_links(&command, selectors, context, out);
 
-    /* Only a partition has groups. */
     if (command.group_count == 0)
         command.nodes = set_union(command.nodes, selectors_resolve(context, selectors[0]));
     /* With few voters, a selector such as `minority` may match no node. */
@@ -558,8 +553,6 @@ bool statement_check_nodes(const struct statement *self, uint8_t nodes,
     const struct unresolved_args *selectors = is_command ? &self->selectors : &condition->selectors;
     struct node_set assigned = SET_EMPTY;
 
-    /* Go through the statement's lists of nodes: a partition has one for each group, a condition
-     * has WHO and `in WHO...`. */
     for (int i = 0; i < NODES_MAX; i++) {
         const struct node_set selected = selectors_resolve(&context, selectors->selectors[i]);
         struct node_set named = i == 0 ? condition->who : condition->among;

@@ -44,7 +44,7 @@ const char *subject_missing_feature_reason(const struct subject *subject, enum f
     return "the nodes of this run do not support this";
 }
 
-/* Fails with the row's message, or else with the default message of the subject that defines it. */
+/* Fails with `entry_message`, or if that is NULL with the default message of `owner`. */
 static bool reject(const char *entry_message, const struct subject *owner,
                    struct statement_error *error) {
     const char *message =

@@ -80,8 +80,8 @@ static void update_downtime(const struct state *self, int64_t t_us, enum outage_
                      is_elected ? node : NODE_NONE);
 }
 
-/* Records the nodes of one split brain, however short: the latest until single leader is violated,
- * and then that one, plus any nodes that join it. */
+/* Records the nodes of one split brain, however short.  Until single leader is violated, each split
+ * brain replaces the previous one.  Afterwards the set can only grow. */
 static void record_split_brain(const struct state *self, struct availability *out) {
     if (state_leaders_conflict(self, out->serving) &&
         (self->violation_counts[PROPERTY_SINGLE_LEADER] == 0 ||

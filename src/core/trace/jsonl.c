@@ -204,7 +204,7 @@ static int64_t field_enum_count(const struct json_field *field) {
     return field->type == FIELD_PROPERTY ? property_count_in_use() : field->max;
 }
 
-/* Returns the name of an enum's value.  field->words points at the name in the first row of the
+/* Returns the name of an enum's value.  field->names points at the name in the first row of the
  * enum's table, and the rows are row_bytes apart. */
 static const char *field_enum_name(const struct json_field *field, int64_t value) {
     REQUIRE(value < field_enum_count(field));
@@ -248,7 +248,6 @@ static void write_string(struct text *out, const char *string) {
     text_append_char(out, '"');
 }
 
-/* Writes the name of each node in the set as an item of a list, after `prefix`. */
 static void write_nodes(struct text *out, const char *prefix, struct node_set set) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(set, i))
@@ -648,7 +647,6 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
                  read_string(parser, value));
         return 0;
     default:
-        /* FIELD_NODE, or FIELD_NODE_OR_NULL with a name. */
         return read_node(parser, read_string(parser, value));
     }
 }

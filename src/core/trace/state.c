@@ -68,7 +68,7 @@ bool state_lease_pending(const struct state *self, uint8_t node) {
 }
 
 /* Returns when the node's current pre-vote ends, or TIME_DISTANT_PAST if there is none.  A pre-vote
- * lasts for E, or only an instant if there is no node to ask. */
+ * lasts for one pre-vote interval, or for 1 us if there is no node to ask. */
 static int64_t pre_vote_end_us(const struct state *self, const struct state_node *n) {
     if (n->pre_vote_us == TIME_DISTANT_PAST)
         return TIME_DISTANT_PAST;

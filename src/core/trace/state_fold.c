@@ -48,7 +48,6 @@ void state_init(struct state *self, const struct trace_header *header) {
     const struct subject *subject = header->subject;
     REQUIRE(elect->nodes >= 1 && elect->nodes <= NODES_MAX);
 
-    /* in_flight is the last member. */
     memset(self, 0, offsetof(struct state, in_flight));
     self->subject = header->subject;
     self->is_multi_primary = subject->has_startup && programs_are_multi_primary(&header->programs);

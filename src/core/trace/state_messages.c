@@ -77,8 +77,8 @@ static void on_deliver(struct state *self, const struct state_message *message) 
         to->last_sender = message->from;
         to->last_received_us = self->now_us;
     } else if (pre_vote && has_priority) {
-        /* It yields and waits for E, but only once for a broadcast pre-vote.  No node yields
-         * without a quorum or with that rule broken. */
+        /* The node yields and waits for one pre-vote interval, but only once for a broadcast
+         * pre-vote.  No node yields under QUORUM_NONE or with `--break give-way`. */
         if (self->elect.policy == QUORUM_NONE ||
             rule_is_broken(self->elect.broken_rules, RULE_GIVE_WAY))
             return;

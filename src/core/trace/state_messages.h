@@ -9,5 +9,4 @@
 void state_apply_send(struct state *self, const struct event *event);
 /* Removes a delivered or dropped message and applies its effect. */
 void state_apply_arrival(struct state *self, const struct event *event);
-/* Ends the node's pre-vote. */
 void state_end_pre_vote(struct state_node *node);

@@ -27,7 +27,6 @@ enum {
 const char *const bound_names[] = { BOUNDS(X) };
 #undef X
 
-/* Returns value * numerator / denominator, rounded up. */
 static int64_t scale_round_up(int64_t value, int64_t numerator, int64_t denominator) {
     return (value * numerator + denominator - 1) / denominator;
 }
@@ -59,8 +58,8 @@ static struct timers derive_timers(const struct explore_config *config, int64_t 
     const int64_t nodes = config->elect.nodes, minority = time_max(1, (nodes - 1) / 2);
     const int64_t unreachable = config->elect.policy == QUORUM_MAJORITY ? minority : nodes - 1;
 
-    /* A timeout outlasts a hop and its acknowledgement.  A lease outlasts the loss of one
-     * heartbeat.  A pre-vote is back before the next one is sent. */
+    /* The hop timeout exceeds the time for a hop and its acknowledgement.  A lease survives the
+     * loss of one heartbeat.  A pre-vote returns before the next one is sent. */
     if (timers.hop_timeout_us == 0)
         timers.hop_timeout_us = scale_round_up(2 * timers.hop_us, fast, exact) + tick;
     const int64_t timeout =
@@ -68,7 +67,6 @@ static struct timers derive_timers(const struct explore_config *config, int64_t 
     timers.round_us = nodes * timers.hop_us + unreachable * timeout;
     const int64_t ring = scale_round_up(timers.round_us, fast, exact);
     const int64_t slack = unreachable < nodes - 1 && timers.hop_us == 0 ? tick : 0;
-    /* `slack` is the extra tick that makes H longer than R, as explained above. */
     const int64_t heartbeat = scale_round_up(timers.round_us + slack, fast, exact);
     if (timers.heartbeat_us == 0)
         timers.heartbeat_us = time_max(2 * tick, heartbeat);
@@ -96,7 +94,6 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
 
-    /* With five units to a tick, a clock that is off by a fifth gains or loses a whole unit. */
     const int64_t tick = self->has_drift ? 5 : 1;
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
@@ -104,7 +101,6 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     if (!has_monotonic_terms(self))
         self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
 
-    /* The ring is in the order of the nodes' numbers. */
     elect_set_ring(&self->elect, order, self->elect.nodes);
 
     struct timers *timers = &self->elect.timers;
@@ -143,9 +139,9 @@ struct local_state_counts {
     uint64_t voted, all; /* local states of a follower that has voted; all local states */
 };
 
-/* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.  A
- * candidate has two ages, START_TERMS terms and any remaining vote time.  A follower has as many
- * states for each node that it may have voted for. */
+/* Counts the local states of one node.  A node that never voted has two: with or without a recent
+ * pre-vote.  A candidate has one per combination of two ages, START_TERMS terms and each remaining
+ * vote time.  A follower has that number for each node that it may have voted for. */
 static struct local_state_counts count_local_states(const struct explore_config *config) {
     const uint64_t vote_ends =
         (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
@@ -166,7 +162,6 @@ uint64_t explore_initial_state_count(const struct explore_config *config) {
     return count;
 }
 
-/* Removes the lowest digit in this radix from the number, and returns it. */
 static uint64_t pop_digit(uint64_t *number, uint64_t radix) {
     const uint64_t digit = *number % radix;
     *number /= radix;

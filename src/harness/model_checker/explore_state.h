@@ -1,11 +1,12 @@
 /* The model checker's state of a small ring that runs the built-in election.
  *
- * A state holds each node's real struct elect, the messages in flight, the clocks, the active list,
- * the fence, the remaining faults, and the history variables of the invariants.
+ * A state holds each node's struct elect, the messages in flight, the clocks, the active list (the
+ * current membership under QUORUM_ACTIVE), the highest fencing token, the remaining fault budget,
+ * and the history variables of the invariants.
  *
  * Time is counted in ticks.  Within a tick, all due events happen in any order: a message arrives
- * (up to ticks.hop ticks after it was sent) or a timer fires.  Time advances only when nothing is
- * due, except for two faults: a late message and a paused node.
+ * (up to ticks.hop ticks after it was sent) or a timer fires.  Time advances only when no event is
+ * due.  Late messages and the events of a paused node do not hold time back.
  */
 #pragma once
 
@@ -24,7 +25,7 @@
 #include "core/network/node_clock.h"
 
 enum {
-    INFLIGHT_MAX = 48, /* a move that needs more is counted, but not explored */
+    INFLIGHT_MAX = 48, /* a transition that needs more is counted, but not explored */
     GRANTS_MAX = 16,
     MOVES_MAX = 255,
     MOVE_EVENTS_MAX = 64,
@@ -34,7 +35,6 @@ enum {
 
 enum explore_node_status { EXPLORE_NODE_DOWN, EXPLORE_NODE_UP, EXPLORE_NODE_PAUSED };
 
-/* A message in flight. */
 struct inflight_message {
     struct message message;
     uint8_t to;
@@ -45,8 +45,9 @@ struct inflight_message {
 
 /* History variable: the granted leases that a later lease could still conflict with. */
 struct grants {
-    uint32_t highest_term; /* also in the active list, but packed only here */
-    uint8_t highest_node;  /* NODE_NONE: it no longer matters */
+    uint32_t highest_term; /* explore_state.active_list has a copy, which is not packed */
+    /* The node that was granted highest_term, or NODE_NONE if that no longer matters. */
+    uint8_t highest_node;
     uint8_t count;
     struct {
         uint32_t term;
@@ -58,7 +59,7 @@ struct explore_node {
     enum explore_node_status status;
     bool has_pending_write; /* paused before a leader write, which completes on resume */
     uint32_t write_term;
-    struct node_set members; /* the active list on which its lease was counted */
+    struct node_set members; /* the active list from which the quorum for its lease was computed */
     struct node_set voters;  /* its voters in the current term; unused for followers */
     struct node_clock clock; /* as read at the state's now_us */
     struct elect elect;      /* while down: a follower with no pending hops */
@@ -71,7 +72,8 @@ struct explore_state {
     uint8_t inflight_count;
     bool has_overflowed; /* a capacity was exceeded: the state is invalid */
     uint8_t faults_left[BOUND_COUNT];
-    struct node_set blocked[EXPLORE_NODES_MAX]; /* [from]: the nodes it cannot reach */
+    /* blocked[i]: the nodes that node i cannot send to. */
+    struct node_set blocked[EXPLORE_NODES_MAX];
     struct fence fence;
     struct membership_manager active_list;
     struct grants grants;
@@ -88,7 +90,8 @@ static inline bool has_reduction(const struct explore_config *config, enum reduc
     return (config->reductions >> reduction & 1) != 0;
 }
 
-/* Returns true if a hop can outlast its timeout.  Otherwise its send time is irrelevant. */
+/* Returns true if a hop can take longer than its timeout.  If not, the send time of a hop is
+ * irrelevant. */
 static inline bool has_slow_hops(const struct explore_config *config) {
     return config->ticks.hop > 0 || config->bound[BOUND_LATE] > 0 ||
            config->bound[BOUND_PAUSES] > 0;
@@ -99,8 +102,8 @@ static inline bool has_fixed_quorum(const struct explore_config *config) {
     return config->elect.policy != QUORUM_ACTIVE || config->bound[BOUND_KILLS] == 0;
 }
 
-/* Returns true unless a broken rule lets a node return to an old term.  Old terms can then be
- * forgotten. */
+/* Returns false if a broken election rule (--break) lets a node return to an old term.  If terms
+ * are monotonic, old terms can be dropped from the state. */
 static inline bool has_monotonic_terms(const struct explore_config *config) {
     return !rule_is_broken(config->elect.broken_rules, RULE_STABLE_STORAGE) &&
            !rule_is_broken(config->elect.broken_rules, RULE_TERM_ORDER) &&

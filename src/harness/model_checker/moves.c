@@ -1,5 +1,5 @@
-/* The next-state relation of the built-in election.  Names in `backticks` are reductions: see
- * reduce.c. */
+/* The next-state relation of the built-in election.  The reductions named here, such as `time
+ * jump`, are described in reduce.c. */
 #include "harness/model_checker/moves.h"
 
 #include <stddef.h>
@@ -38,8 +38,9 @@ static void add_move(struct move_list *moves, enum move_kind kind, uint8_t a, ui
     moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
 }
 
-/* Returns true if flight `at` can be delivered now.  Flights are sorted by link, and only the first
- * on a link can arrive.  Any late message can, but only the first of equal ones is listed. */
+/* Returns true if inflight[at] can be delivered now.  Messages are sorted by link, and links are
+ * FIFO.  A late message can arrive out of order; among equal late messages only the first is
+ * listed. */
 static bool can_arrive(const struct explore_state *self, int at) {
     const struct inflight_message *flight = &self->inflight[at];
     if (self->node[flight->to].status != EXPLORE_NODE_UP)
@@ -54,7 +55,7 @@ static bool can_arrive(const struct explore_state *self, int at) {
            reduce_inflight_key(self, before) != reduce_inflight_key(self, flight);
 }
 
-/* Adds the delivery of flight `at` and each fault that can affect it.  Faults are chosen at
+/* Adds the delivery of inflight[at] and each fault that can affect it.  Faults are chosen at
  * delivery time, since choosing earlier makes no difference. */
 static void add_message_moves(struct move_list *moves, uint8_t at) {
     const struct explore_state *self = moves->state;
@@ -88,9 +89,11 @@ static void add_message_moves(struct move_list *moves, uint8_t at) {
         add_move(moves, MOVE_DUPLICATE, at, 0);
 }
 
-/* Adds the one-way link cuts.  `due` means that an event must happen before time advances.  `idle
- * cuts`: within a tick, a link is cut only if that drops a message or its acknowledgement.  An
- * earlier cut has the same effect then, or none until time advances. */
+/* Adds the one-way link cuts.  `due` means that an event must happen before time advances.
+ *
+ * Reduction `idle cuts`: within a tick, a link is cut only if that drops a message or its
+ * acknowledgement.  Any other cut can be postponed without changing its effect.
+ */
 static void add_cuts(struct move_list *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes;
@@ -138,7 +141,6 @@ static void add_faults(struct move_list *moves, bool due) {
             add_move(moves, MOVE_RESIGN, i, 0);
         if (left[BOUND_PAUSES] > 0)
             add_move(moves, MOVE_PAUSE, i, 0);
-        /* Only a leader writes, so only it can pause between testing its lease and writing. */
         if (left[BOUND_PAUSES] > 0 && leads)
             add_move(moves, MOVE_PAUSE_BEFORE_WRITE, i, 0);
     }
@@ -147,7 +149,6 @@ static void add_faults(struct move_list *moves, bool due) {
         add_move(moves, MOVE_HEAL, 0, 0);
     /* A partition begins only while no link is cut; one move heals all links. */
     if (!cut && left[BOUND_PARTITIONS] > 0) {
-        /* Every group that contains node 0, except the whole ring. */
         for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
             add_move(moves, MOVE_PARTITION, group, 0);
     }
@@ -231,7 +232,6 @@ struct move_context {
     enum move_kind kind; /* determines whether an acknowledgement is lost or delayed */
 };
 
-/* Appends an event to the log of the move, for the caller to fill in. */
 static struct event *append_event(const struct move_context *context) {
     REQUIRE(context->log->count < MOVE_EVENTS_MAX);
     return &context->log->event[context->log->count++];
@@ -264,12 +264,11 @@ static void log_drop(const struct move_context *context, const struct inflight_m
     if (!context->log->logs_all)
         return;
 
-    /* The drop is an event of the receiver. */
     make_event_drop(append_event(context), context->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to }, flight->to, reason);
 }
 
-/* Inserts a flight at index `at`, or sets `overflow` if there is no space. */
+/* Inserts a message at inflight[at], or sets has_overflowed if there is no space. */
 static void insert_inflight(struct explore_state *self, int at,
                             const struct inflight_message *flight) {
     if (self->inflight_count == INFLIGHT_MAX) {
@@ -282,15 +281,14 @@ static void insert_inflight(struct explore_state *self, int at,
     self->inflight[at] = *flight;
 }
 
-/* Removes the flight at this index; the others keep their order. */
 static void remove_inflight(struct explore_state *self, int at) {
     self->inflight_count--;
     for (int i = at; i < self->inflight_count; i++)
         self->inflight[i] = self->inflight[i + 1];
 }
 
-/* Drops messages to `to`.  With DROP_DOWN, drops all but the late ones and ignores `from`.
- * Otherwise the link from `from` was cut. */
+/* Drops messages in flight to `to`.  If `reason` is DROP_DOWN, drops all that are not late.
+ * Otherwise drops those sent by `from`. */
 static void drop_inflight(const struct move_context *context, uint8_t from, uint8_t to,
                           enum drop_reason reason) {
     for (int i = 0; i < context->state->inflight_count; i++) {
@@ -413,7 +411,6 @@ static void step_node(const struct move_context *context, uint8_t node, enum inp
         input.message = *message;
 
     elect_step(elect, &state->config->elect, &input, &effects);
-    /* A forged heartbeat is reported as a violation of known leader. */
     context->log->has_forged_heartbeat |=
         explore_forges_heartbeat(&effects, node, message, pending, waiting);
 
@@ -444,13 +441,13 @@ static void step_node(const struct move_context *context, uint8_t node, enum inp
         if (effect->kind != EFFECT_LEASE)
             continue;
 
-        /* The active list remembers the highest term granted, and lets no other node have it. */
+        /* The active list records the highest term granted, so that no other node is granted it. */
         membership_record_grant(&state->active_list, effect->term);
         leased = true;
     }
 
-    /* A leader writes right after its step, not within it: alone on a ring it may be granted two
-     * terms. */
+    /* The write follows the step, because the only node of a ring may be granted two terms in one
+     * step. */
     if (leased)
         finish_leader_write(context, begin_leader_write(context, node, 1));
 }
@@ -463,8 +460,7 @@ static void deliver(struct move_context *context, int at) {
     step_node(context, flight.to, INPUT_MESSAGE, &flight.message);
 }
 
-/* Starts a node's election: with the term and vote that it had stored if it is revived, else
- * with none. */
+/* Starts the election code of a node.  A revived node recovers its stored term and vote. */
 static void start_node(const struct move_context *context, uint8_t node, bool revived) {
     struct explore_node *self = &context->state->node[node];
     const struct hard_state blank = { .term = 0, .voted_for = NODE_NONE };
@@ -542,7 +538,6 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
         if (had_pending_write)
             finish_leader_write(context, write);
     } else {
-        /* The two kinds of pause. */
         node->write_term = node->has_pending_write ? begin_leader_write(context, at, 2).term : 0;
         if (context->log->logs_all)
             make_event(append_event(context), state->now_us, EVENT_PAUSE, at);
@@ -550,8 +545,8 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     }
 }
 
-/* Heals all links, cuts the link from move.a to move.b, or separates the nodes whose bits are in
- * move.a from the rest.  What is in flight on a cut link is lost. */
+/* Heals all links, cuts the link from move.operand to move.receiver, or partitions the nodes in the
+ * bit set move.operand from the rest.  Messages in flight on a cut link are lost. */
 static void apply_link_fault(const struct move_context *context, struct move move) {
     struct explore_state *state = context->state;
     const uint8_t nodes = state->config->elect.nodes;
@@ -592,7 +587,6 @@ static void apply_link_fault(const struct move_context *context, struct move mov
 
 /* ---- dispatch ---- */
 
-/* Advances the cluster time and each node's clock, and counts down the messages in flight. */
 static void advance_time(struct explore_state *self, int ticks) {
     self->now_us += ticks * self->config->tick_us;
     for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
@@ -612,10 +606,9 @@ static void advance_time(struct explore_state *self, int ticks) {
 static void deliver_reducible_messages(struct move_context *context) {
     struct explore_state *state = context->state;
     context->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
-    /* `safe hops`: ends the waits for acknowledgements that are sure to come in this tick. */
+    /* `safe hops`: completes the hops whose acknowledgement is certain to arrive in this tick. */
     reduce_safe_hops(state);
 
-    /* `unused messages`: those that their receiver will drop without any effect. */
     for (int i = 0; i < state->inflight_count; i++) {
         if (reduce_is_unused_message(state, &state->inflight[i]))
             deliver(context, i--);
@@ -684,7 +677,6 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         remove_inflight(self, move.operand);
         break;
     case MOVE_DUPLICATE: {
-        /* The copy goes right behind the original, on the same link. */
         struct inflight_message copy = self->inflight[move.operand];
         copy.id = ++self->last_id;
         insert_inflight(self, move.operand + 1, &copy);
@@ -706,8 +698,8 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
 
 void explore_initial_state(struct explore_state *self, const struct explore_config *config,
                            uint64_t index, struct move_log *log) {
-    /* The lowest bits of the index choose fast or slow clocks, and the rest the nodes' local
-     * states, as far as the config asks for either. */
+    /* With has_drift, the lowest bits of `index` choose fast or slow clocks.  With
+     * has_arbitrary_start, the rest chooses the local states of the nodes. */
     const struct elect_config *elect = &config->elect;
     const struct move_context context = { .state = self, .log = log };
     memset(self, 0, sizeof *self);
@@ -737,8 +729,8 @@ void explore_initial_state(struct explore_state *self, const struct explore_conf
 }
 
 void explore_copy(struct explore_state *to, const struct explore_state *from) {
-    /* This relies on the layout: flight[] and node[] are the last members of a state, `elect` is
-     * the last of a node, and waiting[] the last of that. */
+    /* This relies on the layout: inflight[] and node[] are the last members of a state, `elect` is
+     * the last member of a node, and pending_hops[] is the last member of `elect`. */
     memcpy(to, from,
            offsetof(struct explore_state, inflight) +
                from->inflight_count * sizeof from->inflight[0]);

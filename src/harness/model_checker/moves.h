@@ -1,5 +1,5 @@
-/* The moves (state transitions) of the built-in election: listing the enabled moves and applying
- * them. */
+/* The next-state relation of the built-in election.  A move is one transition: a delivery, a timer,
+ * a tick or a fault. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,7 +16,7 @@ enum move_kind {
     MOVE_TIMER,
     MOVE_UPDATE_MEMBERS, /* the active list changes */
     MOVE_TICK,
-    /* The rest count as faults, which the recovery check excludes. */
+    /* The following kinds count as faults.  The liveness check does not follow them. */
     MOVE_FIRST_FAULT,
     MOVE_TICK_LATE = MOVE_FIRST_FAULT, /* time advances while a message is delayed */
     MOVE_DELIVER_LOST_ACK,
@@ -37,9 +37,11 @@ enum move_kind {
 };
 
 struct move {
-    uint8_t kind;     /* enum move_kind */
-    uint8_t operand;  /* an index into flight[], a node, ticks, or a group of nodes as bits */
-    uint8_t receiver; /* MOVE_CUT: the receiver */
+    uint8_t kind; /* enum move_kind */
+    /* Depends on `kind`: an index into explore_state.inflight, a node, a number of ticks, or a bit
+     * set of nodes. */
+    uint8_t operand;
+    uint8_t receiver; /* MOVE_CUT only; `operand` is the sender */
 };
 
 /* The events of one move. */
@@ -54,20 +56,20 @@ struct move_log {
 void explore_initial_state(struct explore_state *self, const struct explore_config *config,
                            uint64_t index, struct move_log *log);
 
-/* Copies a state, but only the messages, nodes and waiting hops that are in use. */
+/* Copies a state, skipping the unused elements of its arrays. */
 void explore_copy(struct explore_state *to, const struct explore_state *from);
 
-/* Lists the enabled moves of a normalized state, in the same order as for its packed form.  Returns
- * their number. */
+/* Lists the enabled moves of a normalized state (see reduce_normalize()) and returns their number.
+ * Packing and unpacking the state does not change their order. */
 int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]);
 
 /* Applies a move listed by explore_enabled_moves(), charges it to the fault budget, and overwrites
  * the log.  The caller must call reduce_normalize() next. */
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log);
 
-/* Returns true if a step forwards a heartbeat that is neither `received` (may be NULL) nor one of
- * the `count` pending hops.  The known-leader invariant is checked against the existing heartbeats,
- * so a node must not invent any. */
+/* Returns true if `effects` contains a heartbeat of another node that is neither `received` (may be
+ * NULL) nor one of the `count` hops in `pending`.  The known-leader invariant relies on nodes never
+ * forging a heartbeat. */
 bool explore_forges_heartbeat(const struct effects *effects, uint8_t node,
                               const struct message *received, const struct pending_hop *pending,
                               int count);

@@ -73,7 +73,6 @@ static void include_term(struct packer *packer, uint32_t term) {
         packer->highest = term;
 }
 
-/* Only heartbeats and resignations carry terms. */
 static void include_message_terms(struct packer *packer, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RESIGNATION)
         return;
@@ -115,7 +114,6 @@ static void find_term_range(struct packer *packer) {
     /* The highest grant is stored separately, and exists only if it has a node. */
     if (state->grants.highest_node != NODE_NONE)
         include_term(packer, state->grants.highest_term);
-    /* The shift stops at 1, since 0 means "none". */
     if (has_reduction(packer->config, REDUCE_TERMS) && packer->lowest > 1)
         packer->shift = packer->lowest - 1;
 }
@@ -156,8 +154,8 @@ static uint8_t *put_content(const struct packer *packer, uint8_t *at, const stru
     return put(at, digest.lease_left_units);
 }
 
-/* Writes a node: flags, term, vote and its expiry; then, unless it is down, the timers of its role
- * and the hops that wait for an acknowledgement. */
+/* Writes a node: flags, term, vote and its expiry.  Unless the node is down, the timers of its role
+ * and its pending hops follow. */
 static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                          const struct explore_node *node) {
     const struct elect_config *config = &packer->config->elect;
@@ -215,7 +213,6 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
             at = put(at, node->members.bits);
     }
 
-    /* Two bits for the kind of a message and three for each node; a ring has at most five. */
     for (int i = 0; i < elect->pending_hop_count; i++) {
         const struct pending_hop *hop = &elect->pending_hops[i];
         const struct message *message = &hop->message;
@@ -233,8 +230,6 @@ static uint8_t *put_inflight(const struct packer *packer, uint8_t *at,
                              const struct inflight_message *flight) {
     const struct message *message = &flight->message;
     const struct message_digest digest = reduce_inflight_digest(packer->state, flight);
-    /* Two bits of kind and three for each end of the link; then three of origin and five of hop
-     * position. */
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
     at = put(at, (unsigned)message->origin << 5 | digest.position);
     if (has_message_delay(packer->config))
@@ -250,13 +245,11 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     struct packer scanned = { .state = state, .config = config };
     REQUIRE(config->unit_us == EXPLORE_UNIT_US);
 
-    /* The move that led here needed more flights or grants than a state can hold. */
     if (state->has_overflowed)
         return 0;
 
     find_term_range(&scanned);
     const struct packer packer = scanned;
-    /* Terms that are further apart than the user's bound (at most 14) are not explored. */
     if (packer.highest - packer.shift > config->max_term_spread)
         return 0;
 
@@ -322,17 +315,14 @@ static unsigned get(struct unpacker *unpacker) {
     return *unpacker->at++;
 }
 
-/* Reads a time written by put_remaining() and returns it as a deadline. */
 static int64_t get_deadline(struct unpacker *unpacker) {
     return unpacker->now_us + (int64_t)get(unpacker) * EXPLORE_UNIT_US;
 }
 
-/* Returns the node in the low four bits, or NODE_NONE. */
 static uint8_t unpack_node_id(unsigned byte) {
     return (byte & 15) == NIBBLE_NONE ? NODE_NONE : byte & 15;
 }
 
-/* Reads the content of a message whose kind is already set. */
 static void get_content(struct unpacker *unpacker, struct message *message) {
     if (message->kind == MESSAGE_RESIGNATION) {
         message->term = get(unpacker);
@@ -350,14 +340,13 @@ static void get_content(struct unpacker *unpacker, struct message *message) {
     message->sent_us = get_deadline(unpacker) - unpacker->config->elect.timers.lease_us;
 }
 
-/* Reads a node.  Remaining times become deadlines, and its waiting hops are numbered from 1. */
+/* Reads a node.  Remaining times become deadlines, and its pending hops are numbered from 1. */
 static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8_t node_id) {
     const struct elect_config *config = &unpacker->config->elect;
     struct elect *elect = &node->elect;
     const unsigned flags = get(unpacker), vote = get(unpacker);
     const int64_t vote_until_us = get_deadline(unpacker);
-    /* The waiting list comes last in a node.  It is not cleared: only the hops in use are
-     * written. */
+    /* pending_hops[] comes last in a node.  It is not cleared: only the hops in use are written. */
     memset(node, 0, offsetof(struct explore_node, elect.pending_hops));
     node->status = (enum explore_node_status)(flags & 3);
     node->has_pending_write = (flags & HAS_PENDING_WRITE) != 0;
@@ -396,7 +385,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
 
     const unsigned hops = get(unpacker);
     elect->pending_hop_count = hops & 15;
-    /* `hop` is the last hop number used, so new hops get numbers above the waiting ones. */
+    /* New hops get numbers above those of the pending hops. */
     elect->last_hop = elect->pending_hop_count;
     elect->backoff_exponent = (uint8_t)(hops >> 4);
 
@@ -417,7 +406,6 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     }
 
     for (uint32_t i = 0; i < elect->pending_hop_count; i++) {
-        /* The byte has two bits of kind, three of origin and three of receiver. */
         const unsigned packed_ids = get(unpacker);
         struct pending_hop *hop = &elect->pending_hops[i];
         *hop = (struct pending_hop){ .to = packed_ids & 7, .deadline_us = get_deadline(unpacker) };
@@ -429,7 +417,6 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     }
 }
 
-/* Reads a message in flight, as put_inflight() wrote it. */
 static void get_inflight(struct unpacker *unpacker, struct inflight_message *flight) {
     const unsigned packed_link = get(unpacker), packed_ids = get(unpacker);
     const unsigned ticks_left = has_message_delay(unpacker->config) ? get(unpacker) : 0;
@@ -441,7 +428,6 @@ static void get_inflight(struct unpacker *unpacker, struct inflight_message *fli
     message->kind = (enum message_kind)(packed_link >> 6);
     message->from = packed_link >> 3 & 7;
     message->origin = (uint8_t)(packed_ids >> 5);
-    /* The low five bits are the hop's position, which get_node() uses as its number. */
     message->direct = (packed_ids & 31) == POSITION_DIRECT;
     message->hop = message->direct ? 0 : packed_ids & 31;
     message->hop_sent_us = unpacker->now_us - age_us;
@@ -453,8 +439,7 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
                   struct explore_state *out) {
     /* All clocks are set to UNPACK_AT_TICKS, so that times in the past are still positive. */
     struct unpacker unpacker = { config, data, data + bytes, UNPACK_AT_TICKS * config->tick_us };
-    /* The arrays of flights and nodes come last in a state; only their elements in use are
-     * written. */
+    /* inflight[] and node[] come last in a state.  Only the elements in use are written. */
     memset(out, 0, offsetof(struct explore_state, inflight));
     out->config = config;
     out->now_us = unpacker.now_us;

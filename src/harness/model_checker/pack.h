@@ -7,8 +7,9 @@
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/explore_state.h"
 
-/* Writes the canonical bytes of a normalized state whose unit is EXPLORE_UNIT_US.  Returns their
- * number, or 0 if the state has overflowed or its terms are too far apart. */
+/* Writes the canonical encoding of a normalized state (see reduce_normalize()) whose unit_us is
+ * EXPLORE_UNIT_US.  Returns its length, or 0 if the state has overflowed or its terms differ by
+ * more than config->max_term_spread. */
 size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]);
 
 /* Rebuilds a state from what pack_state() wrote.  The state borrows the config. */

@@ -1,16 +1,17 @@
 /* The reduction `order of steps`: partial-order reduction with persistent sets (Godefroid,
  * Partial-Order Methods for the Verification of Concurrent Systems, LNCS 1032, 1996, chapter 4).
  *
- * Each move within a tick has an actor: a node, or the healer of links.  A set of actors may go
- * first if one of them has a move due in this tick and, until one of them moves, no move of the
- * others
- *  - delivers another message to the set: links are FIFO, so each link into the set must already
- *    hold a message or stay unused in this tick;
- *  - decides the outcome of a message of the set (by healing its link, or by reviving or resuming
- *    its receiver), or depends on the set in that way;
- *  - is visible to an invariant, if the first step of the set may be visible too.
- * To predict the others' moves, the scan follows each existing or due message, and each message
- * that it may cause, as far as it can get in this tick.
+ * Each move within a tick has an actor: a node, or the network, which heals links.  The moves of a
+ * set of actors are persistent if one of them is due in this tick and, until an actor in the set
+ * moves, no move of the other actors does any of the following:
+ * - Deliver another message to the set.  Links are FIFO, so each link into the set must already
+ *   hold a message or stay unused in this tick.
+ * - Decide the outcome of a message of the set (by healing its link, or by reviving or resuming its
+ *   receiver), or depend on the set in that way.
+ * - Be visible to an invariant, if the first step of the set may be visible too.
+ *
+ * To predict the other actors' moves, the scan follows each existing or due message, and each
+ * message that it may cause, as far as it can get in this tick.
  *
  * No state is missed.  On any path through the rest of the tick the set must move, or the tick
  * would not end.  Its first move is enabled now and commutes with all earlier moves of the others,
@@ -42,7 +43,7 @@
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 
-/* Actors are the nodes by their numbers, then the healer of links; ACTORS counts them. */
+/* Actors are the node ids, followed by the network. */
 enum { ACTOR_NETWORK = EXPLORE_NODES_MAX, ACTOR_COUNT };
 #define TERM_RAISED UINT32_MAX /* stands for any higher term of a resent heartbeat */
 
@@ -62,7 +63,6 @@ struct dependency_scan {
 
 /* Below, `is_first` means that the event may happen in the source's next step. */
 
-/* Records that the source may cause a visible step. */
 static void mark_visible(struct dependency_scan *self, bool is_first) {
     self->visible_later = set_with(self->visible_later, self->source);
     if (is_first)
@@ -80,11 +80,12 @@ static void add_link_dependencies(struct dependency_scan *self, uint8_t from, ui
      * is not up, since its revive or resume then decides whether the message arrives. */
     if (!up || (is_order_dependent && !full))
         self->depends_on[to] = set_with(self->depends_on[to], self->source);
-    /* In its first step the source depends on the receiver for the latter reason too, or if the
-     * link may be cut, which is then a move of the receiver (see actor_of()). */
+    /* In its first step, the source depends on a receiver that is not up.  It also depends on the
+     * receiver if the link may be cut, since the cut is then a move of the receiver (see
+     * actor_of()). */
     if (is_first && (!up || (full && self->may_cut)))
         *source_dependencies = set_with(*source_dependencies, to);
-    /* On a cut link, the healer decides whether the message is lost. */
+    /* On a cut link, the network actor decides whether the message is lost. */
     if (!set_has(self->state->blocked[from], to) || self->state->config->faults_only_between_ticks)
         return;
 
@@ -233,7 +234,6 @@ static void follow_timers(struct dependency_scan *self) {
             follow_send(self, hop->message, at, config->elect.next[hop->to], up);
     }
 
-    /* The timer of its role: for a heartbeat, for stepping down, or for a pre-vote. */
     if (elect_role_deadline_us(elect, &config->elect) > now_us)
         return;
 
@@ -320,7 +320,6 @@ static bool can_predict_tick(const struct explore_state *self) {
     /* A node might become free to send a pre-vote in any step. */
     if (reduce_may_release_vote(self) || rule_is_broken(config->broken_rules, RULE_VOTE_TIMEOUT))
         return false;
-    /* A late message may arrive at any time. */
     if (self->inflight_count > 0 && self->inflight[self->inflight_count - 1].is_late)
         return false;
     if (config->policy != QUORUM_ACTIVE)
@@ -344,14 +343,13 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
     if (move.kind == MOVE_CUT)
         return has_inflight_message(state, move.operand, move.receiver) ? move.receiver
                                                                         : move.operand;
-    /* The kinds from MOVE_KILL on that can occur here name a node in `a`, as a timer does; the
-     * others have the index of a flight there. */
+    /* For MOVE_TIMER and the kinds from MOVE_KILL on that occur here, the operand is a node.  For
+     * the others it is an index into inflight[]. */
     const bool of_node = move.kind == MOVE_TIMER || move.kind >= MOVE_KILL;
     return of_node ? move.operand : state->inflight[move.operand].to;
 }
 
 int partial_order_reduce(const struct explore_state *state, struct move *moves, int count) {
-    /* Choose the persistent set with the fewest moves. */
     if (count < 2 || !has_reduction(state->config, REDUCE_ORDER) || !can_predict_tick(state))
         return count;
 

@@ -43,7 +43,6 @@ static uint8_t hop_sender(const struct inflight_message *flight) {
     return flight->message.kind == MESSAGE_ACKNOWLEDGEMENT ? flight->to : flight->message.from;
 }
 
-/* Returns the index of a hop in the node's waiting list, or -1. */
 static int find_pending_hop(const struct explore_state *self, uint8_t node, uint32_t hop) {
     const struct elect *elect = &self->node[node].elect; /* empty if the node is down */
     for (int i = 0; i < elect->pending_hop_count; i++) {
@@ -132,8 +131,8 @@ bool reduce_ack_completes_hop(const struct explore_state *self, uint8_t node,
                                              has_inflight_message(self, wait->to, node)))
         return false;
 
-    /* The wait must outlast the acknowledgement's delay of up to ticks.hop ticks.  Twice that
-     * suffices even on the fastest clock. */
+    /* The hop's timeout must outlast the acknowledgement's delay of up to ticks.hop ticks.  Twice
+     * that suffices even on the fastest clock. */
     return wait->deadline_us > local_us(self, node) + config->ticks.hop * 2 * config->tick_us;
 }
 
@@ -249,15 +248,15 @@ void reduce_safe_hops(struct explore_state *self) {
     for (const struct inflight_message *flight = self->inflight; flight < end; flight++) {
         const uint8_t sender = hop_sender(flight);
         struct elect *elect = &self->node[sender].elect;
-        /* A direct message has no wait, a late one may not arrive in this tick, and a sender that
-         * is not up cannot receive the acknowledgement. */
+        /* A direct message has no pending hop, a late one may not arrive in this tick, and a sender
+         * that is not up cannot receive the acknowledgement. */
         if (flight->message.direct || flight->is_late ||
             self->node[sender].status != EXPLORE_NODE_UP)
             continue;
 
-        /* A flight to the hop's sender is the acknowledgement, which a kill cannot stop.  Any other
-         * flight is the hop itself, which is safe only if no kill remains and its receiver can
-         * reply. */
+        /* A message to the hop's sender is the acknowledgement, which a kill cannot stop.  Any
+         * other message is the hop itself, which is safe only if no kill remains and its receiver
+         * can reply. */
         if (flight->to != sender && (faults != 0 || !is_reliable(self, sender, flight->to)))
             continue;
 
@@ -265,7 +264,7 @@ void reduce_safe_hops(struct explore_state *self) {
         if (at < 0 || elect->pending_hops[at].deadline_us <= local_us(self, sender))
             continue;
 
-        /* A wait for a resignation stays, but with one deadline for all such states. */
+        /* The hop of a resignation stays pending, with the same deadline in all such states. */
         elect->pending_hops[at].deadline_us =
             local_us(self, sender) + config->elect.timers.hop_timeout_us;
         if (elect->pending_hops[at].message.kind == MESSAGE_RESIGNATION)
@@ -338,7 +337,6 @@ struct message_digest reduce_inflight_digest(const struct explore_state *state,
     if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
         digest = reduce_message_digest(state, message);
 
-    /* Positions count from 1; a hop that no node waits for gets 0. */
     digest.position = message->direct
                           ? POSITION_DIRECT
                           : (uint8_t)(find_pending_hop(state, sender, message->hop) + 1);
@@ -356,8 +354,8 @@ uint64_t reduce_inflight_key(const struct explore_state *state,
                              const struct inflight_message *flight) {
     const struct message *message = &flight->message;
     const struct message_digest digest = reduce_inflight_digest(state, flight);
-    /* The widths suffice for the explorer's five nodes.  Of terms only the low 12 bits are used:
-     * those of one state lie close together. */
+    /* The widths suffice for EXPLORE_NODES_MAX nodes.  Only the low 12 bits of terms are used,
+     * since the terms of one state lie close together. */
     return (uint64_t)message->from << 60 | (uint64_t)flight->to << 56 |
            (uint64_t)message->kind << 54 | (uint64_t)message->origin << 50 |
            (uint64_t)(message->term & 4095) << 38 | (uint64_t)(message->needed_term & 4095) << 26 |

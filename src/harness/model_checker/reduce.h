@@ -1,4 +1,9 @@
-/* State space reductions for the built-in election.  reduce.c explains each one by name. */
+/* State space reductions for the built-in election.  Names such as `acks` and `safe hops` refer to
+ * the descriptions in reduce.c.
+ *
+ * A hop is the transfer of a message to the next node of the ring.  The hop is pending until its
+ * sender receives the acknowledgement.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,10 +20,11 @@ enum { POSITION_DIRECT = 31 };
 /* The part of a message that affects future behaviour.  Used for packing and sorting. */
 struct message_digest {
     uint16_t votes;
-    /* Of the hop in its sender's waiting list, from 1; 0: absent; or POSITION_DIRECT. */
+    /* 1 + the hop's index in its sender's pending_hops[], or 0 if the hop is not pending.
+     * POSITION_DIRECT for a message that bypasses the ring. */
     uint8_t position;
-    uint8_t age_units;        /* units since the hop was sent, capped at the heartbeat interval */
-    uint8_t lease_left_units; /* heartbeat: units for which it can still grant a lease */
+    uint8_t age_units;        /* time since the hop was sent, capped at the heartbeat interval */
+    uint8_t lease_left_units; /* heartbeat: remaining time in which it can grant a lease */
 };
 
 /* Returns the votes and remaining lease time of a pre-vote, heartbeat or resignation; `position`
@@ -35,11 +41,12 @@ struct message_digest reduce_inflight_digest(const struct explore_state *state,
 uint64_t reduce_inflight_key(const struct explore_state *state,
                              const struct inflight_message *flight);
 
-/* `safe hops`: discards waits and backoffs that cannot have any effect. */
+/* `safe hops`: discards the pending hops and backoffs that cannot have any effect. */
 void reduce_safe_hops(struct explore_state *self);
 
-/* `acks`: returns true if the acknowledgement of a hop can immediately end a wait of its sender,
- * `node`.  `hop` is the sent message or its acknowledgement; only its hop number is read. */
+/* `acks`: returns true if the acknowledgement of `hop` can immediately complete a pending hop of
+ * its sender, `node`.  `hop` is the sent message or its acknowledgement; only its hop number is
+ * read. */
 bool reduce_ack_completes_hop(const struct explore_state *self, uint8_t node,
                               const struct message *hop);
 
@@ -52,9 +59,9 @@ bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
  * candidate or leader whose timer is due may step down, which ends its vote for itself. */
 bool reduce_vote_outlasts_tick(const struct explore_state *self, uint8_t node);
 
-/* Returns true if the node ignores this message at any point in this tick, provided that no
- * resignation arrives and the node does not restart first.  False is always safe, and is returned
- * if a rule is broken. */
+/* Returns true if `node` ignores `message` whenever it arrives in this tick, provided that no
+ * resignation arrives and the node does not restart first.  Returns false, which is always safe, if
+ * an election rule is broken (--break). */
 bool reduce_message_is_ignored(const struct explore_state *self, const struct message *message,
                                uint8_t node);
 

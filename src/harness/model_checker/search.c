@@ -27,7 +27,7 @@ enum {
     HUGE_PAGE_BYTES = 1 << 21,
     PAGES_MAX = 1 << 15,    /* 64 GB, enough for the highest state number */
     BATCH_SIZE = 128,       /* successors that a worker collects before it inserts them */
-    PREFETCH_DISTANCE = 16, /* prefetch distance, in elements */
+    PREFETCH_DISTANCE = 16, /* in elements */
     NUMBERS_PER_RESERVATION = 256,
     EDGES_PER_RESERVATION = 1 << 14,
     EXTRA_STATES = 250000, /* to look for a shorter path after simulate() succeeds */
@@ -36,7 +36,7 @@ enum {
 struct search_worker {
     _Alignas(64) struct search *search; /* aligned to avoid false sharing */
     struct successors batch;
-    size_t batch_max;   /* less than BATCH when the limit on states is near */
+    size_t batch_max;   /* less than BATCH_SIZE when the limit on states is near */
     size_t model_bytes; /* as last seen */
     struct range {
         uint32_t next, end;
@@ -80,7 +80,6 @@ bool search_check_limits(struct search *self) {
 
 /* ---- blocks ---- */
 
-/* Moves all of `from` to the end of `to`. */
 static void blocks_append(struct block_queue *to, struct block_queue *from) {
     if (from->first == NULL)
         return;
@@ -94,7 +93,6 @@ static void blocks_append(struct block_queue *to, struct block_queue *from) {
     from->last = NULL;
 }
 
-/* Removes the first block of a queue and returns it, or NULL if the queue is empty. */
 static struct search_block *blocks_pop(struct block_queue *self) {
     struct search_block *block = self->first;
     if (block == NULL)
@@ -119,7 +117,6 @@ static struct search_block *new_block(struct search *self) {
     /* Random access to gigabytes is bound by TLB misses. */
     (void)madvise(page, HUGE_PAGE_BYTES, MADV_HUGEPAGE);
 #endif
-    /* pointers[] begins with the pages, for search_close() to free. */
     self->pointers[self->page_count++] = page;
     for (size_t at = 0; at < HUGE_PAGE_BYTES; at += BLOCK_BYTES) {
         struct search_block *block = (void *)(page + at);
@@ -204,8 +201,8 @@ static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
 
 /* Returns true if the table could overflow when every thread inserts one more batch. */
 static bool needs_larger_table(const struct search *self) {
-    /* A batch can exceed BATCH by the successors of one state, and numbers are reserved
-     * NUMBERS_PER_RESERVATION at a time.  The limit is 80 % of the slots. */
+    /* A batch can exceed BATCH_SIZE by the successors of one state, and numbers are reserved
+     * NUMBERS_PER_RESERVATION at a time.  The limit is 80% of the slots. */
     const uint64_t more = BATCH_SIZE + self->model->successors_max + NUMBERS_PER_RESERVATION;
     return self->reserved[ARRAY_FINGERPRINTS] + (uint64_t)self->thread_count * more >
            self->slot_count / 10 * 8;
@@ -228,7 +225,6 @@ static void grow_table(struct search *self) {
     /* Enough low bits for any number + 1, since there are fewer numbers than slots. */
     self->number_mask = UINT32_MAX >> __builtin_clz(self->slot_count);
 
-    /* This can take long, so the limits are checked every LIMIT_CHECK_INTERVAL states. */
     const uint32_t numbers = self->reserved[ARRAY_FINGERPRINTS];
     for (uint32_t i = 0;
          i < numbers && (i % LIMIT_CHECK_INTERVAL != 0 || search_check_limits(self)); i++) {
@@ -311,8 +307,6 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
     const struct successor *next = worker->batch.items, *end = next + worker->batch.count;
 
     for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
-        /* If the slot of a later successor has its tag, fetch the fingerprint that insert_state()
-         * will compare. */
         if (end - next > PREFETCH_DISTANCE) {
             const uint64_t ahead = next[PREFETCH_DISTANCE].fingerprint;
             const uint32_t slot = *slot_at(self, first_slot(self, ahead));
@@ -337,7 +331,6 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
             return false;
 
         const uint32_t unused = numbers->next, number = insert_state(worker, next->fingerprint);
-        /* The state is new if it got the next unused number. */
         if (number == unused) {
             ++*added;
             *(uint32_t *)search_at(self, ARRAY_PARENTS, number) = next->parent;
@@ -376,7 +369,6 @@ static void flush_batch(struct search_worker *worker) {
         stats->overflows += batch->overflows;
     }
 
-    /* A limit that search_check_limits() has reached takes precedence. */
     if (!search_check_limits(self) || !inserted)
         stop_at_limit(self, LIMIT_MEMORY);
     if (stats->states >= self->states_max)
@@ -391,7 +383,6 @@ static void flush_batch(struct search_worker *worker) {
 
     worker->batch_max = states_left < BATCH_SIZE ? (size_t)states_left : BATCH_SIZE;
     *batch = (struct successors){ .items = batch->items, .states = batch->states };
-    /* Only the first worker, which is the calling thread, reports progress. */
     if (worker == self->workers && limits->progress != NULL)
         limits->progress(&snapshot);
 }
@@ -468,8 +459,6 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
             continue;
         }
 
-        /* Discard the successors.  Unless the model aborts, retry the state with exclusive
-         * access. */
         *batch = before;
         if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
             self->should_stop = true;
@@ -478,8 +467,6 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
     flush_batch(worker);
 }
 
-/* The body of a thread: expands blocks of the level until none is left, the search stops or the
- * table must grow. */
 static void *worker_main(void *argument) {
     struct search_worker *worker = argument;
     struct search *self = worker->search;
@@ -513,7 +500,6 @@ static void expand_level(struct search *self, int threads, bool should_simulate)
     self->thread_count = threads;
     for (; self->level.first != NULL && !self->should_stop; should_simulate = false) {
         grow_table(self);
-        /* The calling thread is worker 0.  `started` ends one past the last running worker. */
         struct search_worker *started = self->workers + 1;
         while (started < self->workers + threads &&
                pthread_create(&started->thread, NULL, worker_main, started) == 0) {
@@ -542,7 +528,6 @@ static void breadth_first_search(struct search *self) {
     self->thread_count = 1;
     grow_table(self);
 
-    /* The "parent" of an initial state is its index. */
     for (uint32_t i = 0; i < model->initial_state_count && !self->should_stop; i++) {
         const struct successors before = first->batch;
         model->initial_state(model->context, i, &first->batch);
@@ -555,13 +540,11 @@ static void breadth_first_search(struct search *self) {
     }
 
     flush_batch(first);
-    /* search_build_path() recognizes initial states by their numbers below this. */
     self->initial_number_end = first->numbers.next;
 
     /* The number of states before the current level. */
     uint64_t expanded = 0;
     while (self->stats.states > expanded && self->stats.violation_rank == 0 && !self->should_stop) {
-        /* A small level is not worth the threads. */
         const bool parallel =
             jobs > 1 && self->stats.states - expanded >= model->parallel_min_states;
         expanded = self->stats.states;
@@ -575,7 +558,6 @@ static void breadth_first_search(struct search *self) {
         for (int i = 0; i < jobs; i++)
             blocks_append(&self->level, &self->workers[i].deferred);
 
-        /* The deferred states, on one thread. */
         expand_level(self, 1, false);
     }
 }
@@ -645,7 +627,6 @@ void search_close(struct search *self) {
 }
 
 bool search_build_path(const struct search *self, uint32_t state, struct search_path *out) {
-    /* The parents are followed twice: to count the steps, and to collect the fingerprints. */
     uint32_t at = state;
     for (out->length = 0; at >= self->initial_number_end; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);

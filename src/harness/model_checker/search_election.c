@@ -33,7 +33,7 @@
 #include "core/trace/property.h"
 
 enum {
-    PARALLEL_MIN_STATES = 1024,  /* smaller levels are expanded by one thread */
+    PARALLEL_MIN_STATES = 1024,
     SHRINK_STATES_MAX = 1000000, /* for a search that only shrinks a path */
     SHRINK_WALK_STATES = 50000,  /* likewise for a walk, which needs many incomplete searches */
 };
@@ -50,7 +50,6 @@ static void add_successor(struct explore_state *state, struct move move, struct 
     };
     reduce_normalize(state);
 
-    /* The state is packed straight into the batch, where successors_add() expects it. */
     struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used_bytes),
                               .is_fault = move.kind >= MOVE_FIRST_FAULT,
                               .ticks = move.kind == MOVE_TICK ? move.operand : 0 };
@@ -69,7 +68,6 @@ static void add_successor(struct explore_state *state, struct move move, struct 
     successors_add(out, next);
 }
 
-/* Adds the initial state with this index.  `context` is the config. */
 static void initial_state(void *context, uint32_t index, struct successors *out) {
     struct explore_state state;
     struct move_log log;
@@ -92,7 +90,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     struct move moves[MOVES_MAX];
     struct move_log log;
     struct safety_checker restored, checker;
-    bool has_checker = false; /* most moves need none */
+    bool has_checker = false;
     log.logs_all = false;
     unpack_state(packed, bytes, config, &state);
 
@@ -105,7 +103,6 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
                 state_checker_restore(&restored, &state);
 
             has_checker = true;
-            /* Each move gets a fresh copy of the used part of the checker. */
             memcpy(&checker, &restored, safety_checker_bytes(config->elect.nodes));
             if (state_checker_check_move(&checker, &after, &log, violation)) {
                 /* The violating move is counted, but leads to no state.  All violations have the
@@ -120,7 +117,6 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     }
 }
 
-/* Adds the successors of a packed state.  No data is shared between threads. */
 static enum expand_result expand(void *context, const uint8_t *state, size_t bytes,
                                  bool is_exclusive, struct successors *out) {
     struct violation violation;
@@ -301,7 +297,7 @@ static void complete_event(struct replay *self, struct event *event) {
     if (send && event->id < MESSAGE_IDS_MAX)
         event->reordered = self->overtaken[event->id];
     if (event->direct)
-        return; /* such a hop is not waited for */
+        return; /* a direct message is not acknowledged */
     /* A duplicate is not a new attempt.  A drop without an id is a node abandoning its own hop. */
     struct envelope *attempt = &self->attempt[event->from][event->message][event->origin];
     if (send && event->duplicate_of == 0)
@@ -313,7 +309,6 @@ static void complete_event(struct replay *self, struct event *event) {
     }
 }
 
-/* Makes a move, and describes it in `heading`. */
 static void apply_and_describe_move(struct replay *self, struct move move, struct text *heading) {
     static const char *const outcomes[MOVE_COUNT] = {
         [MOVE_DELIVER] = " arrives",
@@ -325,7 +320,8 @@ static void apply_and_describe_move(struct replay *self, struct move move, struc
     };
     struct explore_state *state = &self->state;
 
-    /* These moves act on flight `a`.  Describe it as a send event before the move removes it. */
+    /* These moves act on inflight[move.operand].  Describe the message as a send event before the
+     * move removes it. */
     if (outcomes[move.kind] != NULL) {
         const struct inflight_message *flight = &state->inflight[move.operand];
         struct event event;
@@ -370,7 +366,6 @@ static bool replay_step(struct replay *self, int number) {
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;
-        /* Only a path with a loop is replayed beyond its length. */
         if (at >= path->length)
             at = path->loop_start + (at - path->loop_start) % (path->length - path->loop_start);
 

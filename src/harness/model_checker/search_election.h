@@ -14,16 +14,19 @@ struct model election_model(struct explore_config *config);
 
 enum { EXPLORE_PATH_MAX = 4096 };
 
-/* A counterexample: an initial state and, for each step, an index into the enabled moves. */
+/* A counterexample: an initial state and, for each step, an index into the result of
+ * explore_enabled_moves(). */
 struct explore_path {
     struct explore_config config; /* explore_shrink() may lower its nodes and bounds */
     struct violation violation;
     uint32_t initial_index;
     int length;
-    int loop_start;           /* recovery violation: the moves from here on repeat forever; or -1 */
-    bool has_unbounded_terms; /* recovery violation: terms rise forever */
-    bool is_from_simulation;  /* found by a random walk, so not necessarily shortest */
-    uint8_t unused_faults[BOUND_COUNT]; /* only for a walk */
+    /* Liveness violation: the moves from this index on repeat forever (a lasso).  -1 if there is no
+     * loop. */
+    int loop_start;
+    bool has_unbounded_terms;           /* liveness violation: terms increase forever */
+    bool is_from_simulation;            /* found by a random walk, so not necessarily shortest */
+    uint8_t unused_faults[BOUND_COUNT]; /* fault budget left at the end of a random walk */
     uint8_t move_indexes[EXPLORE_PATH_MAX];
 };
 
@@ -31,18 +34,24 @@ struct explore_result {
     struct search_stats stats;
     struct explore_liveness {
         bool is_checked;
-        uint64_t one_way_states;    /* require a leader, but not that all nodes acknowledge it */
-        uint64_t undecided_states;  /* have a path that leaves the bounds */
-        int longest_recovery_ticks; /* the longest recovery */
-        int bound_ticks;            /* the time allowed for that recovery */
+        /* States with a one-way link cut.  They require a leader, but not that all nodes
+         * acknowledge it. */
+        uint64_t one_way_states;
+        /* States whose recovery time is unknown, because a path from them leaves the bounds. */
+        uint64_t undecided_states;
+        int longest_recovery_ticks;
+        int bound_ticks; /* the time allowed for that recovery */
     } liveness;
     bool is_violated;
     struct explore_path path; /* if violated */
 };
 
-/* Explores and checks all states within the bounds.  Returns false if out of memory; reaching a
- * limit is not an error.  Random walks run alongside a large search, and limits->progress can see
- * their findings in *out.  The verdict is out->violated. */
+/* Explores and checks all states within the bounds.  The verdict is out->is_violated.  Returns
+ * false if out of memory; reaching a limit is not an error.
+ *
+ * Random walks run alongside a large search.  Their counterexample is already in *out when
+ * limits->progress is called.
+ */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out);
 
@@ -51,12 +60,14 @@ bool explore_run(const struct explore_config *config, const struct search_limits
 void explore_shrink(struct explore_result *result, const struct search_limits *limits);
 
 struct explore_step {
-    int number; /* 0: the initial state; beyond path->length: a repetition of the loop */
+    int number; /* 0 for the initial state.  Steps beyond explore_path.length repeat the loop. */
     int64_t now_us;
     const char *heading; /* description of the move */
     const struct event *event;
     int event_count;
-    bool ends_faults; /* the loop begins after this step; without a loop, it is the last fault */
+    /* If the path has a loop, the loop begins after this step.  Otherwise this step is the last
+     * fault. */
+    bool ends_faults;
 };
 
 /* Replays a path and calls `step` with the events of each move.  A loop is repeated until it

@@ -1,11 +1,11 @@
 /* Data structures shared by the search and its liveness check.
  *
- * All memory comes in blocks of one size, which are carved from huge pages and freed only at the
- * end.  Blocks that a queue or the table releases are reused, nothing is held twice, and the
- * counted pages are exactly the resident ones.
+ * All memory comes in blocks of BLOCK_BYTES, which are carved from huge pages.  Blocks that a queue
+ * or the hash table releases are reused.  Pages are freed only at the end, so search.page_count
+ * measures the resident memory.
  *
- * A state costs 12 bytes, plus 5 to 7.5 in the table.  With records_edges it costs 8 more, and 5
- * per fault-free transition if it has several.
+ * A state costs 12 bytes, plus 5 to 7.5 in the hash table.  With model.records_edges it costs 8
+ * more, and 5 per fault-free transition if it has several.
  */
 #pragma once
 
@@ -37,13 +37,14 @@ struct __attribute__((packed)) edge {
 
 /* Per-state data for the recovery check. */
 struct state_liveness {
-    struct edge edge; /* if there are several, `to` is the index of the first in ARRAY_EDGES */
+    /* If edge_count > 1, edge.to is the index of the first edge in ARRAY_EDGES. */
+    struct edge edge;
     uint8_t edge_count, flags, bound_ticks;
 };
 
-/* A state on the stack of the liveness check. */
+/* A state on the stack of the liveness check (Tarjan's algorithm). */
 struct dfs_frame {
-    uint32_t state, caller; /* caller: a stack position, from 1 */
+    uint32_t state, caller; /* caller: the stack position of the parent frame, from 1 */
     uint32_t lowlink;       /* the lowest position known to be reachable */
     uint32_t result, next_edge;
 };
@@ -58,7 +59,7 @@ static const uint8_t element_bytes[ARRAY_COUNT] = {
 struct block_queue {
     struct search_block {
         struct search_block *next;
-        uint32_t used_bytes, expanded_bytes; /* bytes written; bytes expanded */
+        uint32_t used_bytes, expanded_bytes;
         uint8_t data[];
     } * first, *last;
 };
@@ -66,7 +67,7 @@ struct block_queue {
 struct search {
     const struct model *model;
     const struct search_limits *limits;
-    uint8_t **block[ARRAY_COUNT]; /* per array; stored in `pointers` */
+    uint8_t **block[ARRAY_COUNT]; /* each array's blocks; points into pointers[] */
     uint32_t slot_count, number_mask;
     uint32_t initial_number_end;   /* initial states have numbers below this */
     struct search_worker *workers; /* one per job; the first is the calling thread */
@@ -76,13 +77,13 @@ struct search {
     atomic_bool needs_resize; /* the table must grow before any thread continues */
     uint8_t padding[64]; /* avoids false sharing between the read-only and the written members */
 
-    pthread_mutex_t lock; /* guards the rest */
+    pthread_mutex_t lock; /* guards the members below */
     struct search_stats stats;
-    uint64_t states_max;            /* the limit, lowered once simulate() finds a violation */
+    uint64_t states_max; /* the state limit, lowered once model.simulate finds a violation */
     uint32_t reserved[ARRAY_COUNT]; /* elements reserved by workers */
     uint32_t block_count[ARRAY_COUNT];
     uint32_t page_count, pages_max;
-    struct block_queue level; /* not yet taken by a worker */
+    struct block_queue level; /* blocks of the current level that no worker has taken yet */
     struct block_queue free_blocks;
     uint8_t *pointers[]; /* to pages_max huge pages, then to the blocks of the arrays */
 };

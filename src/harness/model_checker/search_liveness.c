@@ -21,7 +21,7 @@
 #include "harness/model_checker/search_election.h"
 #include "harness/model_checker/search_graph.h"
 
-/* A state's status is 0 at first, its frame's lowlink while it is on the stack, and then DONE | its
+/* A state's status is 0 at first, its frame's lowlink while it is on the stack, and then DONE |
  * result. */
 #define DONE (UINT32_C(1) << 31)
 enum {
@@ -29,7 +29,7 @@ enum {
     CAN_EXIT_BOUNDS = 1 << 29, /* can leave the bounds */
     ON_CYCLE = 1 << 28,
     QUEUED = 1 << 27,        /* by find_cycle() */
-    TICKS_MASK = QUEUED - 1, /* the longest time until agreement lasts */
+    TICKS_MASK = QUEUED - 1, /* the longest time until agreement is stable */
 };
 
 static uint32_t *status_of(const struct search *self, uint32_t state) {
@@ -40,7 +40,6 @@ static const struct state_liveness *liveness_of(const struct search *self, uint3
     return search_at(self, ARRAY_LIVENESS, state);
 }
 
-/* Returns one of a state's edges.  A single edge is stored inline, several in ARRAY_EDGES. */
 static struct edge edge_of(const struct search *self, const struct state_liveness *liveness,
                            uint32_t index) {
     if (liveness->edge_count == 1)
@@ -75,7 +74,7 @@ static void finish_component(struct search *self, uint32_t first, uint32_t last)
     /* Merge only the flags.  Several states form a cycle, which has no meaningful time. */
     for (uint32_t i = first; i < last; i++)
         result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS_MASK;
-    /* From a stable state agreement lasts already, so its recovery takes no time. */
+    /* A stable state needs no time to recover. */
     if ((result & UNSTABLE) == 0)
         result &= ~(uint32_t)TICKS_MASK;
 
@@ -107,7 +106,6 @@ static void visit_from(struct search *self, uint32_t root) {
             status = *status_of(self, edge.to);
             if (status == 0)
                 break; /* this edge is revisited afterwards */
-            /* The edge leads to a state that is still on the stack, so it closes a cycle. */
             if ((status & DONE) == 0) {
                 frame->result |= ON_CYCLE;
                 if (status < frame->lowlink)
@@ -115,14 +113,13 @@ static void visit_from(struct search *self, uint32_t root) {
                 continue;
             }
 
-            /* The edge leads to a finished state: keep the longest time, and inherit its flags. */
             const uint32_t ticks = (status + edge.ticks) & TICKS_MASK;
             if (ticks > (frame->result & TICKS_MASK))
                 frame->result = (frame->result & ~(uint32_t)TICKS_MASK) | ticks;
             frame->result |= status & (UNSTABLE | CAN_EXIT_BOUNDS);
         }
 
-        /* Descend to the unvisited state.  If push() fails it has set `stop`, which ends the
+        /* Descend to the unvisited state.  If push() fails it has set should_stop, which ends the
          * loop. */
         if (status == 0) {
             if (push(self, ++top, edge.to, position))
@@ -131,7 +128,6 @@ static void visit_from(struct search *self, uint32_t root) {
         }
 
         *status_of(self, frame->state) = frame->lowlink;
-        /* The state is the root of a component that comprises all frames above it. */
         if (frame->lowlink == position) {
             finish_component(self, position, top);
             top = position - 1;
@@ -198,7 +194,6 @@ static uint32_t find_liveness_violation(const struct search *self, bool reports_
             return state;
         }
 
-        /* Otherwise keep the first match, and continue to look for a leaderless one. */
         if (first != STATE_NONE ||
             !(loops || (reports_unbounded_terms && (flags & STATE_EXITS_BOUNDS) != 0)))
             continue;
@@ -290,7 +285,6 @@ static bool build_counterexample(struct search *self, uint32_t state,
 
 void search_check_liveness(struct search *self, bool reports_unbounded_terms,
                            struct explore_liveness *stats, struct liveness_violation *out) {
-    /* Clear the hash table, to reuse its slots as status words. */
     *out = (struct liveness_violation){ .loop_start = -1 };
     for (uint32_t i = 0; i < self->block_count[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);

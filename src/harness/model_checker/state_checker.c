@@ -36,8 +36,8 @@ static bool holds_lease(const struct explore_state *state, uint8_t node) {
 
 /* ---- safety ---- */
 
-/* Records that an existing heartbeat was sent by its origin, as known leader requires.
- * explore_forges_heartbeat() verifies this for every step. */
+/* Records that an existing heartbeat was sent by its origin, as the known-leader invariant
+ * requires.  explore_forges_heartbeat() verifies this for every step. */
 static void restore_heartbeat(struct safety_checker *checker, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT)
         return;
@@ -119,7 +119,6 @@ static bool is_term_contestable(const struct explore_state *state, uint32_t term
     return false;
 }
 
-/* Copies the checker's history variables into the state. */
 static void save_history(const struct safety_checker *checker, struct explore_state *state) {
     struct grants *grants = &state->grants;
     grants->count = 0;
@@ -172,7 +171,6 @@ bool state_checker_check_move(struct safety_checker *checker, struct explore_sta
     found.count = 0;
     for (int i = 0; i < log->count; i++)
         safety_checker_handle_event(checker, &log->event[i], &found);
-    /* A forged heartbeat has no event, only this flag. */
     if (log->has_forged_heartbeat) {
         found.now_us = state->now_us;
         violations_add(&found, PROPERTY_KNOWN_LEADER,
@@ -285,7 +283,7 @@ static bool is_handing_over(const struct explore_state *state) {
         const struct explore_node *node = &state->node[i];
         if (node->status != EXPLORE_NODE_UP || !set_is_empty(state->blocked[i]))
             return false;
-        /* The only wait must be the leader's, for the acknowledgement of that hop. */
+        /* The only pending hop must be that of the resignation. */
         if (node->elect.pending_hop_count != (i == release->origin ? 1 : 0))
             return false;
     }

@@ -30,7 +30,7 @@ enum {
     FORECAST_MIN_TRANSITIONS =
         1 << 20, /* a search with fewer transitions finishes soon enough by itself */
     FORECAST_MAX_TRANSITIONS =
-        1 << 25, /* maximum lead over the search, in transitions: half a second */
+        1 << 25, /* limits how far the walks run ahead of the search: about half a second */
 };
 #define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_RESUME | 1u << MOVE_HEAL)
 
@@ -72,8 +72,6 @@ static bool misses_recovery_deadline(struct recovery_deadline *self,
     const int64_t until_us = now_us + state_checker_recovery_ticks(state) * tick_us;
     if (is_fault || until_us < self->until_us)
         *self = (struct recovery_deadline){ now_us, until_us, now_us };
-    /* The two values mean that a quorum is connected but has no agreed leader, or, amid one-way
-     * cuts, no leader at all. */
     const enum agreement agreement = state_checker_agreement(state);
     if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING)
         return false;
@@ -108,7 +106,7 @@ static bool run_walk(struct rng *rng, struct explore_path *path, int steps_max) 
      * quiet periods are arbitrary. */
     struct recovery_deadline recovery = { .until_us = TIME_NEVER };
     uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
-    int quiet_steps = (int)rng_below(rng, 40); /* steps until the next fault */
+    int quiet_steps = (int)rng_below(rng, 40);
     for (path->length = 0; path->length < steps_max; quiet_steps--) {
         /* A quiescent ring ends the walk if no more faults are enabled, or if the quiet period
          * ended without a fault being possible. */
@@ -123,7 +121,6 @@ static bool run_walk(struct rng *rng, struct explore_path *path, int steps_max) 
         const int count = explore_enabled_moves(&state, moves);
         const uint8_t at = choose_move(rng, moves, count, quiet_steps > 0 ? 0 : kinds);
         path->move_indexes[path->length++] = at;
-        /* Record the unused faults, for shrinking. */
         state_checker_restore(&checker, &state);
         explore_apply(&state, moves[at], &log);
         memcpy(path->unused_faults, state.faults_left, sizeof path->unused_faults);
@@ -174,7 +171,6 @@ bool walks_simulate(void *context, const struct search_stats *stats) {
         const bool first = !result->is_violated;
         const bool found =
             run_walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
-        /* Count the initial state, so that even empty walks use up the budget. */
         self->step_count += (uint64_t)path.length + 1;
         if (!found)
             continue;

@@ -12,11 +12,12 @@ struct walks {
     struct explore_result *result; /* borrowed; receives the shortest violating walk */
     bool (*is_interrupted)(void);  /* may be NULL */
     struct rng rng;
-    /* Steps of all walks; transitions of the search when the last level began. */
+    /* step_count covers all walks.  search_transitions is search_stats.transitions at the previous
+     * call of walks_simulate(). */
     uint64_t step_count, search_transitions;
 };
 
-/* The simulate() callback of a model; `walks` is a struct walks.  Runs walks in proportion to the
- * growth of the search.  Returns true when it finds the first violation; later calls try only
- * shorter walks. */
+/* Implements model.simulate; `walks` is a struct walks.  Runs walks in proportion to the growth of
+ * the search.  Returns true when it finds the first violation.  Later calls try only shorter
+ * walks. */
 bool walks_simulate(void *walks, const struct search_stats *stats);

@@ -28,7 +28,8 @@
 
 enum {
     INITIAL_ENTRIES = 1024,
-    /* Up to this many messages, a crash may leave any subset sent; beyond, any prefix. */
+    /* With up to this many messages, a crash may leave any subset of them sent.  With more, it
+     * leaves a prefix. */
     SUBSET_MESSAGES_MAX = 6,
     RANDOM_STEPS = 100, /* in cache_verify_memory() */
     SEED_TRIALS = 500,  /* minimum number of queries in cache_depends_on_seed() */
@@ -41,9 +42,9 @@ enum { CLOCK_SAMPLES = 64, CLOCK_ONE_IN = 64, INIT_SAMPLES = 4, INIT_ONE_IN = 25
 /* Distinct seeds are multiples of SEED_UNIT = 2^4 * 3^2 * 5^3 * 7 * 11 * 13.  A seed used as a
  * unique number is then unique, while `150 + seed % 150` has the same value as with seed 0. */
 enum { SEED_UNIT = 18018000, SEEDS_PER_NODE = 23 };
-/* Distance between the seeds of adjacent nodes in the timed exhaustive search.  Equal timeouts
- * would make all nodes candidates simultaneously, which has too many interleavings to get past.
- * The random runs cover that case. */
+/* Distance between the seeds of adjacent nodes in the timed exhaustive search.  With equal timeouts
+ * all nodes would become candidates simultaneously, and the search would not get past the
+ * interleavings.  The random runs cover that case. */
 enum { SEED_STAGGER = 50 };
 _Static_assert(1LL * SEED_UNIT * SEEDS_PER_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
                "a seed is an int");
@@ -368,7 +369,6 @@ static void parse_response(struct cache *self, struct cached_step *step) {
             after.stored = send.body;
     }
 
-    /* Sort the messages by receiver, and leave out the stores. */
     for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
         for (int i = 0; i < outputs; i++) {
             if (output[i].to == to)
@@ -509,7 +509,6 @@ static void query_program(struct cache *self, struct cached_step *step, enum que
     /* Output after the `state` line violates the protocol. */
     if (step->response_status == RESPONSE_COMPLETE && buffer_bytes(&process->output) > 0)
         step->response_status = RESPONSE_EXTRA_OUTPUT;
-    /* Save the exit status for the counterexample. */
     if (step->response_status == RESPONSE_EXITED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
@@ -531,9 +530,10 @@ static void restart_with_required_method(struct cache *self) {
     cache_set_error(self, ERR_BUDGET, "these programs need another kind of search");
 }
 
-/* Queries the newest step, a restart, in a used process.  Timed mode has a restart step for each
- * time, and --send one for each of many stored values, so a new process for each would dominate the
- * run time.  Samples verify that a used process responds like a new one. */
+/* Sends the query of the newest step, a restart, to a process that was already initialized.  Timed
+ * mode has a restart step for each time, and --send has one for each of many stored values, so
+ * starting a process for each would dominate the run time.  Samples verify that a reused process
+ * responds like a new one. */
 static void query_init_in_used_process(struct cache *self, struct cached_step *step) {
     query_program(self, step, QUERY_REUSE_PROCESS);
     const bool is_sample =
@@ -655,7 +655,6 @@ uint32_t cache_first_step(struct cache *self, uint8_t node) {
 
 /* ---- verifying that `memory` is complete ---- */
 
-/* Returns the local state after the complete response of a step. */
 static uint16_t local_after(const struct cache *self, uint32_t step) {
     return self->step[step].outcome[0].local;
 }
@@ -685,7 +684,7 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
         same &= repeated.wake_ms == step->wake_ms && repeated.lease_ms == step->lease_ms;
     else if (explore_checks_property(self->config, PROPERTY_SINGLE_LEADER))
         same &=
-            /* A lease that appears only at another time. */
+            /* Untimed mode must not miss a lease that is reported only at another time. */
             !repeated.is_leader || repeated.lease_ms <= 0;
 
     if (!same && gap != NULL) {
@@ -857,12 +856,13 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
     return false;
 }
 
-/* A sequence of steps for one node that covers all of its steps. */
+/* A transition tour: a sequence of steps of one node that covers all of its cached steps. */
 struct transition_tour {
     uint32_t *step;
     size_t count;
-    uint32_t *first, *next; /* [local], [step]: lists of the steps from each local state */
-    uint32_t *pending;      /* [step]: not in the tour yet */
+    /* first[local] and next[step] link the steps that start in each local state. */
+    uint32_t *first, *next;
+    uint32_t *pending; /* [step]: not in the tour yet */
 };
 
 /* Returns a step from this local state that is not in the tour yet, or 0. */
@@ -939,7 +939,6 @@ bool cache_verify_memory(struct cache *self, const uint32_t *path, size_t length
                          unsigned vary_flags, struct memory_gap *gap) {
     /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
     const size_t steps = self->step_count + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
-    /* One allocation holds all four arrays of the tour. */
     struct transition_tour tour = { .step = calloc(longest + 2 * steps + CACHE_IDS_MAX + 1,
                                                    sizeof *tour.step) };
     if (cache_check_allocation(self, tour.step) == NULL)

@@ -1,13 +1,16 @@
 /* Cache of the responses of node programs, for the model checker.
  *
- * A node's response depends only on its `memory` and the next input line.  One process per node is
- * therefore queried, with `memory` in every line, and the response is cached.  Each `init` goes to
- * a new process, because only stored data survives a crash.  In timed mode the time is part of the
- * query; otherwise it is always 0.
+ * A node program reports its whole state in the `memory` field of each response, and accepts that
+ * field in each input.  A response thus depends only on `memory` and the input line.  One process
+ * per node answers all queries, and each response is cached.  Each `init` message goes to a new
+ * process, because only stored data survives a crash.
  *
- * JSON values, sets of values, local states and steps are interned with ids from 1.  Several
- * threads may read the cache while none writes.  After an error, functions return 0 and `err` is
- * set.
+ * In timed mode, where timers have real durations, the time is part of the query.  In untimed mode
+ * it is always 0.
+ *
+ * JSON values, sets of values, local states and steps are interned, with ids from 1.  Several
+ * threads may read the cache while none writes.  After an error, functions return 0 and cache.err
+ * is set.
  */
 #pragma once
 
@@ -48,11 +51,11 @@ enum { VARY_TIME = 1 << 0, VARY_SEED = 1 << 1 };
 /* The state of one node between two inputs.  Compared bytewise up to `after_crash`. */
 struct local_state {
     uint8_t node;
-    bool is_alive, has_timer; /* has_timer: it has requested a wake */
+    bool is_alive, has_timer; /* has_timer: it has requested a `wake` message */
     uint16_t memory, stored;  /* ids of JSON values; 0: none */
     struct reported_state reported;
     uint16_t after_crash; /* the local state after a crash; 0: not computed yet */
-    bool is_on_path;      /* on a counterexample found with message sets */
+    bool is_on_path;      /* on a counterexample found with the message-set abstraction */
 };
 
 /* A node's response to one input in one local state. */
@@ -60,7 +63,9 @@ struct cached_step {
     uint16_t local, now_ms;
     uint32_t input;
     int32_t wake_ms,
-        lease_ms;    /* relative to now_ms, or DURATION_UNCHANGED (also for a stopped timer) */
+        /* Relative to now_ms.  DURATION_UNCHANGED if the response does not set the value, or stops
+         * the timer. */
+        lease_ms;
     bool is_invalid; /* protocol violation or incomplete response */
     bool term_decreases;
     bool is_leader;          /* after the step, in `term` */
@@ -68,8 +73,9 @@ struct cached_step {
     uint8_t followed_leader; /* the leader it reports, or NODE_NONE */
     uint8_t send_count;
     uint32_t term;
-    /* Outcome 0 is the complete response.  In the others the node crashes partway: everything up to
-     * some `store` is done, and any of the messages after it may have been sent. */
+    /* outcome[0] is the complete response.  In the other outcomes the node crashes partway: all
+     * output up to some `store` has taken effect, and any subset of the messages after it was
+     * sent. */
     uint32_t outcome_count;
     struct step_outcome {
         uint64_t done_mask; /* a bit per message or store, in response order */
@@ -87,23 +93,28 @@ struct cached_step {
 };
 
 struct cache {
-    const struct trace_header *header; /* borrowed, like the next three */
+    const struct trace_header *header; /* borrowed, like config, command and launcher */
     const struct explore_config *config;
     const char *command;
     struct launcher *launcher;
     struct process process[EXPLORE_NODES_MAX];
-    bool has_received_input[EXPLORE_NODES_MAX];   /* the process has received input */
-    struct process spare_process;                 /* started in advance for the next `init` */
-    bool has_terms, has_named_terms;              /* some node has reported a term; a named term */
-    bool wrote_files;                             /* a terminated process left files behind */
-    bool has_leases;                              /* some leader has reported an unexpired lease */
-    bool reports_leases;                          /* some node has reported `lease_ms`, even if 0 */
-    unsigned waived_faults;                       /* union of survival.waived over all nodes */
-    struct search_method method, required_method; /* in use; found to be necessary */
-    unsigned vary_flags;                          /* VARY_* flags in effect */
-    uint32_t seed_override;                       /* if nonzero, the seed of all queries */
-    uint32_t query_count, reused_init_count;      /* the latter: `init` sent to a used process */
-    bool (*is_cancelled)(void);                   /* aborts cache_verify_memory(); may be NULL */
+    bool has_received_input[EXPLORE_NODES_MAX];
+    struct process spare_process; /* started in advance for the next `init` */
+    /* has_terms: some node has reported a term.  has_named_terms: some term included a node name
+     * (see term_is_named()). */
+    bool has_terms, has_named_terms;
+    bool wrote_files;       /* a terminated process left files behind */
+    bool has_leases;        /* some leader has reported an unexpired lease */
+    bool reports_leases;    /* some node has reported `lease_ms`, even if 0 */
+    unsigned waived_faults; /* union of survival.waived over all nodes */
+    /* `method` is the search method in use.  required_method is what the responses so far
+     * require. */
+    struct search_method method, required_method;
+    unsigned vary_flags;    /* VARY_* flags in effect */
+    uint32_t seed_override; /* if nonzero, the seed of all queries */
+    /* reused_init_count: `init` messages sent to a process that had received input. */
+    uint32_t query_count, reused_init_count;
+    bool (*is_cancelled)(void); /* aborts cache_verify_memory(); may be NULL */
     enum err err;
     struct err_info info;
     size_t memory_bytes;
@@ -114,7 +125,8 @@ struct cache {
     char *value[CACHE_IDS_MAX + 1]; /* owned; as first seen, without whitespace */
     struct local_state local[CACHE_IDS_MAX + 1];
     struct value_set {
-        uint16_t max_value, rest; /* the highest value and the set of the others; set 0 is empty */
+        /* `rest` is the id of the set without max_value.  Set 0 is empty. */
+        uint16_t max_value, rest;
     } set[CACHE_IDS_MAX + 1];
     char line[2 * HOST_LINE_BYTES];
 };
@@ -125,7 +137,7 @@ uint16_t cache_set_error(struct cache *self, enum err err, const char *text);
 /* Returns `memory`, the result of an allocation, and records an error if it is NULL. */
 void *cache_check_allocation(struct cache *self, void *memory);
 
-/* Inserts `number` under a new key and returns it.  Fails if out of memory. */
+/* Inserts `number` under a new key and returns it.  Records an error if out of memory. */
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number);
 
 /* Terminates the processes and frees everything the cache owns. */
@@ -165,22 +177,23 @@ enum query_kind {
     QUERY_SPECULATIVE, /* the input may be unreachable, so an invalid response is not cached */
 };
 
-/* Returns the step for a query, querying the program on a cache miss.  Also fails if the programs
- * turn out to require a different search method. */
+/* Returns the id of the step for a query, querying the program on a cache miss.  Also fails if the
+ * response shows that a different search method is required (see cache.required_method). */
 uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind kind);
 
 /* Returns the step for the first `init` of a node. */
 uint32_t cache_first_step(struct cache *self, uint8_t node);
 
-/* Returns true if some response changes with a different `seed`. */
+/* Returns true if some response changes when `init` carries a different `seed`. */
 bool cache_depends_on_seed(struct cache *self);
 
-/* Returns true, and sets gap->difference, if a wake that had no effect has one after more real time
- * has passed.  Sleeps for a second if there is such a wake. */
+/* Detects programs that read the system clock.  Repeats a `wake` that had no effect, after sleeping
+ * for a second.  If it then has an effect, sets gap->difference and returns true. */
 bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap);
 
-/* Returns true if the nodes reproduce the cached responses when they run on without being passed
- * their memory.  Otherwise fills in *gap.  The steps in `path`, a counterexample, are tried first.
- * `vary_flags` is a mask of VARY_*. */
+/* Checks that `memory` is complete: the nodes must reproduce the cached responses when they run
+ * continuously, without being passed their memory.  If they do not, fills in *gap and returns
+ * false.  The steps in `path`, a counterexample, are tried first.  `vary_flags` is a mask of
+ * VARY_*. */
 bool cache_verify_memory(struct cache *self, const uint32_t *path, size_t length,
                          unsigned vary_flags, struct memory_gap *gap);

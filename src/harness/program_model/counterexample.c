@@ -52,7 +52,7 @@ struct path_writer {
 };
 
 /* Describes an event of the built-in election, or appends nothing if the event needs no line of its
- * own.  `is_fatal` marks the last event of a step. */
+ * own.  is_last marks the last event of a step. */
 static void describe_event(const struct event *event, const struct elect_config *elect,
                            bool is_last, struct text *out) {
     const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
@@ -63,7 +63,6 @@ static void describe_event(const struct event *event, const struct elect_config 
     case EVENT_LEADER_WRITE:
         return;
     case EVENT_DELIVER: /* later events describe the effect, if there is one */
-        /* Report only a direct heartbeat to another node that had no effect. */
         if (!is_last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
         text_appendf(out, "%s does not reply", node_name(event->node));
@@ -76,7 +75,6 @@ static void describe_event(const struct event *event, const struct elect_config 
             event_describe_reply(event, out);
         return;
     case EVENT_WRITE:
-        /* Report only writes that the shared store rejected. */
         if (event->accepted)
             return;
         break;
@@ -128,7 +126,6 @@ static void print_step(struct path_writer *self, const struct explore_step *step
             continue;
 
         text_appendf(&self->steps, "          %s\n", line.data);
-        /* Step 0 is the start, which needs no reasons. */
         if (step->number == 0)
             continue;
 
@@ -181,7 +178,6 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     struct explore_path *path = &self->path;
     struct trace_header *header = &self->check->header;
     *path = self->check->election.path;
-    /* Derive the timers again in a larger unit, for readable times. */
     (void)explore_configure(&path->config,
                             path->config.has_drift ? DISPLAY_UNIT_DRIFT_US : DISPLAY_UNIT_US);
 

@@ -20,7 +20,7 @@ static inline struct index_entry *index_find_slot(const struct index *self, uint
     return &self->entries[at];
 }
 
-/* Returns the number under this key, or 0 if there is none. */
+/* Returns the id stored under `key`, or 0 if there is none. */
 static inline uint32_t index_find(const struct index *self, uint64_t key) {
     return self->entries == NULL ? 0 : index_find_slot(self, key)->id;
 }

@@ -1,10 +1,11 @@
-/* The state space of a cluster of node programs.
+/* The state space of a cluster of node programs.  The moves are:
+ * - The first message on a link is delivered, duplicated or lost.
+ * - A node that requested a wake (a timer) is woken, at any time.
+ * - A node crashes, possibly partway through a response, or restarts.
+ * - A leader is asked to resign, or a node receives a --send message.
  *
- * The first message on a link is delivered, duplicated or lost.  A node that requested a wake (a
- * timer) is woken at any time.  A node crashes, possibly partway through a response, and restarts.
- * A leader is asked to resign, or a node receives a --send message.  A link holds `channel`
- * messages and never the same one twice in a row; further messages are dropped.  Time is not
- * modelled, except in timed mode (timed_state.c).
+ * A link holds link_capacity messages and never the same one twice in a row; further messages are
+ * dropped.  Time is not modelled, except in timed mode (timed_state.c).
  *
  * The invariants are those of a trace of programs: election safety (at most one leader per term),
  * vote and term (a node's term never decreases), known leader (a node that is followed in a term
@@ -29,13 +30,13 @@
 #include "core/trace/term.h"
 #include "runtime/program/node_protocol.h"
 
-/* The fault budget has four bits per kind of fault; these are the units. */
+/* The fault budget has four bits per kind of fault.  Each constant is one fault of its kind. */
 enum { KILL_UNIT = 1, LOSS_UNIT = 1 << 4, DUPLICATE_UNIT = 1 << 8, RESIGN_UNIT = 1 << 12 };
 
 /* The entry of a term holds three sets of nodes, which begin at these bits. */
 enum {
     LED_SHIFT = 0, /* reported leading in the term */
-    /* Crashed before reporting it; without terms: sent a message. */
+    /* The node led, but crashed before reporting it.  Without terms: the node sent a message. */
     MAY_HAVE_LED_SHIFT = EXPLORE_NODES_MAX,
     FOLLOWED_SHIFT = 2 * EXPLORE_NODES_MAX, /* followed in the term before having led */
     NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1,
@@ -66,13 +67,12 @@ struct expander {
     uint32_t rank; /* of the best random move so far */
 };
 
-/* Returns the remaining budget for one kind of fault.  `unit` is KILL, LOSS, DUPLICATE or RESIGN.
+/* Returns the remaining budget for one kind of fault.  `unit` is KILL_UNIT, LOSS_UNIT, etc.
  * BOUND_MAX serves as the four-bit mask. */
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
     return state[self->budget_offset] / unit & BOUND_MAX;
 }
 
-/* Returns the initial fault budget, packed as in a state. */
 static uint16_t initial_budget(const struct explorer *self) {
     const uint8_t *bound = self->check->config.bound;
     return (uint16_t)(bound[BOUND_KILLS] * KILL_UNIT + bound[BOUND_LOSSES] * LOSS_UNIT +
@@ -92,7 +92,6 @@ int model_fault_count(const struct explorer *self, const uint16_t *state) {
 
 /* ---- links ---- */
 
-/* Removes the first message from the link on which the action's message arrives. */
 static void dequeue_message(const struct explorer *self, uint16_t *state,
                             const struct action *action) {
     uint16_t *link = state + model_link_offset(self, action->from, action->node);
@@ -196,7 +195,7 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
         /* Message sets over-approximate real links, so a leader found there proves nothing. */
         if (!self->has_seen_leader && !self->check->uses_sets)
             self->has_seen_leader = true;
-        /* LED is 0, so no shift is needed.  Leaders without terms cannot violate election
+        /* LED_SHIFT is 0, so no shift is needed.  Leaders without terms cannot violate election
          * safety. */
         const bool second = (state[at] & NODE_SET_MASK) != 0 && step->term != TERM_NONE;
         state[at] = (uint16_t)((state[at] &
@@ -217,7 +216,7 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
 }
 
 /* Returns true if a message is in flight or may have been lost: a link overflowed, or a crash or
- * loss occurred (the budget units below DUPLICATE). */
+ * loss occurred (the budget bits below DUPLICATE_UNIT). */
 static bool may_have_pending_message(const struct explorer *self, const uint16_t *state) {
     bool is_pending = state[self->overflow_offset] != 0 ||
                       (initial_budget(self) - state[self->budget_offset]) % DUPLICATE_UNIT > 0;
@@ -284,7 +283,6 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
 
 /* ---- moves ---- */
 
-/* Copies the current state to self->next and returns the copy. */
 static inline uint16_t *begin_move(const struct expander *self) {
     return memcpy(self->next, self->state,
                   (size_t)self->scope.explorer->state_length * sizeof *self->next);
@@ -332,7 +330,6 @@ static void end_move(struct expander *self, const struct action *action) {
         return;
     }
 
-    /* The requested move has already been found. */
     if (out->items == NULL && self->found == NULL)
         return;
     /* With message sets, skip stuttering moves, and fail if there are too many moves. */
@@ -348,7 +345,6 @@ static void end_move(struct expander *self, const struct action *action) {
     if (self->scope.is_guided && action->violated_property == PROPERTY_COUNT && !local->is_on_path)
         return;
 
-    /* The search expects the new state at the end of its buffer, at states + used. */
     uint16_t *chosen = (uint16_t *)(out->states + out->used_bytes);
     if (self->scope.uses_symmetry)
         (void)model_symmetry_canonicalize(explorer, self->next, chosen);
@@ -370,12 +366,10 @@ static void end_move(struct expander *self, const struct action *action) {
 
     self->found->action = *action;
     memcpy(self->found->state, self->next, bytes);
-    /* Keep the first match, except in a random walk. */
     if (self->scope.rng == NULL)
         self->found = NULL;
 }
 
-/* `unit` is KILL, LOSS, DUPLICATE or RESIGN. */
 static bool has_fault_budget(const struct expander *self, unsigned unit) {
     return !self->scope.is_fault_free && faults_left(self->scope.explorer, self->state, unit) > 0;
 }
@@ -461,7 +455,8 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         return;
     }
 
-    /* A move beyond the term bound is only counted, but may still violate known leader. */
+    /* A move beyond the term bound is not explored, but may still violate the known-leader
+     * invariant. */
     if (exceeds_term_bound(explorer, step->term, self->scope.max_term)) {
         self->out->beyond_term_bound++;
         if (fault_free)
@@ -668,7 +663,8 @@ void model_switch_to_sets(struct explorer *self) {
     }
 }
 
-/* With message sets: adds what a node sends on this input, if its local state stays as it is. */
+/* With message sets: adds the messages that a node sends on this input, if its local state does not
+ * change. */
 static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
     const uint32_t number = step_for(self, node, input);
     const struct cached_step *step = &self->scope.explorer->cache.step[number];
@@ -940,7 +936,6 @@ void model_symmetry_open(struct explorer *self) {
                 p.set[set] |= (set >> node & 1) << p.to[node];
         }
 
-        /* Link i goes from node i / nodes to node i % nodes. */
         for (int i = 0; i < nodes * nodes; i++)
             p.link[i] = model_link_offset(self, p.to[i / nodes], p.to[i % nodes]);
         /* A tuple has no repetition if it maps the set of all nodes to itself. */
@@ -964,7 +959,6 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
     return *image;
 }
 
-/* Computes an image for image_of(), and interns it in the cache. */
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
     if (table == TABLE_VALUES)
@@ -1024,7 +1018,6 @@ static bool is_image(struct explorer *self, int p, const struct cached_step *ste
             continue;
 
         const uint8_t to = self->symmetry->permutation[p].to[send->to];
-        /* Find the first unmatched message of outcome k to the renamed receiver. */
         const struct step_send *match = other->send, *end = match + other->send_count;
         while (match < end && (match->to != to || (unmatched >> match->bit & 1) == 0))
             match++;
@@ -1084,7 +1077,6 @@ bool model_symmetry_verify(struct explorer *self) {
     while (symmetry->verified_steps < self->cache.step_count && !symmetry->is_refuted) {
         if (self->cache.step[++symmetry->verified_steps].is_invalid)
             continue;
-        /* Permutation 0 is the identity. */
         for (int p = 1; p < symmetry->count && !symmetry->is_refuted; p++)
             symmetry->is_refuted = !is_symmetric_step(self, p, symmetry->verified_steps);
     }
@@ -1108,12 +1100,11 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
 
     for (int i = self->budget_offset; i < self->terms_offset; i++)
         out[i] = state[i];
-    /* Rename the three sets of nodes in each term's entry. */
     for (int i = self->terms_offset; i < links; i++) {
         const unsigned sets = state[i];
         out[i] = set[sets & NODE_SET_MASK];
         if (sets <= NODE_SET_MASK)
-            continue; /* the usual case */
+            continue;
         out[i] |= set[sets >> MAY_HAVE_LED_SHIFT & NODE_SET_MASK] << MAY_HAVE_LED_SHIFT;
         out[i] |= set[sets >> FOLLOWED_SHIFT] << FOLLOWED_SHIFT;
     }
@@ -1177,7 +1168,6 @@ int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, ui
 
 /* ---- search callbacks ---- */
 
-/* Emits the only initial state. */
 static void add_initial_state(void *context, uint32_t index, struct successors *out) {
     const struct move_scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
@@ -1206,7 +1196,6 @@ static enum expand_result expand(void *context, const uint8_t *state, size_t byt
     if (self.has_cache_miss)
         cache_set_error(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
 
-    /* Counted against the memory limit of the search. */
     scope->explorer->memory_bytes =
         scope->explorer->cache.memory_bytes + scope->explorer->quiescent_states.end;
     if (scope->uses_symmetry && !model_symmetry_verify(scope->explorer))
@@ -1237,9 +1226,9 @@ static bool prepare_for_threads(void *context) {
 }
 
 struct model model_for_search(struct move_scope *scope) {
-    /* A state has at most one input for each link and node, and those of --tell.  successors_max
-     * allows for each all outcomes twice (delivered, duplicated) and one move more (a loss or a
-     * crash). */
+    /* A state has at most one input for each link and node, plus the --send messages.  For each
+     * input, successors_max allows all outcomes twice (delivered, duplicated) and one more move (a
+     * loss or a crash). */
     const struct explorer *self = scope->explorer;
     const size_t nodes = (size_t)self->nodes;
     const size_t inputs = nodes * (nodes + 1 + self->check->config.message_count);
@@ -1250,7 +1239,7 @@ struct model model_for_search(struct move_scope *scope) {
                                (size_t)self->state_length * sizeof *scope->initial_state,
                            .parallel_min_states = PARALLEL_MIN_STATES,
                            .finishes_level =
-                               /* Otherwise any violation will do. */
+                               /* Otherwise the first violation suffices. */
                            !scope->is_fault_free && !scope->uses_sets,
                            .memory_bytes = &self->memory_bytes,
                            .initial_state = add_initial_state,

@@ -1,6 +1,10 @@
-/* The state space of a cluster of node programs: states, moves (transitions), message sets and
- * symmetry reduction.  A state is an array of 16-bit numbers, with the layout in struct
- * explorer. */
+/* The state space of a cluster of node programs: states, moves (transitions) and symmetry
+ * reduction.
+ *
+ * A state is an array of 16-bit numbers, whose layout is in struct explorer.  Links are FIFO
+ * queues.  With the message-set abstraction, a link is instead the set of all messages ever sent on
+ * it, and each can be delivered at any time.
+ */
 #pragma once
 
 #include <pthread.h>
@@ -25,8 +29,8 @@ enum {
 struct action {
     enum {
         ACTION_DELIVER,
-        ACTION_DUPLICATE, /* delivered, but stays on its link */
-        ACTION_FROM_SET,  /* likewise with message sets, where it is not a fault */
+        ACTION_DUPLICATE, /* delivers a message and leaves it on its link */
+        ACTION_FROM_SET,  /* delivers a message from a message set; not a fault */
         ACTION_WAKE,
         ACTION_REVIVE,
         ACTION_RESIGN,
@@ -37,9 +41,9 @@ struct action {
         ACTION_WAIT, /* timed mode: advance to the next timer */
     } kind;
     uint8_t node, from;        /* from: the sender of a message */
-    uint8_t violated_property; /* enum property; PROPERTY_COUNT: none */
+    uint8_t violated_property; /* enum property, or PROPERTY_COUNT for none */
     uint8_t message;           /* ACTION_INJECT: index into config.messages */
-    uint32_t step;             /* the node's response; 0: none */
+    uint32_t step;             /* id of the node's response in the cache, or 0 */
     uint32_t outcome;          /* index into the outcomes of `step` */
 };
 
@@ -52,10 +56,11 @@ struct explorer {
     struct program_check *check;
     bool tracks_overflow; /* states record whether a link has overflowed */
 
-    /* Stale messages by link and term, for message sets (see model.c).  While those are in use, the
-     * first entry of each link is a set. */
+    /* Message sets: the messages of old terms, by link and term (see model.c).  In a state, the
+     * first entry of each link is then the id of a set. */
     uint16_t stale_sets[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX][EXPLORE_TERMS_MAX + 1];
-    bool has_tried_sets; /* the cache may hold steps that are unreachable within the bounds */
+    /* If so, the cache may hold steps that are unreachable within the bounds. */
+    bool has_tried_sets;
 
     /* State layout: the local state of each node, then the parts at these offsets.  The offset of
      * an unused part is 0. */
@@ -64,26 +69,30 @@ struct explorer {
     int budget_offset;                            /* remaining faults */
     int overflow_offset;                          /* 1 if a link has overflowed */
     int injections_offset;                        /* remaining --send messages */
-    int late_offset, now_offset;                  /* timed mode: remaining delays; the time */
-    int terms_offset; /* leaders and followed nodes per term; the last entry is for no term */
-    int links_offset; /* `channel` message bodies for each link, padded with 0 */
+    /* Timed mode: the remaining budget of late messages, and the current time. */
+    int late_offset, now_offset;
+    /* History variable: the leaders and followed nodes of each term.  The last entry is for nodes
+     * that report no term. */
+    int terms_offset;
+    int links_offset; /* link_capacity message ids for each link, padded with 0 */
     int state_length;
     int nodes, link_capacity;
-    int entries_per_term; /* 1, or one per possible name of a term */
+    int entries_per_term; /* 1, or nodes + 1 if terms include a node name */
 
     struct symmetry *symmetry; /* owned; NULL: no symmetry reduction */
     atomic_bool has_seen_leader;
     struct transition *path; /* owned: the initial state, then one entry per step */
     uint32_t stuck_step,
-        /* Recovery violation: no leader is possible after stuck_step; the last loop_length steps
-         * repeat. */
+        /* Liveness violation: no leader is possible after stuck_step, and the last loop_length
+         * steps repeat. */
         loop_length;
-    bool has_unbounded_terms; /* recovery violation: terms rise forever instead of looping */
+    bool has_unbounded_terms; /* liveness violation: terms increase forever instead of looping */
 
-    pthread_mutex_t lock;           /* guards `quiescent_states` */
-    struct buffer quiescent_states; /* struct quiescent_state: states without leader or messages */
-    size_t memory_bytes; /* memory of `quiescent_states` and the cache, updated under exclusive
-                            access */
+    pthread_mutex_t lock; /* guards quiescent_states */
+    /* Array of struct quiescent_state: states without a leader or messages. */
+    struct buffer quiescent_states;
+    /* Used by quiescent_states and the cache; updated under exclusive access. */
+    size_t memory_bytes;
     struct cache cache;
 };
 
@@ -92,44 +101,49 @@ struct move_scope {
     struct explorer *explorer;
     const uint16_t *initial_state;
     bool uses_symmetry; /* uses explorer->symmetry */
-    /* No faults or safety checks; a new leader is reported as a recovery "violation". */
+    /* Generate no faults and check no invariants.  A move that elects a leader is reported as a
+     * violation of PROPERTY_RECOVERY, which ends the search. */
     bool is_fault_free;
     bool uses_sets;        /* links are message sets; never with is_fault_free */
-    bool is_guided;        /* only moves to local states with is_on_path */
+    bool is_guided;        /* only moves to local states that have is_on_path set */
     bool allows_any_delay; /* timed mode: no bound on late messages */
     uint32_t max_term;     /* higher terms are not explored */
-    struct rng *rng;       /* for a random walk; else NULL */
-    /* For the walk's next move: 0 fault, 1 wake or restart, else message. */
+    struct rng *rng;       /* NULL except in a random walk */
+    /* The kind of move that the random walk prefers next: 0 for a fault, 1 for a wake or restart,
+     * otherwise a delivery. */
     uint32_t preferred_class;
 };
 
 /* The messages of a response that were dropped, as a bit per position in the response. */
 struct lost_sends {
     uint64_t all;
-    uint64_t repeated; /* dropped as a repeat of the link's last message; the others overflowed */
+    /* The subset that repeated the last message on its link.  The others found the link full. */
+    uint64_t repeated;
 };
 
 /* Computes the state layout, and builds the initial state in *out by sending each node its first
- * `init`.  Returns false after a cache error, if terms turn out to be named, or if out->action
- * already violates a property. */
+ * `init`.  Returns false after a cache error, or if out->action already violates a property.  Also
+ * returns false if a term includes a node name and the layout has no entries for that; the caller
+ * must then start again. */
 bool model_init(struct explorer *self, struct transition *out);
 
 /* Switches to message sets, and converts the initial state. */
 void model_switch_to_sets(struct explorer *self);
 
-/* Returns the model for search_run(), which borrows `scope`.  The rank of a violation is (property
- * + 1) << 8 | number of faults. */
+/* Returns the model for search_run(), which borrows `scope`.  The rank of a violation is ((property
+ * + 1) << 8) | fault count. */
 struct model model_for_search(struct move_scope *scope);
 
-/* Writes to at[1] the first move from at[0] that violates `violated` (PROPERTY_COUNT: no property)
- * and leads to `fingerprint` (0: any state).  With scope->rng, picks a random move instead, and
- * returns false if there is none. */
+/* Finds the first move from at[0] that violates the property `violated` and leads to the state with
+ * `fingerprint`, and writes it to at[1].  PROPERTY_COUNT selects moves without a violation, and a
+ * fingerprint of 0 matches any state.  If scope->rng is set, picks a random move instead.  Returns
+ * false if there is no such move. */
 bool model_find_move(const struct move_scope *scope, struct transition *at, uint8_t violated,
                      uint64_t fingerprint);
 
-/* Applies one fault-free move to *at: delivers the first message from `from` to `node`, or wakes or
- * restarts `node` if `from` is NODE_NONE.  Returns false if the move is not enabled.  Sets *lost if
- * a link overflowed. */
+/* Applies one fault-free move to *at.  If `from` is a node, delivers the first message from `from`
+ * to `node`.  If `from` is NODE_NONE, wakes or restarts `node`.  Returns false if the move is not
+ * enabled.  Sets *lost if a link overflowed. */
 bool model_advance(struct explorer *self, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost);
 

@@ -182,7 +182,7 @@ static void describe_notes(const struct model_check *self, struct text *out) {
     }
 }
 
-/* ---- facts ---- */
+/* ---- JSON output ---- */
 
 static void write_election_json(const struct model_check *self, struct writer *out) {
     const struct explore_config *config = &self->request.config;

@@ -46,8 +46,9 @@
 
 #define RECOVERY_TIMEOUT_US (100 * US_PER_S) /* longer than any counterexample */
 enum {
-    DELIVERIES_MAX = 1000, /* nodes still sending after this many are assumed never to stop */
-    SUSPECTS_MAX = 20,     /* suspect states that get a full fault-free search */
+    /* Nodes that still send after this many deliveries are assumed never to stop. */
+    DELIVERIES_MAX = 1000,
+    SUSPECTS_MAX = 20, /* states that get a full fault-free search, because elects_soon() failed */
     SUSPECT_STATES_MAX = 1 << 20, /* state limit of each such search */
     SUSPECT_EXTRA_TERMS = 2,      /* additional terms in each such search */
     SET_PASS_STATES = 1 << 20,    /* state limit of the first pass with message sets */
@@ -133,7 +134,6 @@ struct quiescent_state {
     uint16_t state[];
 };
 
-/* Returns the size of a quiescent_state with its state, rounded up to a multiple of eight bytes. */
 static size_t quiescent_state_bytes(const struct explorer *self) {
     return sizeof(struct quiescent_state) + ((size_t)self->state_length + 3) / 4 * sizeof(uint64_t);
 }
@@ -146,7 +146,6 @@ static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t numb
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->state_length * sizeof *state;
 
-    /* A link has `channel` entries, and is empty if its first is 0. */
     for (int i = self->links_offset; i < self->state_length && !self->check->uses_sets;
          i += self->link_capacity) {
         if (state[i] != 0)
@@ -197,7 +196,6 @@ static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
         !model_advance(self->explorer, &self->at, from, node, &self->has_overflow))
         return false;
 
-    /* A fault-free search reports a leader as a recovery "violation". */
     self->has_seen_leader = self->at.action.violated_property == PROPERTY_RECOVERY;
     struct transition *last = self->is_recording ? extend_path(self->explorer) : NULL;
     if (last != NULL)
@@ -209,7 +207,6 @@ static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
 static void walk_wake(struct walk *self, int node) {
     const int nodes = self->explorer->nodes;
     bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
-    /* A round tries each link once, and so counts as nodes * nodes arrivals. */
     for (int i = 0; i < DELIVERIES_MAX && moved; i += nodes * nodes) {
         moved = false;
         for (int link = 0; link < nodes * nodes; link++)
@@ -232,7 +229,6 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
  * might have elected a leader. */
 static bool elects_within(struct explorer *self, const uint16_t *state, int wakes) {
     struct walk walk = { .explorer = self };
-    /* The first `nodes` attempts each wake one node; the others are round-robin. */
     for (int attempt = 0; attempt < 2 * self->nodes && !walk.has_seen_leader; attempt++) {
         walk_begin(&walk, state);
         for (int i = 0; i < wakes; i++)
@@ -295,14 +291,12 @@ static uint32_t find_stuck_state(struct explorer *self, const struct search_limi
         const struct quiescent_state *quiescent =
             (const struct quiescent_state *)(self->quiescent_states.data + i * stride);
         const uint16_t *state = quiescent->state;
-        /* The per-node parts precede the budget. */
         const uint64_t key = search_fingerprint(state, (size_t)self->budget_offset * sizeof *state);
         if (state[self->overflow_offset] != 0 || (!timers && model_fault_count(self, state) > 0))
             continue;
         if (index_find(&tried, key) != 0)
             continue;
 
-        /* `tried` is used as a set. */
         (void)cache_index_add(cache, &tried, key, 1);
         if (search_is_interrupted(limits))
             *limit = LIMIT_INTERRUPT;
@@ -357,7 +351,7 @@ static void extend_stuck_path(struct explorer *self) {
 
 /* ---- search strategy ---- */
 
-/* A GUIDED search passes only through the local states that mark_path() has marked. */
+/* SEARCH_GUIDED passes only through the local states that mark_path() has marked. */
 enum search_mode { SEARCH_PLAIN, SEARCH_SYMMETRIC, SEARCH_GUIDED };
 
 /* Runs one search of at most `states` states, then checks recovery, and leaves the result in
@@ -428,7 +422,7 @@ static void search_reduced(struct explorer *self, struct search_limits limits, u
         (void)search_states(self, limits, states, SEARCH_PLAIN);
 }
 
-/* Marks exactly the local states on `path`, for a GUIDED search. */
+/* Marks exactly the local states on `path`, for SEARCH_GUIDED. */
 static void mark_path(struct explorer *self, const struct transition *path, uint32_t steps) {
     for (uint32_t i = 1; i <= self->cache.local_count; i++)
         self->cache.local[i].is_on_path = false;
@@ -491,17 +485,16 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
     if (check->violated_property != PROPERTY_COUNT)
         return true;
 
-    /* The guided search has found nothing, so the best walk is the counterexample. */
     check->violated_property = (enum property)best[length].action.violated_property;
     while (check->step_count < length && extend_path(self) != NULL)
         self->path[check->step_count] = best[check->step_count];
     return true;
 }
 
-/* Searches at most scale * SET_PASS_STATES states with message sets.  If that yields a possibly
- * spurious counterexample, tries to confirm it on real links through the same local states; a
- * shorter one may exist elsewhere.  Returns true if the check is decided.  Otherwise sets *more if
- * a larger scale might decide it. */
+/* Searches at most scale * SET_PASS_STATES states with message sets.  If that yields a
+ * counterexample, which may be spurious, tries to confirm it on real links through the same local
+ * states.  Returns true if the check is decided.  Otherwise sets *more if a larger scale might
+ * decide it. */
 static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
                         bool *more) {
     struct program_check *check = self->check;
@@ -555,13 +548,11 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     struct program_check *check = self->check;
     struct search_limits single_threaded = *limits; /* makes the end of a pass deterministic */
     single_threaded.jobs = 1;
-    /* A first_pass_states of 0 disables the passes. */
     const uint64_t first = check->config.first_pass_states;
     bool more = first > 0;
 
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
         search_reduced(self, single_threaded, scale * first);
-        /* Continue only if the pass hit its state limit. */
         if (check->stats.limit_reached != LIMIT_STATES || self->cache.err != ERR_NONE)
             return;
         if (check->violated_property != PROPERTY_COUNT)
@@ -600,7 +591,6 @@ static void search_timed(struct explorer *self, const struct search_limits *limi
 
     check->violated_property = PROPERTY_COUNT;
     check->step_count = 0;
-    /* A first_pass_states of 0 disables the random runs. */
     if (check->config.first_pass_states > 0)
         timed_runs_search(self, limits);
     check->has_seen_leader = self->has_seen_leader;
@@ -684,7 +674,6 @@ static bool has_waived_fault(const struct program_check *check) {
 static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    /* An earlier attempt may have set these. */
     check->uses_sets = false;
     check->is_from_simulation = false;
     const bool derives_time_bound = check->method.is_timed && check->config.until_ms == 0;
@@ -809,8 +798,8 @@ static void summarize(struct explorer *self) {
     struct cache *cache = &self->cache;
     enum unchecked_reason *reasons = check->unchecked.reason;
     check->has_terms = cache->has_terms;
-    /* Election safety and vote and term need reported terms.  Known leader needs a node that
-     * follows another. */
+    /* Two properties, election safety and vote-and-term, need reported terms.  The known-leader
+     * property needs a node that follows another. */
     reasons[PROPERTY_VOTE_AND_TERM] = check->has_terms ? UNCHECKED_NONE : UNCHECKED_NO_TERMS;
     reasons[PROPERTY_ELECTION_SAFETY] = reasons[PROPERTY_VOTE_AND_TERM];
     reasons[PROPERTY_KNOWN_LEADER] = UNCHECKED_NO_LEADER_REPORTS;
@@ -915,8 +904,6 @@ static enum err run_with_method(struct program_check *check, const char *command
                 (check->stats.overflows > 0 || check->is_from_simulation) && !self->tracks_overflow;
         self->tracks_overflow |= again;
 
-        /* If terms turn out to be named, repeat with a state layout that has entries for the
-         * names. */
         again |= cache->has_named_terms && self->entries_per_term == 1 &&
                  check->violated_property == PROPERTY_COUNT;
     }
@@ -995,7 +982,7 @@ static void replay_response(struct explorer *self, struct host *host, const uint
     const struct lost_sends lost = model_lost_sends(self, before, action);
     struct sim *sim = &host->sim;
     const char *line;
-    int bit = 0; /* index of the next message or store */
+    int bit = 0;
     /* Leases start at this time, which the host has not set for an `init`. */
     host->node[action.node].request_local_us = network_local_us(&sim->network, action.node);
     for (size_t at = 0, length; response_next_line(&step->response, &at, &line, &length);) {
@@ -1003,8 +990,8 @@ static void replay_response(struct explorer *self, struct host *host, const uint
         if (action.outcome > 0 && done >> bit == 0)
             break;
 
-        /* If the line is a message, it is in flight afterwards, with the id ring.last_message_id.
-         */
+        /* If the line is a message, it is in flight afterwards, with the id
+         * network.last_message_id. */
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
         const bool was_sent = (done >> bit & 1) != 0;
         if (kind == PARSED_MESSAGE && (!was_sent || (lost.all >> bit & 1) != 0)) {
@@ -1090,7 +1077,7 @@ static void replay_action(const struct explorer *self, struct host *host, struct
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
     const bool stuck = check->violated_property == PROPERTY_RECOVERY;
-    struct host *host = calloc(1, sizeof *host); /* large */
+    struct host *host = calloc(1, sizeof *host);
     if (host == NULL)
         return false;
 
@@ -1104,7 +1091,6 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     (void)network_set_links(network, &slow);
 
     for (uint8_t node = 0; node < self->nodes; node++) {
-        /* Mark the node as initialized, so that the host starts no process. */
         host->node[node].is_init_sent = true;
         network_start(network, node);
     }

@@ -107,7 +107,6 @@ static uint32_t list_moves(const struct timed_run *self, struct action *out) {
     return count;
 }
 
-/* Returns the next move without a fault. */
 static struct action choose_move(const struct timed_run *self) {
     struct action moves[EXPLORE_NODES_MAX * (EXPLORE_NODES_MAX + 1)];
     const uint32_t count = list_moves(self, moves);
@@ -116,7 +115,6 @@ static struct action choose_move(const struct timed_run *self) {
     return moves[self->rng != NULL ? rng_below(self->rng, count) : 0];
 }
 
-/* Returns the first node that has the role of leader, or NODE_NONE. */
 static uint8_t find_leader(const struct timed_run *self) {
     for (uint8_t node = 0; node < self->scope.explorer->nodes; node++) {
         if (reported_is_leader(&local_state(self, node)->reported))
@@ -152,7 +150,6 @@ static uint8_t advance_until_leader(struct timed_run *self, uint8_t old,
     }
 }
 
-/* Blocks or unblocks the outgoing links of a node, its incoming links, or both. */
 static void set_links_blocked(struct timed_run *self, uint8_t node, bool from, bool to,
                               bool is_blocked) {
     for (int other = 0; other < self->scope.explorer->nodes; other++) {

@@ -1,6 +1,6 @@
-/* Simulation of single runs of programs in timed mode: one run measures their timing, and random
- * runs find violations that are too deep for the exhaustive search.  All runs start in
- * explorer->path[0]. */
+/* Simulation of node programs in timed mode (timed_state.h).  One run measures their timing, and
+ * random runs find violations that are too deep for the exhaustive search.  All runs start from the
+ * state in explorer->path[0]. */
 #pragma once
 
 #include <stdint.h>
@@ -12,6 +12,6 @@
  * failover. */
 uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search_limits *limits);
 
-/* Simulates random runs with a fixed seed and counts them in check->runs.  The first violation is
- * shrunk and stored in self->path and self->check. */
+/* Simulates random runs with a fixed seed and counts them in self->check->random_run_count.  The
+ * first violation is shrunk and stored in self->path and self->check. */
 void timed_runs_search(struct explorer *self, const struct search_limits *limits);

@@ -22,7 +22,6 @@
 
 enum { AFTER_BOUND_MS = UINT16_MAX };
 
-/* Returns the time `ms` after that of `state`. */
 static uint16_t time_after(const struct explorer *self, const uint16_t *state, int32_t ms) {
     const int32_t at_ms = state[self->now_offset] + ms;
     return at_ms > self->check->config.until_ms ? AFTER_BOUND_MS : (uint16_t)at_ms;

@@ -1,4 +1,5 @@
-/* Timed mode: the clock in the states of programs that read `now_ms` or report leases. */
+/* Timed mode of the model checker, for node programs that read `now_ms` or report leases.  A state
+ * then includes a clock, and timers fire when they are due. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,12 +17,12 @@ static inline uint16_t timed_now_ms(const struct explorer *self, const uint16_t 
 bool timed_timer_is_due(const struct explorer *self, const uint16_t *state, uint8_t node);
 
 /* Updates a node's timer and lease from `step`, after its local state has been set.  `step` may be
- * NULL if the node is down.  Returns true if two nodes now hold a lease, which violates single
- * leader. */
+ * NULL if the node is down.  Returns true if two nodes now hold a lease, which violates the
+ * single-leader invariant. */
 bool timed_apply_step(const struct explorer *self, uint16_t *state, uint8_t node,
                       const struct cached_step *step);
 
 /* Advances time to the next timer.  Returns false, and may leave `state` invalid, if a timer is due
- * now, if none is due within the time bound, or if the bound on late messages would be exceeded.
- * `allows_any_delay` lifts that bound. */
+ * now or none is due within the time bound.  Unless allows_any_delay is true, also returns false if
+ * the bound on late messages would be exceeded. */
 bool timed_advance(const struct explorer *self, uint16_t *state, bool allows_any_delay);

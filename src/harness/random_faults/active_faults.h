@@ -1,8 +1,8 @@
 /* Tracks the active faults of a simulated run, and generates the commands that inject and repair
  * them.
  *
- * The repair of a fault template, such as `heal` or `resume all`, would also end other faults.  It
- * is therefore narrowed to the links and nodes that no other fault affects.
+ * A fault's repair statement, such as `heal` or `resume all`, would also end other faults.  The
+ * repair is therefore narrowed to the links and nodes that no other fault affects.
  */
 #pragma once
 
@@ -15,7 +15,7 @@
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 
-/* The commands of one instant.  On overflow, `count` exceeds the capacity. */
+/* The commands issued at one instant.  On overflow, `count` exceeds the capacity. */
 struct command_batch {
     int count;
     struct command commands[STATEMENT_COMMANDS_MAX];
@@ -23,9 +23,9 @@ struct command_batch {
 
 struct active_fault {
     struct scheduled_fault fault;
-    int64_t end_us;           /* TIME_NEVER: not known yet, or permanent */
-    struct node_set disabled; /* nodes that it keeps from participating */
-    /* crash_pending: will crash during its next response. */
+    int64_t end_us;           /* TIME_NEVER if the end is not known yet or the fault is permanent */
+    struct node_set disabled; /* the nodes that this fault keeps from participating */
+    /* The nodes in crash_pending will crash during their next response. */
     struct node_set killed, crash_pending, paused;
     struct cuts cuts;
 };
@@ -40,8 +40,8 @@ struct active_faults {
     struct node_set killed, crash_pending, paused;
 };
 
-/* Appends the commands that inject `fault` into `target`.  Returns its record, with no end time
- * set, or NULL if it needs no repair. */
+/* Appends to `out` the commands of `statements`, which inject `fault` into `target`.  Returns the
+ * new active fault, with end_us = TIME_NEVER, or NULL if the fault needs no repair. */
 struct active_fault *active_faults_add(struct active_faults *self,
                                        const struct scheduled_fault *fault, struct node_set target,
                                        const char *statements,

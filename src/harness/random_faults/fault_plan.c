@@ -176,7 +176,8 @@ static struct node_set renumber_set(struct node_set set, uint8_t removed) {
     return (struct node_set){ (uint16_t)(below | (set.bits >> (removed + 1)) << removed) };
 }
 
-/* Rewrites a command for a ring without this node.  Returns false if nothing is left of it. */
+/* Rewrites a command for a ring without the node `removed`.  Returns false if the command no longer
+ * applies. */
 static bool remove_node_from_command(struct command *command, uint8_t removed) {
     if (set_equal(command->nodes, set_of(removed)) || command->from == removed ||
         command->to == removed)

@@ -27,7 +27,7 @@ enum {
     /* A node that crashed mid-response restarts while its last messages are still in flight, which
      * tests whether it had persisted their content. */
     REVIVE_WITHIN_HOPS = 8,
-    TAKEOVER_TENTHS = 20, /* time to wait for another leader */
+    TAKEOVER_TENTHS = 20, /* time to wait for another leader, in tenths of the failover time */
     EXTRA_WAIT_TENTHS = 15,
     SLOW_ELECTION_TENTHS = 40,
     STEADY_RENEWALS = 2, /* renewals after which a leader is considered stable */
@@ -51,8 +51,8 @@ static uint8_t draw_node(struct nemesis *self, struct node_set among) {
     return node;
 }
 
-/* Returns the end time of a fault whose duration starts now.  The end is random within the last
- * tenth of P, since many vulnerable windows are shorter than that. */
+/* Returns the end time of a fault whose duration starts now.  The end is drawn from the last tenth
+ * of a failover time, since many vulnerable windows are shorter than that. */
 static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *fault,
                            int64_t now_us) {
     int64_t length_us = failover_tenths_us(self, fault->duration_tenths);
@@ -63,8 +63,8 @@ static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *f
 
 /* ---- waiting for a stage ---- */
 
-/* Starts the final period of the faults that have outlasted enough stages, or with `all`, of every
- * fault. */
+/* Sets the end time of each fault whose outlasted_stages have passed.  If `all` is true, sets it
+ * for every fault that is not permanent. */
 static void schedule_fault_ends(struct nemesis *self, int64_t now_us, bool all) {
     for (int i = 0; i < self->active.count; i++) {
         struct active_fault *active = &self->active.faults[i];
@@ -83,7 +83,6 @@ static void schedule_fault_ends(struct nemesis *self, int64_t now_us, bool all) 
     }
 }
 
-/* Returns the latest known end time of the active faults. */
 static int64_t last_repair_us(const struct nemesis *self, int64_t now_us) {
     int64_t last_us = now_us;
     for (int i = 0; i < self->active.count; i++) {
@@ -94,7 +93,6 @@ static int64_t last_repair_us(const struct nemesis *self, int64_t now_us) {
     return last_us;
 }
 
-/* Starts waiting for the trigger of the next fault. */
 static void await_stage(struct nemesis *self, int64_t now_us) {
     self->actor = NODE_NONE;
     self->is_awaiting_trigger = false;
@@ -184,8 +182,8 @@ static void extend_wait(struct nemesis *self, int64_t now_us) {
 
 /* ---- injecting ---- */
 
-/* Returns the context for resolving node selectors in a stage.  `next_fault` and `minority` are
- * relative to the actor, which also stands in for the leader if there is none. */
+/* Returns the context for resolving node selectors in a stage.  The selectors `next` and `minority`
+ * are relative to the actor, which also stands in for the leader if there is none. */
 static struct selector_context selector_context_for(const struct nemesis *self, uint8_t actor,
                                                     int64_t now_us) {
     const uint8_t leader = state_leader(self->state, now_us);
@@ -387,7 +385,6 @@ int64_t nemesis_next_us(const struct nemesis *self) {
     return next_us;
 }
 
-/* A mid-response crash ends when its restart is due. */
 static void end_mid_response_crashes(struct nemesis *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->elect.nodes; node++) {
         if (self->revive_us[node] > now_us)
@@ -400,7 +397,6 @@ static void end_mid_response_crashes(struct nemesis *self, int64_t now_us) {
     }
 }
 
-/* Begins the next schedule, or ends the faults if there is none. */
 static void advance_schedule(struct nemesis *self, int64_t now_us) {
     if (self->schedules_begun >= self->max_schedules) {
         self->has_permanent_faults |= self->generator.has_permanent_faults;

@@ -49,7 +49,7 @@ enum fault_target_class fault_target_class(const struct scheduled_fault *self) {
 
 struct schedule schedule_select(const struct schedule *self, unsigned mask) {
     struct schedule selected = { .count = 0 };
-    enum fault_trigger most_distant = TRIGGER_STABLE; /* since the last fault that was kept */
+    enum fault_trigger most_distant = TRIGGER_STABLE; /* since the last selected fault */
 
     for (int i = 0; i < self->count; i++) {
         if (self->faults[i].trigger < most_distant)

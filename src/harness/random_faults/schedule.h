@@ -1,15 +1,15 @@
 /* A fault schedule: plain data describing faults by target role and trigger.
  *
- * A schedule consists of episodes.  Each starts in a stable cluster, has one to three faults, and
- * ends when all are repaired and the cluster has been checked.  Times are in tenths of P, the
- * failover time, so that a schedule fits both fast and slow subjects.
+ * A schedule consists of episodes.  An episode starts in a stable cluster, has one to three faults,
+ * and ends when all are repaired and the cluster has been checked.  Members named *_tenths are in
+ * tenths of the cluster's failover time, so that a schedule works for both fast and slow systems.
  *
- * In virtual time every step of a node is observable, so a schedule may instead be a series of
- * stages.  A stage waits for a protocol step, such as a vote, and disables the node that took it
- * (the actor), usually until the next stage.
+ * In a simulation every step of a node is observable, so a schedule may instead be a series of
+ * stages.  A stage waits for a protocol step, such as a vote, and disables the node that took the
+ * step (the actor), usually until the next stage.
  *
  * schedule_generator.h generates a schedule.  schedule_script.h converts it to a scenario for a
- * real system, and nemesis.h executes it in virtual time.  shrinker.h minimizes it.
+ * real system, and nemesis.h executes it in a simulation.  shrinker.h minimizes it.
  */
 #pragma once
 
@@ -28,8 +28,9 @@ enum fault_target_class {
     TARGET_CLASS_STORE
 };
 
-/* symbol, selector in a scenario, class, weight in an episode.  The last two exist only in stages
- * and have no selector: the actor, and the other nodes that no fault has disabled. */
+/* Columns: symbol, selector in a scenario, class, weight in an episode.  ACTOR and VOTERS exist
+ * only in stages and have no selector.  VOTERS are the nodes other than the actor that no fault has
+ * disabled. */
 #define FAULT_TARGETS(X)                                                                           \
     X(LEADER, "leader", TARGET_CLASS_LEADER, 8)                                                    \
     X(MINORITY, "minority", TARGET_CLASS_LEADER, 2)                                                \
@@ -52,9 +53,10 @@ enum fault_target {
     TARGET_COUNT
 };
 
-/* The steps that a stage can wait for, election steps first.  They are recognized by roles, timers
- * and message counts, never by message names.  Columns: symbol, description, and the weights in the
- * first stage, after a stage in an election, and after a stage at a leader. */
+/* The protocol steps that a stage can wait for, election steps first.  They are recognized by
+ * roles, timers and message counts, never by message names.  Columns: symbol, description, and
+ * three weights: for the first stage, after a stage triggered during an election, and after a stage
+ * triggered by a leader. */
 #define STEP_TRIGGERS(X)                                                                           \
     X(TIMEOUT, "timeouts", 12, 2, 4)                                                               \
     X(REQUEST, "requests for votes", 66, 12, 32)                                                   \
@@ -78,7 +80,7 @@ enum fault_trigger {
 };
 
 enum {
-    EPISODE_SCHEDULE_FAULTS_MAX = 5, /* in a schedule of episodes */
+    EPISODE_SCHEDULE_FAULTS_MAX = 5, /* over all episodes of a schedule */
     SCHEDULE_CAPACITY = 48,
     TENTHS_PER_FAILOVER = 10,
     OUTLASTS_ALL = UINT8_MAX,
@@ -87,20 +89,24 @@ enum {
 struct scheduled_fault {
     const struct fault_template *definition;
     enum fault_target target;
-    uint8_t link[2]; /* two different nodes */
+    uint8_t link[2]; /* the two ends of a link, for faults that affect one */
     enum fault_trigger trigger;
-    int delay_tenths;    /* after the trigger; for a step trigger, the maximum wait */
-    int duration_tenths; /* two faults that overlap end together, after the length of the second */
+    /* Delay after the trigger.  For one of the STEP_TRIGGERS, the maximum wait for the step. */
+    int delay_tenths;
+    /* Two faults that overlap end together, after the duration of the second. */
+    int duration_tenths;
 
-    /* The rest is 0 in episodes. */
-    uint8_t steps_to_skip;      /* matching steps to skip first */
-    uint8_t delay_hops;         /* after that step; with 1, the step's messages arrive first */
-    uint8_t quiet_tenths;       /* minimum time until the next stage */
-    uint8_t outlasted_stages;   /* the duration starts this many stages later */
-    uint8_t duration_hops;      /* added to the duration */
-    bool is_permanent;          /* never repaired */
-    uint8_t round_trip_percent; /* round-trip time added by a slow network, in percent of P */
-    uint16_t message_index;     /* index of a --send message */
+    /* The remaining members are 0 in episodes. */
+    uint8_t steps_to_skip;
+    /* Delay after the step, in message delays.  With 1, the step's messages arrive first. */
+    uint8_t delay_hops;
+    uint8_t quiet_tenths;     /* minimum time until the next stage */
+    uint8_t outlasted_stages; /* the duration starts this many stages later */
+    uint8_t duration_hops;    /* added to the duration, in message delays */
+    bool is_permanent;        /* never repaired */
+    /* Round-trip time added by a slow network, in percent of the failover time. */
+    uint8_t round_trip_percent;
+    uint16_t message_index; /* index of a --send message */
 };
 
 struct schedule {
@@ -123,8 +129,8 @@ enum fault_target_class fault_target_class(const struct scheduled_fault *self);
 static inline unsigned schedule_prefix_mask(int count) {
     return (1u << count) - 1;
 }
-/* Returns the schedule with only the faults in `mask`.  No two faults end up closer than they
- * were. */
+/* Returns the schedule with only the faults in `mask`.  Triggers are adjusted so that no two faults
+ * end up closer together than they were. */
 struct schedule schedule_select(const struct schedule *self, unsigned mask);
 /* Removes the faults that have a bit in `dropped`.  A stage with remaining faults keeps its
  * trigger. */

@@ -31,7 +31,7 @@
 
 #define TARGET(symbol) (1u << TARGET_##symbol)
 
-/* A system that offers this action waits for an operator once it has lost its majority. */
+/* A system with this action needs an operator after it loses its majority. */
 #define ACTION_NAME_BOOTSTRAP "bootstrap"
 
 enum {
@@ -136,7 +136,6 @@ struct schedule_generator schedule_generator_for_run(const struct trace_header *
     return generator;
 }
 
-/* Returns a bit for each allowed target of the template. */
 static unsigned allowed_targets(const struct schedule_generator *generator,
                                 const struct fault_template *definition) {
     for (int i = 0; i < generator->template_count; i++) {
@@ -147,7 +146,6 @@ static unsigned allowed_targets(const struct schedule_generator *generator,
     return 0;
 }
 
-/* Returns true if the nodes are expected to survive this fault. */
 static bool is_survivable(const struct schedule_generator *generator,
                           const struct fault_template *definition) {
     if (generator->is_mild && !fault_template_has_trait(definition, TRAIT_MILD))
@@ -248,8 +246,7 @@ static int draw_template(struct rng *rng, const struct schedule_generator *gener
     return draw_weighted(rng, weights, generator->template_count, UINT64_MAX);
 }
 
-/* P is the time to replace a lost leader.  Returns the extra time needed to detect a partial
- * fault. */
+/* Returns the time needed to detect a partial fault, in addition to the failover time. */
 static int detection_tenths(const struct fault_template *definition) {
     return fault_template_has_trait(definition, TRAIT_FORCES_FAILOVER) ? 0 : TENTHS_PER_FAILOVER;
 }
@@ -415,8 +412,8 @@ static struct schedule draw_flapping_follower(struct rng *rng,
     return schedule;
 }
 
-/* Removes the majority for many times P.  Values that grow meanwhile, such as a backoff or a term,
- * must not prevent recovery. */
+/* Removes the majority for many failover times.  Values that grow meanwhile, such as a backoff or a
+ * term, must not prevent recovery. */
 static struct schedule draw_long_outage(struct rng *rng,
                                         const struct schedule_generator *generator) {
     const bool isolates = rng_below(rng, 3) > 0;
@@ -503,7 +500,6 @@ static bool one_in(struct stage_builder *self, uint32_t bound) {
     return rng_below(self->rng, bound) == 0;
 }
 
-/* Draws an index with the given weights. */
 #define DRAW(self, ...)                                                                            \
     draw_weighted((self)->rng, (const uint8_t[]){ __VA_ARGS__ },                                   \
                   (int)sizeof((const uint8_t[]){ __VA_ARGS__ }), UINT64_MAX)
@@ -578,7 +574,6 @@ static void draw_fault_duration(struct stage_builder *self, struct scheduled_fau
     }
 }
 
-/* Adds a fault that is injected together with the previous one, and returns it. */
 static struct scheduled_fault *add_simultaneous_fault(struct stage_builder *self,
                                                       const struct fault_template *definition,
                                                       enum fault_target target) {
@@ -591,7 +586,6 @@ static struct scheduled_fault *add_simultaneous_fault(struct stage_builder *self
     return fault;
 }
 
-/* Adds a fault that begins a stage, and returns it. */
 static struct scheduled_fault *add_triggered_fault(struct stage_builder *self,
                                                    enum fault_trigger trigger,
                                                    const struct fault_template *definition) {
@@ -809,9 +803,9 @@ static struct schedule draw_slow_flapping_follower(struct rng *rng,
 }
 
 /* Tests stability with a round trip of about one election timeout, so that nodes retry before they
- * get a reply, and replies arrive after the election.  Any further fault would exempt the winner,
- * so none is injected until those replies are in.  A quick restart of the leader then starts the
- * next election. */
+ * get a reply, and replies arrive after the election.  Any further fault would exempt the winner
+ * from the stability check, so none is injected until those replies have arrived.  A quick restart
+ * of the leader then starts the next election. */
 static struct schedule draw_slow_elections(struct rng *rng,
                                            const struct schedule_generator *generator) {
     const int percent = draw_between(rng, 20, 160);

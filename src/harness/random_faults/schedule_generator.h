@@ -20,7 +20,7 @@ struct schedule_generator {
     bool preserves_majority;                   /* at most a minority is affected at a time */
     bool can_fail_over;                        /* enough nodes are left when the leader is lost */
 
-    /* Only in virtual time. */
+    /* Simulations only.  schedule.h explains stages. */
     bool has_stages;
     bool tests_stability;      /* every third seed leaves the leader and its majority unaffected */
     bool has_permanent_faults; /* a schedule ends with faults that are never repaired */
@@ -28,21 +28,22 @@ struct schedule_generator {
     bool is_mild;              /* only faults with TRAIT_MILD, and no node is revived */
     unsigned exempt_faults;    /* see fault_tolerance_exemptions() */
     uint16_t message_count;
-    int election_steps; /* as in the profile */
+    int election_steps; /* see program_profile.election_steps */
 };
 
-/* Properties of a program, measured in a run with a single failover. */
+/* Properties of a node program, measured in a run with a single failover. */
 struct program_profile {
-    int64_t failover_us; /* P: a positive estimate */
+    int64_t failover_us; /* estimated failover time; positive */
     int election_steps;  /* instants in one election that match TRIGGER_REQUEST */
     bool uses_storage, has_memory;
     struct fault_tolerance tolerance;
 };
 
-/* Returns a generator with the faults that apply to the nodes of this run.  The caller removes
- * those that the subject or the machine does not support. */
+/* Returns a generator with the fault templates that apply to the nodes in `header`.  The caller
+ * removes those that the system under test or the machine does not support. */
 struct schedule_generator schedule_generator_for_run(const struct trace_header *header);
-/* Like schedule_generator_for_run(), but for virtual time, with message_count --send messages. */
+/* Like schedule_generator_for_run(), but for a simulation.  message_count is the number of --send
+ * messages. */
 struct schedule_generator schedule_generator_for_simulation(const struct trace_header *header,
                                                             const struct program_profile *profile,
                                                             int message_count);

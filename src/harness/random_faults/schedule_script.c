@@ -54,7 +54,7 @@ static void put_expectation(struct script_writer *self, int after_tenths, const 
 }
 
 /* Appends the statements that wait for a fault's trigger.  Returns the remaining delay in tenths of
- * P. */
+ * the failover time. */
 static int put_trigger(struct script_writer *self, const struct scheduled_fault *fault) {
     switch (fault->trigger) {
     case TRIGGER_STABLE:

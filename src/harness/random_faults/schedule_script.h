@@ -1,5 +1,5 @@
-/* Converts a schedule to a scenario.  `test` executes exactly this text, so `run` can reproduce
- * it. */
+/* Converts a fault schedule to the text of a scenario.  The `test` command executes exactly this
+ * text, so the `run` command can reproduce a failure from it. */
 #pragma once
 
 #include "harness/random_faults/schedule.h"
@@ -9,20 +9,22 @@
 
 enum { SCHEDULE_SCRIPT_BYTES = 3072 };
 
-/* Statements are counted from 0, as the lines of a struct scenario are. */
+/* Statement indexes count from 0, like the lines of a struct scenario. */
 struct schedule_script {
     char text[SCHEDULE_SCRIPT_BYTES];
-    int statement_count;                                /* number of statements */
+    int statement_count;
     int injection_indexes[EPISODE_SCHEDULE_FAULTS_MAX]; /* the first statement of each fault */
-    int final_crash_index; /* the statement that crashes the leader at the end, or `count` */
+    /* The statement that crashes the leader at the end, or statement_count if there is none. */
+    int final_crash_index;
 };
 
-/* Writes the script for a schedule.  After each episode the cluster must recover within --recover,
- * or by default the run's wait timeout. */
+/* Writes the script for a schedule.  After each episode the cluster must recover within --recover
+ * if that is set, and otherwise within the run's wait timeout. */
 void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
                            struct schedule_script *out);
 
-/* Builds the scenario for a schedule, with real times. */
+/* Builds the scenario for a schedule, converting multiples of the failover time to absolute
+ * durations. */
 void schedule_to_scenario(const struct schedule *schedule, const struct trace_header *header,
                           struct scenario *out);
 

@@ -2,9 +2,8 @@
  * Hildebrandt, IEEE TSE 28(2), 2002).
  *
  * The shrinker yields candidate subsets, which may run in parallel, and accepts their results in
- * any order.  It first tries the caller's guess, and each item of the guess alone.  Then it removes
- * progressively smaller blocks, first items first, and finally single items until none can be
- * removed.
+ * any order.  It first tries shrink_task.guess, and each item of the guess alone.  Then it removes
+ * progressively smaller blocks, and finally single items until none can be removed.
  */
 #pragma once
 
@@ -25,9 +24,9 @@ static inline void item_set_toggle(struct item_set *self, int item) {
 }
 
 struct shrink_task {
-    int item_count;        /* number of items in the failing run */
+    int item_count;        /* in the failing run */
     struct item_set guess; /* a subset that is likely to suffice */
-    int passes_required;   /* an item is required if this many runs pass without it */
+    int passes_required;   /* an item is necessary if this many runs pass without it */
     bool tries_empty;      /* also try the empty set */
 };
 
@@ -36,7 +35,7 @@ struct shrinker {
 
     /* The rest is private. */
     struct shrink_task task;
-    int block_size;    /* items removed at a time in this round; 0: trying the guess */
+    int block_size;    /* items removed at a time in this round; 0 while trying the guess */
     int runs_required; /* per subset, by the end of this round */
     int position;      /* of the round's next subset */
     bool has_shrunk;   /* in this round */
@@ -48,14 +47,14 @@ struct shrinker {
 };
 
 void shrinker_init(struct shrinker *self, struct shrink_task task);
-/* Yields the next subset to run.  Returns false if there is none, at least until the next
- * result. */
+/* Stores the next subset to run in *subset.  Returns false if there is none now; shrinker_report()
+ * may make more available. */
 bool shrinker_next(struct shrinker *self, struct item_set *subset);
-/* Records the result of a subset.  Returns true if it is the new best. */
+/* Records the result of running a subset.  Returns true if the subset becomes self->best. */
 bool shrinker_report(struct shrinker *self, struct item_set subset, bool has_failed);
 
-/* Returns true if `subset` can still become the best.  Otherwise its run may be cancelled without a
- * result. */
+/* Returns true if `subset` can still become self->best.  Otherwise its run may be cancelled without
+ * a result. */
 bool shrinker_can_improve(const struct shrinker *self, struct item_set subset);
-/* Returns true if every item of the best subset is known to be required. */
+/* Returns true if every item of self->best is known to be necessary. */
 bool shrinker_is_done(const struct shrinker *self);

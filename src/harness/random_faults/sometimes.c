@@ -80,7 +80,6 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
     mark_seen(self, SOMETIMES_DUPLICATE, other->id == copy->other && other->delivered);
 }
 
-/* Remembers who led when links last changed, and which clocks run fast or slow, for on_lease(). */
 static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
@@ -138,8 +137,6 @@ void sometimes_handle_event(struct sometimes *self, const struct state *before,
     case EVENT_DROP:
         mark_seen(self, SOMETIMES_LOST_ON_CUT, event->drop_reason == DROP_PARTITION);
         mark_seen(self, SOMETIMES_LOST, event->drop_reason == DROP_LOSS);
-        /* These two are discarded on purpose, in favour of a newer message or a better
-         * candidate. */
         mark_seen(self, SOMETIMES_SUPERSEDED, event->drop_reason == DROP_SUPERSEDED);
         mark_seen(self, SOMETIMES_EXTINCT, event->drop_reason == DROP_LOWER_PRIORITY);
         /* The reasons from this one on apply to a message that has returned to its origin. */
@@ -153,11 +150,9 @@ void sometimes_handle_event(struct sometimes *self, const struct state *before,
                   !set_is_empty(set_minus(event->members, before->members)));
         break;
     case EVENT_SKIP:
-        /* A node was skipped for not acknowledging a hop in time, although it runs. */
         mark_seen(self, SOMETIMES_SKIPPED_LIVE, set_has(state_running(before), event->skipped));
         break;
     case EVENT_WRITE:
-        /* The shared resource rejects a write if it has seen a higher term. */
         mark_seen(self, SOMETIMES_LATE_WRITE, !event->accepted);
         break;
     case EVENT_RELEASE:

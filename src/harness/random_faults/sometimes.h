@@ -1,6 +1,6 @@
-/* Coverage assertions: situations that random faults must sometimes reach.  Passing properties
- * prove little if the runs were too mild, so `test -v` reports the situations that never
- * occurred. */
+/* Coverage of a test: situations that random faults should sometimes reach, like QuickCheck's
+ * `cover`.  Passing properties prove little if the runs were too mild, so `test -v` reports the
+ * situations that never occurred. */
 #pragma once
 
 #include <stdbool.h>
@@ -67,16 +67,17 @@ enum { SOMETIMES_DUPLICATES_MAX = 256 };
 
 /* Zeroed at the start of a run. */
 struct sometimes {
-    uint64_t seen;                            /* a bit for each enum sometimes_kind */
-    struct node_set fast_clocks, slow_clocks; /* clocks */
-    struct node_set leading_since_cut;        /* nodes that have led continuously since cut_us */
-    int64_t cut_us;                           /* when links were last cut or healed */
-    uint64_t max_delivered_id[NODES_MAX][NODES_MAX]; /* the highest id */
+    uint64_t seen; /* a bit for each enum sometimes_kind */
+    struct node_set fast_clocks, slow_clocks;
+    struct node_set leading_since_cut; /* nodes that have led continuously since cut_us */
+    int64_t cut_us;                    /* when links were last cut or healed */
+    uint64_t max_delivered_id[NODES_MAX][NODES_MAX]; /* [from][to] */
     struct sometimes_duplicate {
         uint64_t id, other; /* a message and its duplicate */
         bool delivered;
-    } duplicates[SOMETIMES_DUPLICATES_MAX]; /* recent ones, at id % SOMETIMES_DUPLICATES_MAX */
-    struct node_set leader_write_node;      /* the node and time of the last leader write */
+        /* The most recent, at index id % SOMETIMES_DUPLICATES_MAX. */
+    } duplicates[SOMETIMES_DUPLICATES_MAX];
+    struct node_set leader_write_node; /* the node and time of the last leader write */
     int64_t leader_write_us;
 };
 

@@ -15,15 +15,16 @@
 
 /* Initialize to zero. */
 struct triggers {
-    bool has_stored;           /* any node has ever stored */
-    struct node_set leaders;   /* nodes in the leader role */
+    bool has_stored; /* some node has persisted data */
+    struct node_set leaders;
     struct node_set resigning; /* leaders that were asked to resign */
     struct node_step {
-        bool is_from_timer, is_from_message; /* the input; neither: a command or the node's start */
+        /* The step's input.  If both are false, it is a command or the node's start. */
+        bool is_from_timer, is_from_message;
         bool stores, renews, changes_term, is_elected, steps_down;
         uint32_t send_count;
         uint32_t term;     /* last reported */
-        unsigned triggers; /* of its completed steps: a bit per enum fault_trigger */
+        unsigned triggers; /* a bit per enum fault_trigger that its completed steps matched */
     } node[NODES_MAX];
 };
 
@@ -31,8 +32,8 @@ struct triggers {
  * of a step. */
 bool triggers_on_event(struct triggers *self, const struct state *state, const struct event *event);
 
-/* Returns the nodes whose steps have matched `trigger` since the last triggers_consume().  All
- * steps must be complete. */
+/* Returns the nodes whose steps have matched `trigger` since the last triggers_consume().  Call it
+ * only between steps. */
 struct node_set triggers_matching_nodes(struct triggers *self, const struct state *state,
                                         enum fault_trigger trigger);
 

@@ -1,6 +1,6 @@
-/* The `survey` campaign, with one position per fault.  The additional rows of `link-cut` are parts
- * of its position, and are added once the first cluster has shown how many distinct links there
- * are. */
+/* Runs a survey as a campaign with one run_order.position per fault.  The additional rows of
+ * `link-cut` are parts of its position, and are added once the first cluster has shown how many
+ * distinct links there are. */
 #include "harness/survey/survey.h"
 
 #include <stdlib.h>
@@ -48,7 +48,7 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     run->spec = request->spec;
     text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, run->name);
 
-    /* Only the rows that move a clock pay for tracing. */
+    /* Only the rows that step a clock pay the cost of intercepting clock calls. */
     system_setup(&run->spec.header)->movable_clocks =
         fault->survey->expected_impact == IMPACT_CLOCKS_STEPPED || request->virtualizes_clocks;
 

@@ -19,7 +19,7 @@
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
-#define NOTABLE_US (2 * US_PER_S)  /* a passing row gets a note for a cost of at least this */
+#define NOTABLE_US (2 * US_PER_S)  /* a passing row gets a note for a delay of at least this */
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
 enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 
@@ -52,7 +52,7 @@ static int64_t takeover_us(const struct survey_row *row) {
     return phase->successor != NODE_NONE ? phase->takeover_us - row->fault_us : 0;
 }
 
-/* A period in which an instance waited for a response from the store. */
+/* A period in which an instance waited for a response from the lock store. */
 struct store_wait {
     uint8_t node; /* NODE_NONE: there was none */
     int64_t length_us;

@@ -94,7 +94,7 @@ static void add_label(struct results *results, const struct survey_row *row, str
     entry->label = results_copy_string(results, label.data);
 }
 
-/* Returns how long the fault was held, or 0 if it is instantaneous or may heal by itself. */
+/* Returns how long the fault lasted, or 0 if it is instantaneous or may heal by itself. */
 static int64_t fault_duration_us(const struct survey_row *row) {
     const struct fault_template *fault = row->plan.fault;
     const enum survey_sequence sequence = fault->survey->sequence;
@@ -255,8 +255,8 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
         mark_lower_bounds(&entry->store_summary, failover, entry->store_summary.downtime_us > 0);
 }
 
-/* The worst missed phase becomes the reason, unless a property was violated.  The others become
- * notes. */
+/* The worst phase that did not pass becomes the reason, unless a property was violated.  The others
+ * become notes. */
 static void describe_failed_phases(const struct campaign_run *run, struct advice *advice) {
     const struct survey_row *row = run->private_data;
     for (enum survey_phase phase = 0; phase < SURVEY_PHASE_COUNT; phase++) {
@@ -334,7 +334,7 @@ static void set_descriptions(struct results *results, const struct campaign_run 
         entry->details = all + notes_bytes;
 }
 
-/* Notes the limits of a pass, once for all rows. */
+/* Adds the caveats of a passing verdict to the notes, once for all rows. */
 static void note_caveats(struct results *results, const struct campaign_run *run) {
     const struct work *work = &system_state(&run->result.details)->work;
     struct text note = text_local(DESCRIPTION_BYTES);
@@ -353,7 +353,7 @@ static void note_caveats(struct results *results, const struct campaign_run *run
     results_add_lines(results, &results->notes, note.data);
 }
 
-/* Notes any assumed timeouts on which the evidence rests. */
+/* Adds a note if the checks relied on an assumed lease or failover time. */
 static void note_assumptions(struct results *results, const struct campaign_run *run) {
     const struct survey_row *row = run->private_data;
     struct text note = text_local(DESCRIPTION_BYTES);
@@ -369,7 +369,6 @@ static void note_assumptions(struct results *results, const struct campaign_run 
     results_add_lines(results, &results->notes, note.data);
 }
 
-/* Adds a nonempty clause to the notes as a sentence. */
 static void note_clause(struct results *results, struct text *clause) {
     if (clause->length == 0)
         return;

@@ -1,4 +1,4 @@
-/* Converts a run of a survey into a result entry. */
+/* Converts a run of a survey into a result entry (struct entry). */
 #pragma once
 
 #include "campaign/campaign.h"
@@ -6,8 +6,8 @@
 #include "core/scenario/faults.h"
 #include "core/trace/header.h"
 
-/* Adds the entry for a run whose private data is a struct survey_row.  The header's scenario name
- * is the row name.  Returns NULL if out of memory. */
+/* Adds the entry for `run`, whose private_data is a struct survey_row.  The entry is named after
+ * run->spec.header.scenario.  Returns NULL if out of memory. */
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run);
 
 /* Widens the table layout in results->total to fit the rows of this fault. */

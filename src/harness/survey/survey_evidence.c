@@ -86,7 +86,7 @@ static void describe_skipped(const struct survey_row *row, enum survey_phase whi
     }
 }
 
-/* ---- missed phases ---- */
+/* ---- failed and inconclusive phases ---- */
 
 static void describe_not_passed(const struct survey_row *row, enum survey_phase which,
                                 struct text *out) {

@@ -1,4 +1,5 @@
-/* Formats the evidence of a row's phases, as text and as JSON. */
+/* Formats what was observed in each phase of a survey row (struct phase_evidence), as text and as
+ * JSON. */
 #pragma once
 
 #include "harness/survey/survey_row.h"
@@ -9,14 +10,15 @@
 
 extern const char *const survey_phase_names[SURVEY_PHASE_COUNT];
 
-/* Appends a clause on the evidence that a phase has found or is missing. */
+/* Appends a clause that states why the phase passed, failed or was skipped. */
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out);
 /* Like evidence_describe(), prefixed with the name and result of the phase. */
 void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
                                 struct text *out);
-/* Appends a line for each operator action that has run. */
+/* Appends a line for each operator procedure that ran during the row. */
 void evidence_describe_procedures(const struct survey_row *row, struct text *out);
-/* Appends a line with the option that can decide an inconclusive phase. */
+/* If the phase is inconclusive, appends a line that names the option that could make it
+ * conclusive. */
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out);
 
 /* Writes the JSON members `impact` and `phases` of the row; see assets/manual/traces.md. */

@@ -1,11 +1,11 @@
-/* The distinct links of a cluster, for the `link-cut` rows of a survey.
+/* The distinct links of a cluster.  A survey has one `link-cut` row for each.
  *
  * Two links are equivalent if their ends have the same roles.  Many systems break ties by node
- * order, so the first and the last follower count as different roles.  The leader and each other
- * role (witness, store ...) count once.  Three nodes have three links.
+ * order, so the first and the last follower count as different roles.  The leader and every other
+ * role (such as witness or store) count once.  A three-node cluster thus has three distinct links.
  *
- * In many systems the first node starts as leader and also wins ties.  So one more row uses another
- * leader, and cuts a link that does not involve the first node.
+ * In many systems the first node starts as leader and also wins ties.  An extra row therefore moves
+ * leadership first, and cuts a link that does not involve the first node.
  */
 #pragma once
 
@@ -26,12 +26,13 @@ struct survey_link {
 
 struct survey_links {
     int count;
-    /* Links between the leader and its followers first. */
+    /* The links between the leader and its followers come first. */
     struct survey_link links[SURVEY_LINKS_MAX];
 };
 
-/* Finds the distinct links of a started cluster; there are none if `leader` is NODE_NONE.
- * wants_all_links returns every link, for a custom system whose symmetry is unknown. */
+/* Finds the distinct links of a running cluster; there are none if `leader` is NODE_NONE.  If
+ * wants_all_links is true, lists every link, as needed for a user's own system whose symmetry is
+ * unknown. */
 void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
                        bool wants_all_links);
 /* Returns the index of the link between the leader and the last follower, which the extra row cuts,

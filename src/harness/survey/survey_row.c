@@ -26,16 +26,16 @@
 /* Added to the failover time, for a fault to take effect. */
 #define EFFECT_MARGIN_US (15 * US_PER_S)
 #define COMPARISON_US                                                                              \
-    (5 * US_PER_S)                  /* a comparison that begins at the deadline may still finish   \
-                                     */
-#define COMPARISON_LEAD_US US_PER_S /* a comparison begins this long before its window ends */
+    (5 * US_PER_S) /* a comparison that begins at the deadline may still finish                    \
+                    */
+/* A comparison of the nodes' data begins this long before its window ends. */
+#define COMPARISON_LEAD_US US_PER_S
 #define TCP_BACKOFF_MAX_US (120 * US_PER_S)
 enum {
-    MAX_EXTENSIONS = 3,       /* a busy machine adds at most this many timeouts to a deadline */
+    MAX_EXTENSIONS = 3,       /* CPU contention adds at most this many timeouts to a deadline */
     STALE_LEADER_WINDOWS = 4, /* observation time for an old leader that is still active */
 };
 
-/* The arguments of a step. */
 struct row_step {
     struct survey_row *row;
     const struct fault_survey *fault;
@@ -67,7 +67,7 @@ static int64_t soak_us(const struct row_step *self) {
         detection_us(self));
 }
 
-/* Returns --set wait-timeout, or else the default plus extra_us. */
+/* Returns --set wait-timeout if it is set.  Otherwise returns the default timeout plus extra_us. */
 static int64_t timeout_us(const struct row_step *self, int64_t extra_us) {
     const int64_t us = state_recovery_timeout_us(self->state);
     return self->setup->configured_wait_timeout_us > 0
@@ -154,8 +154,8 @@ static int64_t deadline_us(const struct row_step *self, const struct phase_evide
            time_min(cpu_wait_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
 }
 
-/* Ends a phase whose evidence is missing.  That is a failure only if the deadline was configured,
- * not assumed. */
+/* Ends a phase whose deadline has passed.  The phase fails if the deadline was configured, and is
+ * inconclusive if it was assumed. */
 static bool end_phase_at_deadline(const struct row_step *self, struct phase_evidence *phase,
                                   enum phase_problem problem) {
     const bool is_deadline_configured =
@@ -174,14 +174,15 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
 
 /* ---- waiting for evidence ---- */
 
-/* What a phase needs beyond one window of service. */
+/* What a phase requires in addition to one window of continuous service. */
 struct phase_goal {
     int64_t until_us;  /* service must continue at least until this time */
     bool needs_health; /* of all nodes, throughout the window */
     bool needs_takeover;
 };
 
-/* Returns when the phase began, or when the store came back after that. */
+/* Returns max(start of the phase, last time the lock store was down), capped at the phase's
+ * timeout. */
 static int64_t store_recovered_us(const struct row_step *self, const struct phase_evidence *phase) {
     const int64_t down_us = self->row->service.store_down_us;
     return time_min(time_max(phase->from_us, down_us), phase->from_us + phase->timeout_us);
@@ -508,7 +509,6 @@ static bool has_stale_leader(const struct row_step *self, const struct phase_evi
            old->exit_count == 0;
 }
 
-/* Returns until when the fault has to be observed. */
 static int64_t observed_until_us(const struct row_step *self, const struct phase_evidence *phase) {
     const int64_t held_us =
         phase->from_us + time_max(self->row->plan.fault_time_us, self->setup->lease_us);
@@ -834,8 +834,8 @@ static step_function *const mixed_steps[] = {
     run_procedure,  check_recovery, crash_leader,   check_last_step,      NULL,
 };
 
-/* Returns the current step, or NULL at the end.  A missed phase ends the row, except for the
- * failover, after which the losses are still counted. */
+/* Returns the current step, or NULL at the end.  A phase that does not pass ends the row.  The
+ * failover phase is an exception, so that lost writes are still counted. */
 static step_function *current_step(const struct survey_row *self) {
     static step_function *const *const steps[] = {
         [SEQUENCE_FAILOVER] = sustained_steps,   [SEQUENCE_EACH_LINK] = sustained_steps,
@@ -901,7 +901,6 @@ void survey_row_init(struct survey_row *self, struct survey_plan plan) {
     service_log_init(&self->service);
 }
 
-/* Records a command that injects the fault. */
 static void record_injection(struct survey_row *self, const struct state *state,
                              const struct event *event) {
     const struct fault_survey *fault = self->plan.fault->survey;

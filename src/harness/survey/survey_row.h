@@ -1,8 +1,11 @@
-/* The state machine of a survey row, for every kind of subject:
+/* The state machine of a survey row, which tests one fault on one cluster:
  *
  *     baseline -> fault -> failover -> (repair) -> recovery -> (last step)
  *
- * Each phase ends when its evidence is complete, or at its deadline; see assets/manual/results.md.
+ * The baseline checks that the cluster is steady before the fault.  A phase passes once the cluster
+ * has served clients continuously for a window (steady_window_us()), and otherwise ends at its
+ * deadline; see assets/manual/results.md.
+ *
  * The state machine does no I/O: it reads the monitor, and returns actions for its caller.  A row
  * is plain data, which a worker process passes to its parent.  Times are cluster time.
  */
@@ -31,7 +34,9 @@ enum survey_phase {
     PHASE_FAULT,
     PHASE_FAILOVER,
     PHASE_RECOVERY,
-    PHASE_LAST_STEP, /* crashes the leader, if the health of standbys cannot be queried */
+    /* Crashes the leader to show that a standby can take over.  Used only if the health of standbys
+     * cannot be queried. */
+    PHASE_LAST_STEP,
     SURVEY_PHASE_COUNT
 };
 
@@ -43,40 +48,42 @@ enum phase_result {
     PHASE_FAILED,
 };
 
-/* Which evidence was missing when a phase ended. */
+/* Why a phase did not pass. */
 enum phase_problem {
     PROBLEM_NONE,
     PROBLEM_NOT_SERVED,
-    PROBLEM_STORE_DOWN,  /* the store of a service did not serve */
-    PROBLEM_UNHEALTHY,   /* see `unhealthy_nodes` */
-    PROBLEM_NO_TAKEOVER, /* the leadership had to move, and did not */
+    PROBLEM_STORE_DOWN,  /* the lock store of a service was unavailable */
+    PROBLEM_UNHEALTHY,   /* see unhealthy_nodes */
+    PROBLEM_NO_TAKEOVER, /* leadership had to move, but did not */
     PROBLEM_NO_SHUTDOWN, /* a node did not stop */
-    PROBLEM_UPGRADE,     /* an upgrade did not take effect; see `problem` */
+    PROBLEM_UPGRADE,     /* an upgrade did not take effect */
     PROBLEM_VIOLATION,   /* a property was violated in the baseline */
-    PROBLEM_APP,         /* the application did not recover, or cannot be checked; see `problem` */
-    PROBLEM_FAULT_TOO_SHORT, /* the last step took longer than the fault was observed */
+    PROBLEM_APP,         /* the application (--app) did not recover, or cannot be checked */
+    /* The takeover in the last step took longer than the fault was observed. */
+    PROBLEM_FAULT_TOO_SHORT,
 };
 
 struct phase_evidence {
     enum phase_result result;
     enum phase_problem problem;
     int64_t from_us, until_us;
-    int64_t timeout_us;           /* without the extension for a busy machine */
-    bool was_overloaded;          /* CPU contention exceeded the maximum extension */
-    struct streak served_streak;  /* the latest streak */
-    bool has_served;              /* some streak has lasted a whole window */
-    int64_t cluster_recovered_us; /* since then only the application is awaited; or 0 */
+    int64_t timeout_us;          /* excluding the extension for CPU contention */
+    bool was_overloaded;         /* CPU contention exceeded the maximum extension */
+    struct streak served_streak; /* the latest period of continuous service */
+    bool has_served;             /* some such period lasted a whole window */
+    /* When the cluster recovered, or 0.  After that the phase waits only for the application. */
+    int64_t cluster_recovered_us;
 
-    /* The leader at the start, and the first other leader; each may be NODE_NONE. */
+    /* The leader at the start of the phase, and the first other leader.  Each may be NODE_NONE. */
     uint8_t leader, successor;
     int64_t takeover_us; /* when the successor was first seen */
 
     struct node_set checked_nodes, unhealthy_nodes;
     struct member_health node_health[NODES_MAX];
-    char problem_text[SURVEY_PROBLEM_BYTES]; /* untrusted */
+    char problem_text[SURVEY_PROBLEM_BYTES]; /* untrusted: may quote a node's output */
 };
 
-/* An operator procedure from the system's file.  `nodes` is empty if it did not run. */
+/* An operator procedure from the system's definition file.  `nodes` is empty if it did not run. */
 struct operator_procedure {
     struct short_text action;
     struct node_set nodes, failed;
@@ -93,25 +100,26 @@ struct survey_row {
     struct survey_link link; /* for SEQUENCE_EACH_LINK; the caller sets it before the fault */
 
     struct phase_evidence phase[SURVEY_PHASE_COUNT];
-    enum survey_phase current_phase; /* the phase that began last */
+    enum survey_phase current_phase;
     struct impacts impacts;
     struct node_set targets;     /* of the fault */
     int64_t fault_us, repair_us; /* when they began, or TIME_NEVER */
     int64_t observation_us;      /* how long a fault is observed if no node takes over */
-    bool was_down_at_repair;     /* so the outage is only a lower bound */
+    bool was_down_at_repair;     /* if so, the measured outage is only a lower bound */
     bool was_forced_down;        /* the repair killed a node that was still shutting down */
     struct operator_procedure preparation, procedure;
     struct node_set restarted; /* by a rolling restart or upgrade, so far */
 
-    struct summary summary;           /* before the last step, or else at the end of the row */
+    /* Metrics up to the start of the last step, or up to the end of a row that has none. */
+    struct summary summary;
     uint64_t election_count;          /* since the fault */
-    int64_t downtime_before_fault_us; /* the downtime that was known when the fault began */
+    int64_t downtime_before_fault_us; /* as known when the fault began */
     struct service_log service;
     char script[SURVEY_SCRIPT_BYTES]; /* a scenario that reproduces the row */
 
     /* The rest is private. */
     int step;
-    int64_t step_start_us; /* start of the step, or TIME_NEVER until the last action is done */
+    int64_t step_start_us; /* TIME_NEVER until the previous action is done */
     bool is_rolling;       /* the nodes are being restarted one by one */
     uint8_t rolling_node;
     uint8_t leader; /* before the latest event */
@@ -122,7 +130,7 @@ struct survey_action {
     enum survey_action_kind {
         SURVEY_WAIT,    /* see wait_description */
         SURVEY_RUN,     /* run `statements` as a scenario */
-        SURVEY_COMPARE, /* compare the members' data */
+        SURVEY_COMPARE, /* compare the data of all nodes */
         SURVEY_REPORT,  /* report `phase`, which has ended */
         SURVEY_END,
     } kind;
@@ -149,9 +157,8 @@ static inline bool survey_row_has_last_step(const struct survey_row *self) {
     return self->phase[PHASE_LAST_STEP].from_us > 0;
 }
 
-/* Returns the first phase that failed, or else the first inconclusive one, or else
- * SURVEY_PHASE_COUNT.
- */
+/* Returns the first phase that failed.  If none failed, returns the first inconclusive phase, or
+ * SURVEY_PHASE_COUNT if there is none. */
 enum survey_phase survey_row_failed_phase(const struct survey_row *self);
 /* Returns how long the takeover of the last step took, or SUMMARY_UNMEASURED. */
 int64_t survey_row_final_takeover_us(const struct survey_row *self);

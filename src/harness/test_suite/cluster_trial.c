@@ -36,7 +36,7 @@ struct trial_observer {
 };
 
 void cluster_trial_prepare(const struct schedule *schedule, struct trace_header *header) {
-    /* Only the runs that move a clock pay for tracing. */
+    /* Only the runs that step a clock pay the cost of intercepting clock calls. */
     for (int i = 0; i < schedule->count; i++)
         system_setup(header)->movable_clocks |=
             schedule->faults[i].definition->family == FAMILY_CLOCK;
@@ -117,8 +117,8 @@ static bool has_procedure(const struct trace_header *header, enum fault_family f
     return false;
 }
 
-/* No operator procedure runs here, so a member that needs one may legitimately stay out.  A system
- * without a file cannot declare any. */
+/* No operator procedure runs here, so a node that needs one may legitimately fail to rejoin.  A
+ * custom system has no definition file in which to declare any. */
 static bool may_need_operator(const struct schedule *schedule, const struct trace_header *header) {
     for (int i = 0; i < schedule->count; i++) {
         const struct fault_template *definition = schedule->faults[i].definition;

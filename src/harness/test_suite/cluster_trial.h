@@ -8,12 +8,12 @@
 #include "core/trace/header.h"
 
 struct cluster_trial {
-    struct schedule schedule; /* afterwards, only the faults that were injected */
+    struct schedule schedule; /* after the run, holds only the faults that were injected */
     bool has_reached_final_crash;
     bool has_lost_node; /* a node did not rejoin, which ended the run */
 };
 
-/* Enables in `header` what the schedule requires. */
+/* Enables the features in `header` that the schedule's faults require. */
 void cluster_trial_prepare(const struct schedule *schedule, struct trace_header *header);
 
 /* Calls run_execute() with the scenario of the schedule. */

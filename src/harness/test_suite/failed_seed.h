@@ -14,11 +14,11 @@ struct failed_seed {
     const struct campaign_run *run;
     const struct fault_plan *plan;
     const struct trial *trial;
-    struct process_pool *pool; /* for shrinking */
+    struct process_pool *pool; /* reusable node processes, for shrinking */
     bool has_used_pool;        /* the failure may be due to a reused process */
 };
 
-/* Reruns the seed with new processes, shrinks it, adds its entry, and saves it.  Shrinking may take
- * as long again as the test's time limit.  Returns false, and reports nothing, if the run used the
- * pool and the failure does not reproduce. */
+/* Reruns the seed with new processes, shrinks the failure, adds its result entry, and saves it.
+ * Shrinking has its own time limit, equal to that of the test.  If has_used_pool is set and the
+ * failure does not reproduce, reports nothing and returns false. */
 bool failed_seed_report(const struct failed_seed *self);

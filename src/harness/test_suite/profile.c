@@ -1,5 +1,5 @@
-/* Profiles a program.  P, the unit of fault durations, is the longer of the first election and the
- * failover, or only the former if the program does not fail over. */
+/* Profiles a node program.  Its failover_us, the unit of fault durations, is max(first election,
+ * failover).  If the program does not fail over, only the first election counts. */
 #include "harness/test_suite/profile.h"
 
 #include "harness/random_faults/fault_plan.h"

@@ -39,7 +39,6 @@ enum {
     SEEDS_PER_PERMANENT = 2, /* transient-fault runs per permanent-fault run */
 };
 
-/* The private data of a run. */
 struct seed_run {
     struct fault_plan plan;
     struct trial trial;
@@ -69,7 +68,6 @@ static void count_run(struct results *results, const struct trial *trial,
     results_add_checked(results, &verdict->unchecked);
 }
 
-/* Resets the totals that count_run() has added for a program. */
 static void reset_totals(struct results *results) {
     static const enum test_total totals[] = {
         TOTAL_RANDOM_RUNS,        TOTAL_PERMANENT_FAULT_RUNS, TOTAL_FAULTS,
@@ -216,7 +214,6 @@ static struct campaign_run *run_pending_rounds(struct random_search *self) {
     return failure;
 }
 
-/* Returns the result of failed_seed_report(). */
 static bool report_failure(struct random_search *self, const struct campaign_run *run) {
     const struct seed_run *data = run->private_data;
     if (!failed_seed_report(&(struct failed_seed){ self->request, self->reporter, run, &data->plan,

@@ -1,4 +1,5 @@
-/* The random-fault search in virtual time.  Only a failed run gets an entry. */
+/* The search of `test` that simulates random faults, one run per seed.  Only a failed run gets a
+ * result entry. */
 #pragma once
 
 #include <stdint.h>
@@ -9,12 +10,12 @@
 #include "campaign/reporter.h"
 #include "core/trace/header.h"
 
-/* The seeds with either transient or permanent faults. */
+/* A sequence of seeds.  One series has only transient faults, and the other also permanent ones. */
 struct seed_series {
     struct random_search *search;
     struct plan_options options;
     struct campaign campaign;
-    uint64_t seeds_target; /* seeds of this shard to run by the end of the round */
+    uint64_t seeds_target; /* number of this shard's seeds to have run by the end of the round */
     bool is_done;          /* no seed is left, or the series is disabled */
 };
 
@@ -26,17 +27,18 @@ struct random_search {
     struct program_config programs;
     struct seed_series transient, permanent;
     int rounds_target, rounds_done;
-    bool is_memory_missing; /* the program does not report `memory` */
+    bool is_memory_missing; /* the node program does not report its state in `memory` */
 
-    struct process_pool *pool;    /* owned */
+    struct process_pool *pool;    /* owned: reusable node processes */
     bool reuses_processes;        /* the seeds run with `pool` */
-    struct campaign_run *failure; /* held until the round is over */
+    struct campaign_run *failure; /* the first failed run, referenced until the round ends */
 };
 
-/* Profiles the program, and runs the first few seeds. */
+/* Profiles the node program (profile.h), and runs the first few seeds. */
 void random_search_begin(struct random_search *self);
 
-/* Only profiles the program, so that the results list its waived faults.  Replaces the search. */
+/* Profiles the node program without running any seed, so that the results list the faults that it
+ * waives (declares that it does not tolerate).  Call instead of random_search_begin(). */
 void random_search_profile_only(struct random_search *self);
 
 /* Runs another round of seeds, longer than the last.  Returns false if no seed is left. */

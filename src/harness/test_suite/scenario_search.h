@@ -1,4 +1,5 @@
-/* The search that runs the built-in scenarios.  Each gets an entry in the group SCENARIOS_GROUP. */
+/* The search of `test` that runs the built-in scenarios.  Each gets a result entry in the group
+ * SCENARIOS_GROUP. */
 #pragma once
 
 #include <stdint.h>
@@ -17,7 +18,7 @@ struct scenario_search {
 
     struct campaign campaign;
     struct scenario *scenario; /* owned while it runs */
-    const char *skip_reason;   /* or NULL */
+    const char *skip_reason;   /* why the current scenario does not apply, or NULL */
 };
 
 /* Runs those of the first `count` scenarios that have not run yet. */

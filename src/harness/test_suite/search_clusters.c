@@ -33,11 +33,12 @@
 enum {
     REPEATS = 5,
     TRIES_PER_SUBSET = 2, /* a run in real time does not always fail again */
-    PASSES_MIN = 4,       /* unless seeds are specified; this many start with the common faults */
+    /* Passing runs required unless seeds are specified.  That many seeds start with the common
+     * faults. */
+    PASSES_MIN = 4,
     NOTES_BYTES = 8000,
 };
 
-/* The private data of a run. */
 struct cluster_run {
     enum { PURPOSE_SEED, PURPOSE_SHRINK, PURPOSE_REPEAT } purpose;
     struct item_set subset;
@@ -58,7 +59,7 @@ struct cluster_search {
     struct shrinker shrinker;
     bool has_inconclusive_subset; /* a subset had no verdict, and might have failed */
     int repeats_started, repeats_checked, recurrences;
-    const char *other_failures; /* lines */
+    const char *other_failures; /* one per line */
 };
 
 static const struct cluster_trial *trial_of(const struct campaign_run *run) {
@@ -79,7 +80,6 @@ static bool is_schedule_supported(struct cluster_search *self, const struct sche
            machine_probe_scenario(&self->scenario, &line, &error_info) == ERR_NONE;
 }
 
-/* Keeps only the faults that the subject and the machine support. */
 static void init_generator(struct cluster_search *self) {
     self->generator = schedule_generator_for_run(&self->request->spec.header);
     for (int index = 0; index < self->generator.template_count; index++) {

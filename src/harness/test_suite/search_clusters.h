@@ -1,4 +1,5 @@
-/* The search of `test` for real systems and services. */
+/* The search of `test` that injects random faults into real processes: server clusters (real
+ * systems), and programs that compete for a lock (services). */
 #pragma once
 
 #include "harness/test_suite/test_search.h"
@@ -9,9 +10,9 @@
 /* Runs random fault schedules until one fails, or the seeds or the time are used up. */
 void search_clusters_run(const struct test_request *request, struct reporter *reporter);
 
-/* Writes the coverage in one line, or nothing if there was no run. */
+/* Appends a line on what the runs covered, or nothing if there was no run. */
 void search_clusters_describe(const struct results *results, struct text *out);
 
-/* For results without a failure, returns EXIT_PASS, or writes the reason and returns
- * EXIT_INCONCLUSIVE. */
+/* Decides the verdict of results without a failure.  If too few runs reached a verdict, appends the
+ * reason and returns EXIT_INCONCLUSIVE.  Otherwise returns EXIT_PASS. */
 int search_clusters_conclude(const struct results *results, struct text *reason);

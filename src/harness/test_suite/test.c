@@ -44,7 +44,7 @@ static void try_scenarios(struct tester *self, uint64_t count) {
         scenario_search_run(&self->scenarios, count);
 }
 
-/* Returns true if another round may be useful, as does try_model_round(). */
+/* Returns true if another round may be useful.  So does try_model_round(). */
 
 static bool try_random_round(struct tester *self) {
     return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_run_round(&self->random);

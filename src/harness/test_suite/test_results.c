@@ -1,5 +1,5 @@
-/* Formats the results of `test`: a failure with its incident summary, and a pass with its coverage
- * and the way to close each gap. */
+/* Formats the results of `test`.  A failure gets its incident summary.  A pass lists what was
+ * covered and what was not. */
 #include "harness/test_suite/test_results.h"
 
 #include "harness/random_faults/sometimes.h"

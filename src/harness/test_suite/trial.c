@@ -36,7 +36,7 @@ struct injector {
     struct nemesis nemesis;
     bool is_nemesis_active;
     struct fault_plan plan; /* the commands known in advance: all, or only the final repairs */
-    uint16_t next_command;  /* index into plan.fault */
+    uint16_t next_command;  /* index into plan.commands */
     struct node_set crash_pending; /* will crash during their next response */
     struct node_set pause_pending; /* will pause before a write */
     struct node_set bad_disks;

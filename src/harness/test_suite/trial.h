@@ -1,4 +1,4 @@
-/* Executes one fault plan up to its first violation. */
+/* A trial: one simulated run of a fault plan (fault_plan.h), up to its first violation. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,17 +10,19 @@
 #include "core/scenario/scenario.h"
 #include "core/trace/event.h"
 
-/* The outcome of a plan, in addition to the result of its run.  Large. */
+/* The outcome of a trial, in addition to its struct run_result.  A large struct. */
 struct trial {
     struct fault_plan recorded; /* the commands as they were executed */
     uint64_t situations;        /* a bit for each enum sometimes_kind */
     struct node_set leaders;    /* all nodes that have led */
     int reached_fault_count;    /* see struct nemesis */
     int node_start_count;
-    int64_t recovery_us; /* from faults_end_us until a leader was elected; -1: not in time */
+    /* Time from recorded.faults_end_us until a leader was elected, or -1 if none was elected in
+     * time. */
+    int64_t recovery_us;
 
     bool has_failed;
-    struct event violation; /* the first */
+    struct event violation; /* the first violation */
 };
 
 /* Executes `plan`, whose header replaces that of `spec`.  Each event is passed to `sink` unless

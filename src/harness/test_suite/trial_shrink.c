@@ -32,7 +32,7 @@ struct shrink_state {
 
 typedef bool keep_items(struct fault_plan *plan, struct item_set subset, int count);
 
-/* The worst candidate is the first item. */
+/* Item 0 is the node with the highest number. */
 static bool keep_nodes(struct fault_plan *plan, struct item_set subset, int count) {
     for (int i = 0; i < count; i++) {
         if (!item_set_has(subset, i) && !plan_remove_node(plan, (uint8_t)(count - 1 - i)))

@@ -8,7 +8,7 @@
 #include "systems/subject/trace/setup.h"
 
 #define MIB_BYTES (INT64_C(1) << 20)
-#define MACHINE_UNLIMITED INT64_MAX /* or unknown */
+#define MACHINE_UNLIMITED INT64_MAX /* also means unknown */
 
 struct machine {
     double cores;       /* in the affinity mask */
@@ -17,7 +17,7 @@ struct machine {
     int64_t oom_kills; /* cumulative count in this cgroup */
 };
 
-/* Reads the available resources.  The disk is the one that holds `directory`. */
+/* Reads the available resources.  The disk is the one that holds `dir`. */
 struct machine machine_read(const char *dir);
 /* Returns true if the machine can provide `total` and keep a quarter of each resource in reserve
  * for starts, failovers and growth. */

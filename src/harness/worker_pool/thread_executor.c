@@ -19,7 +19,7 @@
 enum { JOBS_PER_THREAD = 16 };
 
 struct thread_pool {
-    pthread_mutex_t lock; /* guards all up to `is_closing` */
+    pthread_mutex_t lock; /* guards the members up to is_closing */
     pthread_cond_t has_waiting, has_ended;
     struct job *waiting, *ended;
     bool is_closing;

@@ -1,7 +1,7 @@
 /* The parent and child sides of a worker process.
  *
- * A worker has its own launcher (program/launcher.h), whose guard removes the cluster and its
- * directory however the worker exits.  The kernel kills a worker whose parent has exited.
+ * A worker has its own launcher (launcher.h), whose cleanup process, the guard, removes the cluster
+ * and its directory however the worker exits.  The kernel kills a worker whose parent has exited.
  */
 #include "harness/worker_pool/worker.h"
 

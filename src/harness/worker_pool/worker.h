@@ -1,4 +1,4 @@
-/* A worker: the forked process that runs one job. */
+/* A worker: a forked process that executes one run of a campaign (a struct job). */
 #pragma once
 
 #include <stdbool.h>
@@ -14,9 +14,11 @@ enum worker_file { WORKER_STDOUT, WORKER_STDERR, WORKER_FILE_COUNT };
 
 /* Initialize to zero. */
 struct worker {
-    pid_t pid;       /* 0: not running */
-    int status;      /* from waitpid(), once it has exited */
-    int64_t kill_us; /* time of the SIGKILL after worker_stop(), or of its own exit; else 0 */
+    pid_t pid;  /* 0: not running */
+    int status; /* from waitpid(), once it has exited */
+    /* After worker_stop(), when SIGKILL is due.  If the worker exited by itself, the time of its
+     * exit.  Otherwise 0. */
+    int64_t kill_us;
     struct worker_page *page; /* owned: shared memory */
     size_t page_bytes;
     FILE *file[WORKER_FILE_COUNT]; /* owned; in memory, so that a full disk loses no output */
@@ -30,18 +32,21 @@ enum err worker_start(struct worker *self, struct job *job, struct err_info *inf
 void worker_stop(struct worker *self);
 /* Returns true if the worker and all its child processes have exited.  Does not block. */
 bool worker_has_ended(struct worker *self);
-/* Frees and zeroes a worker that is not running, and removes any undelivered scratch files. */
+/* Frees and zeroes a worker that is not running.  Removes the run's scratch files unless
+ * worker_transfer_result() has transferred them. */
 void worker_free(struct worker *self);
 
 /* Returns the current phase of the run (see run_spec.on_phase), or NULL while the cluster
  * starts. */
 const char *worker_phase(const struct worker *self);
-/* Appends what the worker is waiting for, if anything.  Returns true if the wait is urgent. */
+/* Appends what the worker is waiting for, if anything.  Returns true if the wait is long enough to
+ * warn the user. */
 bool worker_describe_wait(const struct worker *self, struct text *out);
 
 /* The remaining functions require that the worker is not running. */
 
 /* Describes how a worker exited without a result. */
 void worker_describe_exit(const struct worker *self, struct text *out);
-/* Transfers the worker's output to `job`, and also the run if it was completed. */
+/* Transfers the worker's stdout and stderr to `job`.  If the run was completed, also transfers its
+ * result. */
 void worker_transfer_result(struct worker *self, struct job *job);

@@ -226,7 +226,8 @@ static void interrupt_jobs(void *pool) {
 static struct job *collect_job(void *pool) {
     struct cluster_pool *self = pool;
 
-    /* After a signal the workers have their own timeouts, and ours begins when they have gone. */
+    /* After a signal, the workers have their own timeouts.  This process's grace period begins when
+     * they have exited. */
     if (signals_pending() != 0)
         signals_restart_grace_period(count_workers(self) > 0);
     if (self->err == ERR_NONE)

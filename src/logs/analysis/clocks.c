@@ -95,7 +95,7 @@ static int compare_topic(const struct message_event *a, const struct message_eve
     return order != 0 ? order : strcmp(a->entry->group, b->entry->group);
 }
 
-/* Within a topic, sends come first, in log order. */
+/* Sorts by compare_topic().  Among equal events, sends come first, in log order. */
 static int by_topic(const void *left, const void *right) {
     const struct message_event *a = left, *b = right;
     int order = compare_topic(a, b);
@@ -178,8 +178,8 @@ static struct offset_range range_of(const struct aligner *self, uint8_t clock) {
     return offset_range;
 }
 
-/* Sets the offset of a clock: 0 if the messages allow it, otherwise the middle of a narrow range or
- * the nearer end of a wide range. */
+/* Sets the offset of a clock.  The offset is 0 if the messages allow that.  Otherwise it is the
+ * middle of the possible range if the range is narrow, and the end nearer to 0 if it is wide. */
 static void align_clock(struct aligner *self, uint8_t index) {
     struct log_clock *clocks = self->analysis->clocks, *clock = &clocks[index];
     const struct offset_range offset_range = range_of(self, index);

@@ -3,8 +3,9 @@
 
 #include "logs/analysis/findings.h"
 
-/* Estimates the clock offsets, converts all entries to the common clock and sorts them by time.
- * The lines of one node in one log keep their order. */
+/* Estimates the clock offsets, converts all timestamps to the reference clock
+ * (analysis->common_clock) and sorts the entries by time.  The lines of one node in one log keep
+ * their order. */
 void clocks_merge(struct analysis *analysis);
 
 /* Returns true if clocks `a` and `b` are the same, or if messages in both directions bound their

@@ -26,20 +26,21 @@ enum { LOG_NODES_MAX = 100, LOG_CLOCKS_MAX = 128, LOG_NODE_NONE = UINT8_MAX };
 /* Lines that different threads or nodes log about one event are at most this far apart. */
 #define SAME_EVENT_US (3 * US_PER_S)
 
-/* A fact (a line that matched a rule) with its writer, peer and time resolved. */
+/* A fact (a line that matched a rule), with its writer (the node that logged it), its peer and its
+ * time resolved. */
 struct log_entry {
     const struct fact *fact;
     const struct log *log;
     const char *writer;
     const char *group; /* interned name of its election; "" if it applies to all */
-    int64_t at_us;     /* timestamp on the common clock; see fact->has_time */
+    int64_t at_us;     /* timestamp on analysis->common_clock; only valid if fact->has_time */
     /* Sort key: at_us, but never less than that of an earlier line of the same log. */
     int64_t order_us;
     uint32_t meanings; /* MEANS() bits of the rule, adjusted if the peer is the writer itself */
     uint32_t term;     /* or FACT_NO_TERM */
-    uint8_t node;      /* the writer; LOG_NODE_NONE in a machine's or a lock store's log */
-    uint8_t peer;      /* the node that the line mentions; LOG_NODE_NONE if that node has no log */
-    uint8_t clock;     /* LOG_NODE_NONE if `node` is */
+    uint8_t node;  /* index of the writer; LOG_NODE_NONE in the log of a machine or a lock store */
+    uint8_t peer;  /* the node that the line mentions; LOG_NODE_NONE if that node has no log */
+    uint8_t clock; /* index into analysis->clocks; LOG_NODE_NONE if the entry has no node */
     bool in_shutdown;
     bool ends_leadership;
 };
@@ -48,7 +49,8 @@ static inline bool entry_has_meaning(const struct log_entry *self, uint32_t mask
     return (self->meanings & mask) != 0;
 }
 
-/* Returns true if the writer is a process that only monitors the nodes and never leads. */
+/* Returns true if the writer is a process that only monitors the nodes and never leads, such as
+ * Redis Sentinel. */
 static inline bool entry_is_from_sentinel(const struct log_entry *self) {
     return entry_has_meaning(self, MEANS(SENTINEL));
 }
@@ -86,7 +88,7 @@ struct log_message {
 /* The clock of a node.  A new clock starts wherever the timestamps jump backwards. */
 struct log_clock {
     uint8_t node;
-    int64_t offset_us; /* ahead of the common clock; subtracted from the timestamps */
+    int64_t offset_us; /* how far it is ahead of analysis->common_clock */
     int64_t error_us;  /* error bound of the offset; TIME_NEVER unless messages went both ways */
     int64_t uncertainty_us; /* size of backward jumps, or of the disagreement between messages */
     bool is_inconsistent;   /* no single offset puts all messages in causal order */
@@ -134,7 +136,7 @@ struct role_change {
 struct problem {
     const struct log_entry *first, *last;
     const struct log_entry *worst; /* the first line with the longest duration */
-    /* The earliest line of all problems from the same rule block. */
+    /* The earliest line of all problems with the same problem_cause(). */
     const struct log_entry *first_of_kind;
     uint64_t count;
 };
@@ -164,7 +166,7 @@ struct analysis {
     LIST(struct role_change) changes;
     LIST(struct problem) problems;
 
-    /* Either one aborts the analysis after the current step. */
+    /* If either flag is set, the analysis aborts after the current step. */
     bool has_too_many_nodes, out_of_memory;
 };
 

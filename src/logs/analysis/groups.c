@@ -1,5 +1,5 @@
-/* Selects one election.  Lines name their election in {group}.  Shards have no name in the logs, so
- * each is named after one of its nodes. */
+/* Selects one election.  A rule captures the name of a line's election in the field {group}.
+ * Shards have no name in the logs, so each is named after one of its nodes. */
 #include "logs/analysis/groups.h"
 
 #include <stdlib.h>

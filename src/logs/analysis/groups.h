@@ -4,7 +4,8 @@
 #include "core/base/error.h"
 #include "logs/analysis/findings.h"
 
-/* Selects the election whose name contains `requested`, or the shard of the node with that name.
- * If `requested` is NULL, prefers an election that ends without a leader, then the one with the
- * most events.  ERR_TRACE: no such election.  ERR_NO_MEMORY. */
+/* Selects the election whose name contains `requested`.  In a sharded system, `requested` may also
+ * name a node, which selects that node's shard.  If `requested` is NULL, prefers an election that
+ * ends without a leader, then the one with the most events.  Returns ERR_TRACE if there is no such
+ * election, or ERR_NO_MEMORY. */
 enum err groups_choose(struct analysis *analysis, const char *requested, struct err_info *info);

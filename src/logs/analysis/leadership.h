@@ -3,6 +3,6 @@
 
 #include "logs/analysis/findings.h"
 
-/* Fills analysis->leads and analysis->overlaps, and sets `ends_leadership` and `in_shutdown` in the
- * entries. */
+/* Fills analysis->leaderships and analysis->overlaps, and sets `ends_leadership` and `in_shutdown`
+ * in the entries. */
 void leadership_find(struct analysis *analysis);

@@ -4,8 +4,8 @@
 #include "core/base/error.h"
 #include "logs/analysis/findings.h"
 
-/* Selects the system named `requested` or, if NULL, the one whose leaders appear in the most logs.
- * Creates an entry for each fact that applies to that system.  An entry's `node` is LOG_NODE_NONE
- * if its log is not a node's, and otherwise 0 until writers_find().  ERR_TRACE: no rules match.
- * ERR_NO_MEMORY. */
+/* Selects the system named `requested`.  If `requested` is NULL, selects the system whose leaders
+ * appear in the most logs.  Creates an entry for each fact that applies to the system.  In a node's
+ * log, entry->node is 0 until writers_find() sets it.  In other logs it is LOG_NODE_NONE.  Returns
+ * ERR_TRACE if no rules match, or ERR_NO_MEMORY. */
 enum err system_choose(struct analysis *analysis, const char *requested, struct err_info *info);

@@ -3,6 +3,7 @@
 
 #include "logs/analysis/findings.h"
 
-/* Adds a node for each file, directory, host or container with lines of the system, and sets `node`
- * in the entries.  Drops lines that are duplicated between parts of a node's log. */
+/* Adds a node for each file, directory, host or container that has lines of the selected system,
+ * and sets `node` in the entries.  If the log files of a node overlap, drops the duplicate
+ * lines. */
 void writers_find(struct analysis *analysis);

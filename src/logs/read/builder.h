@@ -1,4 +1,4 @@
-/* Builds `struct log` from the lines that one process wrote into one file. */
+/* Builds a `struct log` (fact.h) from the lines that one process wrote into one file. */
 #pragma once
 
 #include <stdbool.h>
@@ -19,14 +19,14 @@ struct saved_line {
     char text[FACT_TEXT_BYTES];
 };
 
-/* The places where timestamps violate one direction. */
+/* The places where the timestamps contradict one line order. */
 struct order_violations {
-    uint64_t all;                    /* of any size */
-    uint32_t significant;            /* too large to be caused by threads that log late */
+    uint64_t all;                    /* number of violations of any size */
+    uint32_t significant;            /* those too large to be caused by threads that log late */
     struct saved_line higher, lower; /* the two lines of the largest violation */
 };
 
-/* A run of equal lines.  The first and the latest are stored as facts, and the rest are only
+/* A series of equal lines.  The first and the latest are stored as facts, and the rest are only
  * counted. */
 struct repeat_run {
     size_t first, latest; /* indexes into `facts` */
@@ -59,7 +59,8 @@ bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts
  * line equal to `older` is then not a mere repetition. */
 bool builder_supersedes(const struct fact *fact, const struct fact *older);
 
-/* Adds by_us to all recorded times.  Used when a later line reveals the real year or time zone. */
+/* Adds shift_us to all recorded times.  Used when a later line reveals the real year or time
+ * zone. */
 void builder_shift_times(struct builder *self, int64_t shift_us);
 
 /* Sorts the facts and fills `out`, which borrows the facts and quoted lines from the builder. */

@@ -29,10 +29,12 @@ static inline int compare(int64_t a, int64_t b) {
 
 enum { FACT_TEXT_BYTES = 200 };
 
-/* The names captured by the pattern fields {me}, {who}, {as}, {group} and {key}.  Never NULL, but
- * "" if the pattern has no such field.  They are interned and live as long as the facts. */
+/* The names captured by the pattern fields {me} (the node that wrote the line), {who} (another
+ * node), {as} (a second name of that node), {group} (the election) and {key}.  A name is "" if the
+ * pattern has no such field, never NULL.  Names are interned and live as long as the facts. */
 struct fact_names {
-    /* {ip} and {port} go into `who` as "ip:port", or into `as` if there is a {who}. */
+    /* {ip} and {port} are joined as "ip:port".  If the pattern has a {who}, the result goes into
+     * `as`.  Otherwise it goes into `who`. */
     const char *me, *who, *as;
     const char *group, *key;
 };
@@ -45,7 +47,7 @@ static inline bool fact_names_differ(const char *a, const char *b) {
 /* A log line quoted as evidence. */
 struct log_quote {
     struct span at;   /* as wide as the timestamp's resolution */
-    uint64_t line_no; /* line number, from 1 */
+    uint64_t line_no; /* starts at 1 */
     const char *text; /* an excerpt, without passwords */
 };
 
@@ -55,7 +57,7 @@ struct fact {
     bool has_time; /* if false, `line.at` is from a nearby line and is used only for sorting */
     const struct log_rule *rule;
     struct fact_names names;
-    int64_t duration_us;     /* {long}, {ms} or {s}; -1 if absent */
+    int64_t duration_us;     /* from the field {long}, {ms} or {s}; -1 if absent */
     int64_t position;        /* order within the file, oldest line first */
     uint32_t term;           /* {term} or {hex}; FACT_NO_TERM if absent */
     uint32_t count;          /* {count}; 0 if absent */
@@ -96,13 +98,13 @@ struct log {
     const char *stem; /* the part of the path that distinguishes it from the other paths */
     /* The writer named in the line prefix (syslog's host, `redis-1 | `), or "". */
     const char *source;
-    uint32_t file;    /* index of the file; rotated parts are numbered oldest first */
-    bool follows_gap; /* the preceding rotated part is missing */
+    uint32_t file;    /* index of the file; rotated files are numbered oldest first */
+    bool follows_gap; /* the preceding file of a rotated log is missing */
     bool has_time;    /* some line has a timestamp; if false, the next five fields are unset */
     struct span time_range;   /* earliest and latest timestamp */
     bool has_zone, has_year;  /* a missing year is guessed from the file's mtime */
     bool is_time_only;        /* the timestamps have no date */
-    int32_t utc_offset_s;     /* offset east of UTC, if has_zone */
+    int32_t utc_offset_s;     /* east of UTC; valid if has_zone */
     const struct fact *facts; /* from the rules of all systems, sorted by position */
     size_t fact_count;
     uint32_t backward_jumps;
@@ -110,7 +112,7 @@ struct log {
 };
 
 struct facts {
-    struct log *logs; /* in command-line order; rotated parts oldest first */
+    struct log *logs; /* in command-line order; the files of a rotated log oldest first */
     size_t log_count;
     uint64_t lines; /* non-empty lines */
     uint64_t lines_without_time;

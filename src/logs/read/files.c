@@ -413,8 +413,7 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
     return err;
 }
 
-/* ---- directories
- * --------------------------------------------------------------------------------- */
+/* ---- directories ---- */
 
 /* Records that `path` is not a log, with the reason, for the report. */
 static enum err skip(struct log_reader *self, const char *path, const char *reason,

@@ -23,7 +23,8 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-/* After these, only lines whose number is a power of two are sampled. */
+/* The first FIRST_SAMPLES lines are all sampled.  After that, only lines whose number is a power of
+ * two are. */
 enum { FIRST_SAMPLES = 16 };
 enum { ORIGINS_MAX = 256 };       /* per input; any more share one unnamed origin */
 enum { LINES_PER_ROW_MAX = 512 }; /* log lines concatenated without newlines */

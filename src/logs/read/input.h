@@ -15,7 +15,7 @@ struct log_reader;
 struct log_input *log_input_open(struct log_reader *self, const char *path);
 
 /* Feeds the next uncompressed bytes, in chunks of any size.  A line is parsed once it is complete.
- * ERR_BUDGET: the logs would need too much memory.  ERR_NO_MEMORY. */
+ * Returns ERR_BUDGET if the logs would need too much memory, or ERR_NO_MEMORY. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info);
 
@@ -36,6 +36,7 @@ struct parsed_line_info {
     size_t fact_count;
 };
 
-/* Parses and matches `line` without adding it to the facts.  ERR_NO_MEMORY. */
+/* Parses and matches `line` without adding it to the reader's facts.  Fails only with
+ * ERR_NO_MEMORY. */
 enum err log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out,
                            struct err_info *info);

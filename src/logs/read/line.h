@@ -1,4 +1,5 @@
-/* Splits one log line into its source, its timestamps and its message. */
+/* Splits one log line into its source (the host or container named in a prefix), its timestamps and
+ * its message. */
 #pragma once
 
 #include <stdbool.h>
@@ -40,12 +41,15 @@ struct log_line {
     enum line_kind kind;
     struct slice file_label; /* the file or container named by grep, tail or kubectl */
     struct slice source;     /* as in `struct log` */
-    struct timestamp timestamps[TIMESTAMPS_MAX]; /* the outermost first */
+    /* A line has several if a collector such as journald prefixed its own.  The collector's comes
+     * first. */
+    struct timestamp timestamps[TIMESTAMPS_MAX];
     int timestamp_count;
-    struct slice text;       /* what patterns are matched against */
-    size_t separator_offset; /* of the `|` that replaces the timestamp in `text`; SIZE_MAX: none */
-    struct slice plain;      /* the original text, unless it is JSON */
-    struct slice timestamp_text; /* the innermost timestamp outside JSON */
+    struct slice text; /* what patterns are matched against */
+    /* Offset in `text` of the `|` that replaces the timestamp, or SIZE_MAX if there is none. */
+    size_t separator_offset;
+    struct slice plain;          /* the original text; empty if the line is JSON */
+    struct slice timestamp_text; /* the last timestamp that is not inside JSON */
     bool is_damaged;
     struct slice rest; /* another line that follows without a line break */
 };
@@ -54,13 +58,14 @@ struct log_line {
  * order mark and trailing blanks.  Masks passwords, so that no derived text can leak one. */
 struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colors);
 
-/* Parses a non-empty line from line_load(), or the `rest` of one.  `writer_keys` lists the JSON
- * keys that name the writer, in the format of slice_in_list(). */
+/* Parses a non-empty line from line_load(), or the `rest` of a parsed line.  `writer_keys` lists
+ * the JSON keys whose value names the node that wrote the line, in the format of
+ * slice_in_list(). */
 void line_parse(struct line_buffers *buffers, const char *writer_keys, struct slice line,
                 struct log_line *out);
 
-/* Returns the position in `plain` where another log line starts in mid-word, or NULL.  Too slow to
- * call for every line. */
+/* Returns the position in self->plain where a second log line starts in the middle of a word, or
+ * NULL.  Too slow to call for every line. */
 const char *line_find_embedded(const struct log_line *self);
 
 /* Writes an excerpt that includes `match` to `out`, at most FACT_TEXT_BYTES including the NUL. */

@@ -31,7 +31,7 @@
 #define list_add(list, ...)                                                                        \
     (list_grow(list, 1) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
 
-/* Like qsort(), but only checks a list that is already sorted. */
+/* Sorts the list with qsort(), unless it is already sorted. */
 #define list_sort(list, order)                                                                     \
     list_sort_items((list)->data, (list)->count, sizeof *(list)->data, order)
 /* NOLINTEND(bugprone-sizeof-expression) */

@@ -28,9 +28,9 @@ void matcher_free_tables(struct matcher *self);
 /* Starts matching `line`, the `text` of a parsed line. */
 void matcher_begin(struct matcher *self, struct slice line);
 
-/* Returns the part of the line that the next rule matches, or NULL.  For each system, only the
- * first matching rule counts, plus all rules that only declare names.  A `same` rule can match
- * repeatedly. */
+/* Advances to the next matching rule and returns the part of the line that it matches, or NULL if
+ * there are no more.  For each system, only the first matching rule counts, plus all rules that
+ * only declare names.  A rule with the keyword `same` can match repeatedly. */
 const struct slice *matcher_next(struct matcher *self);
 
 /* Sets the rule and captured fields of `out` from the current match, interning names in `pool`.
@@ -40,8 +40,8 @@ bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fac
 /* Returns true if matcher_next() ran out of memory and may have missed a match. */
 bool matcher_is_out_of_memory(const struct matcher *self);
 
-/* Returns the keys of all `= writer in` settings, for line_parse().  The list grows as rules are
- * added, and lives as long as the matcher. */
+/* Returns the JSON keys from the `= writer in` settings of all rule files, for line_parse().  The
+ * list grows as rules are added, and lives as long as the matcher. */
 const char *matcher_writer_keys(const struct matcher *self);
 
 /* Returns the most recently added rule file, which must exist.  It lives as long as the matcher. */

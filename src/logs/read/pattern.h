@@ -1,5 +1,6 @@
-/* The pattern of a rule: plain text with {fields}, {one|another}, `...` for anything, and a final
- * `$`.  assets/manual/log-rules.md describes it. */
+/* Parses the pattern of a log rule.  A pattern is plain text with {fields} that capture text,
+ * choices written as {one|another}, `...` for any text, and an optional final `$`.  See
+ * assets/manual/log-rules.md. */
 #pragma once
 
 #include <stdbool.h>

@@ -16,8 +16,10 @@ enum {
 /* A zeroed prefilter is empty. */
 struct prefilter {
     LIST(struct literal) literals, short_literals;
-    uint16_t bucket_heads[1 << BUCKET_BITS]; /* per bucket: link to the first n-gram, or 0 */
-    uint32_t tags[1 << BUCKET_BITS];         /* per bucket: bit set of the tags of its n-grams */
+    /* Per bucket: link to the first n-gram (see struct literal), or 0. */
+    uint16_t bucket_heads[1 << BUCKET_BITS];
+    /* Per bucket: one bit for the tag (five more hash bits) of each of its n-grams. */
+    uint32_t tags[1 << BUCKET_BITS];
     uint16_t *candidates; /* the rules that the last line may match, in ascending order */
     size_t candidate_count;
 };

@@ -163,7 +163,7 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     for (size_t i = input->origins.count; i-- > 0;) {
         const char *source = origins[i].source;
 
-        /* "localhost" does not distinguish members, so prefer the file name. */
+        /* "localhost" does not distinguish nodes, so prefer the file name. */
         const char *part =
             has_content(&origins[i]) && *origins[i].file_label != '\0' ? names[--parts] : NULL;
         const bool is_nameless = *source == '\0' || text_equal(source, "localhost");

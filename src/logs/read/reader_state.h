@@ -18,7 +18,7 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-/* One writer within an input: the lines with the same file and host in their prefix. */
+/* One process that wrote to an input: the lines with the same file and host in their prefix. */
 struct origin {
     const char *file_label, *source; /* as in `struct log_line`; interned */
     size_t file_label_length, source_length;
@@ -46,7 +46,7 @@ struct log_input {
     ino_t inode;
     LIST(struct origin) origins;
     size_t last_origin;
-    const char *tail_file; /* the file in tail's last header */
+    const char *tail_file; /* the file named in the last `==> FILE <==` header from tail(1) */
     LIST(char) partial;    /* an unfinished line */
     bool partial_is_truncated;
     struct split_line split[2]; /* of stdout and of stderr */
@@ -59,9 +59,10 @@ struct log_input {
     LIST(struct sample) samples;
     bool has_nul, has_escape; /* seen in the input so far; if not, lines are not scanned for them */
     bool has_facts;
-    bool is_broken;               /* an archive that could not be fully decompressed */
-    bool needs_facts;             /* not named like a log, so it only counts if it has facts */
-    const char *rejection_reason; /* why it is not a log, or NULL; follows its name in a message */
+    bool is_broken;   /* an archive that could not be fully decompressed */
+    bool needs_facts; /* not named like a log, so it only counts if it has facts */
+    /* Why the input is not a log, or NULL.  In a message, it follows the input's name. */
+    const char *rejection_reason;
     bool has_ended;
 };
 

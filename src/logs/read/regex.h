@@ -1,4 +1,4 @@
-/* Compiles a pattern to a PCRE2 regular expression and matches it. */
+/* Compiles the pattern of a log rule to a PCRE2 regular expression and matches it. */
 #pragma once
 
 #include "logs/read/pattern.h"
@@ -14,6 +14,6 @@ struct regex *regex_compile(const struct pattern *pattern);
 /* NULL is allowed. */
 void regex_free(struct regex *self);
 
-/* Finds the first match in a line.  Backtracking is limited to a multiple of the line's length;
- * beyond that, the line does not match. */
+/* Finds the first match in `line`.  Backtracking is limited to a multiple of the line's length.  If
+ * that limit is reached, the result is REGEX_NOT_FOUND. */
 enum regex_result regex_find(struct regex *self, struct slice line, struct match *out);

@@ -17,7 +17,7 @@
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
-/* X(symbol, keyword, what such a line says about its writer) */
+/* X(symbol, keyword, what a matching line shows about the node that wrote it) */
 #define MEANINGS(X)                                                                                \
     X(LEADER, "leader", "it has become the leader")                                                \
     X(LEADS, "leads", "it still leads")                                                            \
@@ -69,12 +69,12 @@ enum meaning {
 enum { LOG_WORD_BYTES = 24, LOG_PHRASE_BYTES = 64 };
 enum { RULES_BYTES_MAX = 1 << 18 }; /* of one file */
 
-/* What the lines of a rule block explain. */
+/* What the lines of a rule block (see cause_rules.h) explain. */
 enum cause_kind {
     CAUSE_FAULT,    /* why a leader was lost */
     CAUSE_REQUEST,  /* a leader change that was requested */
     CAUSE_OBSTACLE, /* why no other node took over */
-    CAUSE_SYMPTOM,  /* nothing, but they are worth reporting */
+    CAUSE_SYMPTOM,  /* they explain nothing, but are worth reporting */
     CAUSE_KIND_COUNT
 };
 
@@ -88,7 +88,7 @@ struct log_cause {
     int line_no;               /* in its file, from 1 */
     bool means_unreachable;    /* default for all rules of the block */
     const char *advice;        /* what to check or configure */
-    const char *repro_command; /* `repro_command`: the command that reproduces the problem */
+    const char *repro_command; /* `play`: the command that reproduces the problem */
 };
 
 struct log_rule {
@@ -104,25 +104,25 @@ struct log_rule {
     /* `shared`: other programs write such lines too, so they do not identify the system. */
     bool is_shared;
 
-    /* Only with the meaning CAUSE. */
+    /* The remaining fields are set only in rules with the meaning CAUSE. */
     const struct log_cause *cause;
-    const char *description; /* `description`: template with placeholders such as {who} */
+    const char *description; /* `says`: a template with placeholders such as {who} */
     int64_t min_duration_us; /* a line with a shorter duration does not match */
     bool means_unreachable;  /* only shows that a peer does not respond */
-    uint32_t min_count;      /* fewer lines are not reported */
-    uint32_t min_term;       /* a line with a lower {term} is left to the rules below */
+    uint32_t min_count;      /* the problem is reported only if at least this many lines match */
+    uint32_t min_term; /* a line with a lower {term} does not match, but may match a later rule */
 };
 
 /* `= leads WORD`: what a node needs to act as the leader. */
 enum leadership_model {
     LEADS_BY_MAJORITY, /* `with a majority`, the default */
     LEADS_ALONE,       /* `alone`: a leader keeps acting until it learns that it was replaced */
-    LEADS_TOGETHER,    /* `together in WORDS`: all nodes of one group take writes */
+    LEADS_TOGETHER,    /* `together in WORDS`: all nodes of one group accept writes */
 };
 
-/* `= runs vault for Vault`: a real system that can reproduce what the logs show. */
+/* `= runs vault for Vault`: a system that ringleader can run to reproduce what the logs show. */
 struct log_repro_system {
-    char system[LOG_PHRASE_BYTES]; /* with its options */
+    char system[LOG_PHRASE_BYTES]; /* the system's name and options */
     char product[LOG_WORD_BYTES];  /* applies only to this product; "" for any */
 };
 
@@ -137,18 +137,20 @@ struct log_system {
     bool has_shards; /* `= shards`: each shard has its own leader and is not named in the logs */
     char term_word[LOG_WORD_BYTES]; /* `= term epoch`: the system's word for a term; default "term"
                                      */
-    /* `= minor metadata`: groups with this word in their name are selected last. */
+    /* `= minor metadata`: elections with this word in their name are selected last. */
     char minor_group_word[LOG_WORD_BYTES];
-    /* `= relies on etcd consul`: their cause rules also apply.  In all name lists, each name is
-     * followed by a blank. */
+    /* `= relies on etcd consul`: the problem rules of those systems also apply.  This is a name
+     * list: each name is followed by a blank. */
     char relies_on[LOG_PHRASE_BYTES];
-    char embeds[LOG_PHRASE_BYTES]; /* `= embeds postgresql`: a name list */
+    /* `= embeds postgresql`: name list of systems that run as part of this one. */
+    char embeds[LOG_PHRASE_BYTES];
     char
-        /* `= borrows vault`: its cause rules apply to the members' logs. */
+        /* `= borrows vault`: name list of systems whose problem rules apply to the nodes' logs. */
         borrows[LOG_PHRASE_BYTES];
     struct log_repro_system repro_systems[LOG_REPRO_SYSTEMS_MAX];
     int repro_system_count;
-    /* `= sentinel operator`: the system's word for a sentinel; default "sentinel". */
+    /* `= sentinel operator`: the system's word for a process that only monitors the nodes.  The
+     * default is "sentinel". */
     char sentinel_word[LOG_WORD_BYTES];
     char aliases[LOG_PHRASE_BYTES];     /* `= reads valkey`: a name list of aliases for --system */
     char writer_keys[LOG_PHRASE_BYTES]; /* `= writer in node.name`: a name list of JSON keys */
@@ -176,8 +178,9 @@ struct rule_file {
     struct pool pool;
 };
 
-/* Parses `text` into a zeroed `self`; `path` and `text` are copied.  ERR_USAGE with
- * "PATH:LINE:COLUMN: what is wrong".  ERR_NO_MEMORY.  Free `self` after an error, too. */
+/* Parses `text` into a zeroed `self`.  `path` and `text` are copied.  On a syntax error, returns
+ * ERR_USAGE with the message "PATH:LINE:COLUMN: reason".  May also return ERR_NO_MEMORY.  Free
+ * `self` even after an error. */
 enum err rules_parse(struct rule_file *self, struct slice path, struct slice text,
                      struct err_info *info);
 

@@ -38,7 +38,6 @@ const char *slice_find(struct slice slice, struct slice part);
 /* Returns true if `slice` is one of `words`, each of which is followed by a blank: "ts time ". */
 bool slice_in_list(struct slice slice, const char *words);
 
-/* A SIMD vector of bytes. */
 typedef char byte_vector __attribute__((vector_size(16)));
 
 /* Loads a vector, which need not be aligned. */
@@ -65,7 +64,7 @@ static inline unsigned vector_to_mask(byte_vector results) {
 #endif
 }
 
-/* These ignore the locale. */
+/* These character classes ignore the locale. */
 static inline bool is_digit(char c) {
     return c >= '0' && c <= '9';
 }

@@ -1,4 +1,4 @@
-/* Derives member names and rotation order from log paths. */
+/* Derives node names and rotation order from log paths. */
 #include "logs/read/stems.h"
 
 #include <stdlib.h>
@@ -100,7 +100,7 @@ static struct slice pod_of(const char *path) {
     return slice_between(first + 1, last);
 }
 
-/* ---- stems: the part of a path that names the member ----------------------------------------- */
+/* ---- stems ---- */
 
 /* Returns true if `a` and `b` differ only in a final letter or number, like A and B or db1 and
  * db2. */
@@ -119,9 +119,9 @@ static bool are_in_series(struct slice a, struct slice b) {
     return slice_equal(a, b);
 }
 
-/* Returns true if the directories name the members, as in a/etcd.log b/etcd.log or a/0.log b/1.log,
- * but not in redis/A.log sentinel/A.log redis/B.log.  `stems` holds the plain_stem() of each path.
- */
+/* Returns true if the directories name the nodes, as in a/etcd.log b/etcd.log or a/0.log b/1.log,
+ * but not in redis/A.log sentinel/A.log redis/B.log.  `stems` holds the plain_stem() of each
+ * path. */
 static bool are_named_by_dir(const char *const *paths, size_t count, const struct slice *stems) {
     /* Limits the comparisons per path, to avoid quadratic time. */
     enum { COMPARED_MAX = 64 };
@@ -149,7 +149,7 @@ static bool are_named_by_dir(const char *const *paths, size_t count, const struc
     if (several_dirs && (all_numbers || (one_name && dirs_in_series)))
         return true;
 
-    /* One name in two directories means two members, unless only the names look like a series. */
+    /* One name in two directories means two nodes, unless only the names look like a series. */
     return name_twice && (dirs_in_series || !names_in_series);
 }
 

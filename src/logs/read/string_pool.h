@@ -7,8 +7,8 @@
 
 /* A zeroed pool is empty. */
 struct pool {
-    struct pool_block *block; /* the newest */
-    const char **names;       /* a hash table */
+    struct pool_block *block;
+    const char **names; /* hash table of the interned strings */
     size_t name_count, name_capacity;
     size_t name_bytes; /* memory used by the interned strings and their table */
 };

@@ -15,13 +15,15 @@ enum timestamp_form {
 
 struct timestamp {
     enum timestamp_form form;
-    int year;               /* 0 if absent */
-    int month, day;         /* from 1; 0 with TIMESTAMP_TIME_ONLY */
-    int64_t time_of_day_us; /* since midnight; holds the whole value of an epoch time */
-    int32_t resolution_us;  /* value of the last digit, from 1 to 1000000 */
+    int year;       /* 0 if absent */
+    int month, day; /* from 1; 0 with TIMESTAMP_TIME_ONLY */
+    /* µs since midnight.  For an epoch timestamp, the date is 1 January 1970, so this is the whole
+     * time. */
+    int64_t time_of_day_us;
+    int32_t resolution_us; /* precision: 1000000 for whole seconds, 1000 for ms, at least 1 */
     bool has_zone;
     bool is_order_ambiguous; /* day and month could be swapped: "03/05/2024" */
-    int32_t utc_offset_s;    /* east of UTC */
+    int32_t utc_offset_s;    /* positive east of UTC */
 };
 
 /* Parses the timestamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
@@ -38,14 +40,15 @@ struct date_state {
     bool has_timestamp;
     bool has_date, has_year, has_zone; /* seen in any timestamp so far */
     int32_t utc_offset_s;
-    int64_t last_us; /* of the previous line */
+    int64_t last_us; /* time of the previous line */
     bool last_has_zone;
-    /* In a log that mixes timestamps with and without a zone: the zone of the latter is known. */
+    /* For a log that mixes timestamps with and without a zone.  True once the UTC offset of the
+     * timestamps without a zone is known. */
     bool is_local_offset_known;
-    int32_t local_utc_offset_s;    /* that zone, or a guess */
+    int32_t local_utc_offset_s;    /* a guess until is_local_offset_known */
     int64_t zoneless_line_balance; /* lines without a zone minus lines with one */
-    /* For dates such as 03/05/2024: the first one seen, and the order inferred from the next
-     * different one. */
+    /* For dates such as 03/05/2024: the first such date seen.  The order of day and month is
+     * inferred from the next different date. */
     struct timestamp first_ambiguous;
     bool is_order_known, is_day_first;
     int cached_date;            /* the last date with a year, as 20240305 */
@@ -54,9 +57,10 @@ struct date_state {
 
 enum { TIMESTAMPS_MAX = 4 };
 
-/* Computes the time of a line from its 1 to TIMESTAMPS_MAX timestamps, outermost first.  Returns
- * false if they do not determine a time.  If the line reveals a year or zone, *shift_us must be
- * added to all earlier results. */
+/* Computes the time of a line from its 1 to TIMESTAMPS_MAX timestamps.  A line has several if a
+ * collector such as journald prefixed its own, which comes first.  Returns false if they do not
+ * determine a time.  If the line reveals a year or zone, *shift_us must be added to all earlier
+ * results. */
 bool timestamp_resolve(struct date_state *self, const struct timestamp *timestamps, int count,
                        struct span *out, int64_t *shift_us);
 

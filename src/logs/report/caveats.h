@@ -11,6 +11,6 @@ struct log_phrase caveats_describe_source(const struct log_formatter *formatter)
  * relative order is unknown. */
 void caveats_add_warnings(struct document *out, const struct log_formatter *formatter);
 
-/* Adds the `limit` most important caveats about missing parts, clocks, other elections and unread
- * lines.  Returns the total number, including those not added. */
+/* Adds the `limit` most important caveats about missing log files, clocks, other elections and
+ * unread lines.  Returns the total number of caveats, including those not added. */
 size_t caveats_add(struct document *out, const struct log_formatter *formatter, size_t limit);

@@ -6,9 +6,9 @@
 
 struct log_formatter {
     const struct analysis *analysis;
-    const struct log *log;     /* a log on the common clock; all times are shown in its zone */
-    struct span time_range;    /* of the entries that have a timestamp */
-    size_t dir_bytes;          /* length of the directory prefix that all paths share */
+    const struct log *log;  /* a log on analysis->common_clock; all times are shown in its zone */
+    struct span time_range; /* of the entries that have a timestamp */
+    size_t dir_bytes;       /* length of the directory prefix that all paths share */
     const char *domain_suffix; /* shared by all host names that have a domain, or "" */
 };
 
@@ -44,12 +44,12 @@ struct log_phrase log_format_node(const struct log_formatter *self, uint8_t node
 /* Returns the full, unescaped name of the node that `entry` mentions, or "". */
 const char *log_format_peer(const struct log_formatter *self, const struct log_entry *entry);
 
-/* Describes what the writer did: "became the leader in term 4".  Returns "" if the entry only
- * declares names. */
+/* Describes what the node that wrote `entry` did: "became the leader in term 4".  Returns "" if the
+ * entry only declares names. */
 struct log_phrase log_format_action(const struct log_formatter *self,
                                     const struct log_entry *entry);
-/* Describes `entry` with its writer as the subject.  For a problem, fills in the rule's
- * description. */
+/* Describes `entry` as a sentence that starts with the node that wrote it.  For a problem, returns
+ * the rule's description with its placeholders filled in. */
 struct log_phrase log_format_entry(const struct log_formatter *self, const struct log_entry *entry);
 /* Returns the command that reproduces a problem on a real cluster, or "". */
 struct log_phrase log_format_repro_command(const struct log_formatter *self,

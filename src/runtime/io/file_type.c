@@ -36,8 +36,8 @@ static bool is_trace_line(const char *line, size_t bytes) {
     return event_keys > 1;
 }
 
-/* Reads ahead until `unread` holds the first line with more than a `{`, unless that line is too
- * long or missing.  No line may have been consumed yet. */
+/* Reads ahead until self->unread holds a complete line that has more than a `{`.  Stops early at
+ * the end of the file, or after line_bytes_max.  No line may have been consumed yet. */
 static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
     bool ended = false, has_text = false;
@@ -57,7 +57,8 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     return err;
 }
 
-/* A progress line also counts, since a pipe may not have delivered the results yet. */
+/* Returns true if `text` is the start of JSON results.  A progress line also counts, since a pipe
+ * may not have delivered the results yet. */
 static bool has_results(const char *text, size_t bytes) {
     static const char progress[] = "ringleader: ";
     if (bytes == 0 || is_trace_line(text, bytes))
@@ -79,7 +80,6 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
         return err;
 
     const char *at = file->unread.data, *end = at + file->unread.end;
-    /* Some editors begin a file with the three bytes of UTF-8's byte order mark. */
     if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0)
         at += 3;
 
@@ -93,10 +93,9 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
 
         /* An overlong line from a device or pipe may never end, so it is left to the trace reader,
-         * which rejects it.  In a regular file it may be a hole at the start of a log. */
+         * which rejects it.  In a regular file, such a line may be a hole at the start of a log. */
         const bool endless = bytes > file->line_bytes_max && file->file_bytes == 0;
 
-        /* Count only lines that are not empty. */
         lines += bytes > 1 || (bytes == 1 && *at != '\r');
         if (lines > 0)
             *out = endless || is_trace_line(at, bytes) ? FILE_TYPE_TRACE : FILE_TYPE_OTHER;

@@ -14,7 +14,6 @@ enum { SLOW_GRACE_S = 15 }; /* for ending slow nodes and removing their files */
 
 static atomic_int pending_signal; /* set by the handler, on any thread */
 
-/* Records the first signal and starts the grace period. */
 static void on_signal(int number) {
     int none = 0;
     if (atomic_compare_exchange_strong(&pending_signal, &none, number))

@@ -81,7 +81,7 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
 }
 
 void lines_close(struct lines *self) {
-    /* Descriptor 0 means a struct of zeroes, since stdin itself is never used. */
+    /* A zeroed struct has descriptor 0.  An open one never does, since stdin is duplicated. */
     if (self->fd > STDIN_FILENO)
         close(self->fd);
     self->fd = -1;
@@ -153,11 +153,11 @@ bool lines_would_block(struct lines *self) {
     for (;;) {
         const size_t bytes = buffer_bytes(&self->unread);
         const bool has_line = memchr(self->unread.data + self->unread.begin, '\n', bytes) != NULL;
-        /* In each of these cases lines_next() returns at once: with a line, the end or an error. */
+        /* In these cases lines_next() returns a line, end of file or an error without blocking. */
         if (has_line || ended || bytes > self->line_bytes_max)
             return false;
         if (self->file_bytes == 0 && poll(&readable, 1, WAIT_MS) <= 0)
-            return true; /* a pipe */
+            return true;
         if (lines_read_more(self, &ended, &info) != ERR_NONE)
             return false; /* lines_next() reports it */
     }

@@ -16,7 +16,6 @@ enum {
 
 /* ---- wrapping -------------------------------------------------------------------------------- */
 
-/* Prints the first `bytes` of a text. */
 static void put_bytes(struct manual *self, const char *text, size_t bytes) {
     for (const char *end = text + bytes; text < end;)
         text += print_character(self->out, text);
@@ -134,7 +133,7 @@ void manual_print_row(struct manual *self, const char *name, const char *descrip
         return;
     }
 
-    /* A name may be indented to align it in the text; Markdown has no use for those blanks. */
+    /* Drop the leading blanks, which only align the name in text output. */
     print(self->out, "\n`%s`\n: ", name + strspn(name, " "));
     print_escaped(self->out, description, MARKUP);
     fputc('\n', self->out);
@@ -150,7 +149,6 @@ void manual_print_paragraphs(struct manual *self, const char *text) {
         struct text line = text_local(PARAGRAPH_BYTES);
         text_append_n(&line, text, (size_t)(end - text));
 
-        /* Join the lines of a paragraph. */
         while (is_prose && end[1] != ' ' && end[1] != '\n' && strchr(end + 1, '\n') != NULL) {
             text = end + 1;
             end = strchr(text, '\n');
@@ -165,7 +163,7 @@ void manual_print_paragraphs(struct manual *self, const char *text) {
             manual_print_wrapped(self, "", line.data);
         } else {
             print_shell_command(self, self->is_markdown ? 2 : 0,
-                                line.data); /* four blanks begin code */
+                                line.data); /* an indent of four starts a code block */
         }
     }
 }

@@ -17,7 +17,6 @@
 #include "runtime/io/print.h"
 #include "runtime/threads/waiting.h"
 
-/* For each kind of output: its name in messages, and the first bytes of such a file. */
 static const struct {
     const char *name, *signature;
 } kinds[] = {
@@ -46,12 +45,9 @@ static bool is_same_file(const char *path, const struct stat *status) {
 enum err output_check_overwrite(struct overwrite_policy policy, const char *path,
                                 enum output_kind kind, struct err_info *info) {
     struct stat status;
-    /* Nothing can be destroyed on stdout, in a file that does not exist, or in a device or pipe. */
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
 
-    /* The file must not be the key script, the output trace or an input.  The trace does not
-     * conflict with itself. */
     bool in_use = is_same_file(policy.key_script, &status) ||
                   (kind != OUTPUT_TRACE && is_same_file(policy.trace_path, &status));
     for (int i = 0; i < policy.input_count; i++)
@@ -158,7 +154,6 @@ static bool is_below_working_directory(const char *path) {
         struct stat status;
         text_append_n(&dir, path, (size_t)(slash - path));
 
-        /* An empty name means an absolute path, or two slashes in a row. */
         if (slash == name || text_starts_with(name, "../"))
             return false;
         /* lstat() reports a symlink as a non-directory.  A missing directory passes here, and fails
@@ -174,7 +169,7 @@ FILE *output_create(const char *path, bool is_confined, struct err_info *info) {
     const char *reason =
         "a script writes only below the directory it was started in, and through no links";
     if (!is_confined || is_below_working_directory(path)) {
-        FILE *file = fopen(path, "wxe"); /* x: it fails on anything that exists, also on a link */
+        FILE *file = fopen(path, "wxe"); /* x: fail if the path exists, even as a symlink */
         if (file != NULL)
             return file;
         reason = errno == EEXIST ? "it exists already" : strerror(errno);
@@ -218,7 +213,7 @@ bool output_close_created(FILE *file, const char *path, struct err_info *info) {
 int output_end(int exit_code) {
     if (is_stdout_incomplete) {
         print(stderr, "ringleader: the output is incomplete: %s\n", err_text(ERR_NO_MEMORY));
-        is_stdout_incomplete = false; /* report it once */
+        is_stdout_incomplete = false;
         exit_code = exit_code_most_severe(exit_code, EXIT_ENVIRONMENT);
     }
 
@@ -233,7 +228,7 @@ int output_end(int exit_code) {
         return exit_code == EXIT_INCONCLUSIVE ? EXIT_PASS : exit_code;
 
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
-    clearerr(stdout); /* report it once */
+    clearerr(stdout);
 
     return exit_code_most_severe(exit_code, EXIT_ENVIRONMENT);
 }

@@ -9,7 +9,6 @@
 #include "core/trace/summary.h"
 #include "runtime/io/print.h"
 
-/* Writes the comma and the key that precede a value, where needed. */
 static void begin_value(struct writer *self, const char *key) {
     if (self->needs_comma)
         fputc(',', self->out);

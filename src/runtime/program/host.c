@@ -1,6 +1,6 @@
-/* Runs the user's programs as the nodes of a cluster.  Each program receives JSON lines (`init`,
- * messages, and `wake` when its timer expires).  It responds with messages, a `store` to its disk,
- * and a `state` with its role, term, leader and next wake.
+/* Runs the user's programs as the nodes of a cluster.  Each program receives JSON lines: `init`,
+ * messages, and `wake` when its timer expires.  It responds with messages, a `store` to its disk,
+ * and a `state` with its role, term, leader and next wake time.
  *
  * The on_*() functions are the callbacks of program_nodes.
  *
@@ -40,7 +40,8 @@
 #include "runtime/threads/sys.h"
 
 #define SEED_BOUND 0x80000000u
-#define RELAY_DELAY_MAX_US (500 * US_PER_MS) /* maximum delay for a message to count as relayed */
+#define RELAY_DELAY_MAX_US (500 * US_PER_MS) /* a message sent on later than this is not a relay   \
+                                              */
 /* Offset between the nodes' random streams, so that adjacent seeds are unrelated.  Recorded runs
  * depend on this value. */
 enum { SEED_STRIDE = 1054 };
@@ -74,8 +75,8 @@ void host_set_missed_timeout(struct host *self, int64_t limit_us) {
 
 void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_error error,
                                 const char *format, ...) {
-    /* A node's own error bits prevent the reuse of its process (pool.c), which a note should
-     * not. */
+    /* Notes are not recorded per node, because those bits prevent the reuse of the node's process
+     * (see pool.c). */
     const bool was_reported = (self->protocol_errors >> error & 1) != 0,
                is_note = error >= PROTOCOL_NOTE_SERVICE;
     struct text text = text_local(EVENT_TEXT_BYTES);
@@ -92,7 +93,8 @@ void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_e
     text_vappendf(&text, format, arguments);
     va_end(arguments);
 
-    /* No notes in virtual time: a note is a command, which a comparison cluster would repeat. */
+    /* Emit no notes in virtual time.  A note is a command, so a comparison cluster would repeat
+     * it. */
     if (!is_note)
         host_report_error(self, node, text.data);
     else if (self->on_lockstep_line == NULL)
@@ -179,14 +181,12 @@ static bool parse_output_line(struct host *self, uint8_t node, const char *line,
 
 /* ---- messages in flight ---- */
 
-/* A message in flight, allocated individually with a copy of its body. */
 struct host_flight {
     struct sim_entry flight;
     struct frame_body body;
     char json[];
 };
 
-/* Frees the flights on the simulator's free list, and subtracts their bytes from their links. */
 static void free_ended_flights(struct host *self) {
     for (struct sim_entry *flight; (flight = self->sim.free_list) != NULL;) {
         const struct frame *frame = &flight->frame;
@@ -197,12 +197,9 @@ static void free_ended_flights(struct host *self) {
     }
 }
 
-/* Puts a frame on its link, with a copy of its body.  Returns false if the link is full or there
- * is no memory. */
 static bool transmit(struct network *network, const struct frame *frame) {
     struct host *self = (struct host *)network;
     const struct frame_body *body = frame->body;
-    /* The bytes on a link are limited; each message counts with a fixed amount for its envelope. */
     size_t *queued_bytes = &self->queued_bytes[frame->message.from][frame->to];
     free_ended_flights(self);
     if (*queued_bytes >= HOST_LINK_BYTES)
@@ -225,9 +222,9 @@ static bool transmit(struct network *network, const struct frame *frame) {
 }
 _Static_assert(offsetof(struct host, sim.network) == 0, "the network is cast to its host");
 
-/* Sends a node Maelstrom's reply to a request that fails; it arrives one hop later.  msg_id is
- * that of the request, or -1.  `code` is Maelstrom's: 1 is "node not found", 11 "temporarily
- * unavailable". */
+/* Sends `node` the Maelstrom error reply to a failed request.  The reply arrives one hop later.
+ * `msg_id` is that of the request, or -1.  Maelstrom's `code` 1 is "node not found", and 11 is
+ * "temporarily unavailable". */
 static void reply_error(struct host *self, uint8_t node, int64_t msg_id, int code,
                         const char *reason) {
     struct text text = text_local(160);
@@ -275,7 +272,7 @@ static void emit_state_event(struct host *self, uint8_t node, enum event_kind ki
     if (kind == EVENT_FOLLOW)
         event.leader = program->reported.leader;
     if (kind == EVENT_VOTERS) {
-        event.term = 0; /* VOTERS events have no term */
+        event.term = 0;
         event.voters = program->reported.view.voters;
         event.next_voters = program->reported.view.next;
     }
@@ -287,10 +284,12 @@ static void emit_state_event(struct host *self, uint8_t node, enum event_kind ki
  * to report. */
 static bool update_lease(struct host_node *program, const struct parsed_line *state,
                          bool was_leader) {
-    /* A lease counts from the request, since that is the last time the program knows. */
+    /* A lease counts from the time of the request, which is the last time that the program was
+     * given. */
     const int64_t now_us = program->request_local_us;
     if (!was_leader)
-        program->lease_local_us = TIME_NEVER; /* no expiry: it leads while it reports so */
+        /* No expiry: valid while the node reports being leader. */
+        program->lease_local_us = TIME_NEVER;
 
     /* Null revokes only a lease that has an expiry, since programs without leases may write null
      * too. */
@@ -319,7 +318,6 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
     program->is_leader_unreported = !program->has_reported_leader;
     if ((state->fields & STATE_HAS_REASON) != 0)
         json_decode_string(state->reason, &reason);
-    /* A `state` without `reason` keeps the last explanation. */
     if (reason.length > 0 && !text_equal(reason.data, program->reason)) {
         memcpy(program->reason, reason.data, sizeof program->reason);
         changes |= CHANGED_ROLE; /* the same role for another reason */
@@ -343,7 +341,6 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
 
 /* ---- --set leader-sends: the roles of programs that send no `state` --------------------- */
 
-/* Acts as if the node had reported this term and leader.  It leads if `leader` is itself. */
 static void infer_state(struct host *self, uint8_t node, uint32_t term, uint8_t leader) {
     struct parsed_line state = { .fields = STATE_HAS_ROLE | STATE_HAS_LEADER | STATE_HAS_TERM,
                                  .term = term,
@@ -362,8 +359,8 @@ static uint64_t hash_body(const char *body) {
             continue;
 
         const char *value_end = member.value + json_length(member.value);
-        /* The hash covers the text of name and value; 31 is just the customary multiplier.
-         * rng_splitmix64() mixes its bits, and a sum is the same in any order. */
+        /* Hash the text of the name and value.  rng_splitmix64() mixes the bits, and summing makes
+         * the result independent of the order. */
         uint64_t hash = 0;
         for (const char *byte = member.name; byte < value_end; byte++)
             hash = hash * 31 + (unsigned char)*byte;
@@ -383,7 +380,6 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
     if (program->has_reported_state || term_is_newer(program->reported.term, term))
         return;
 
-    /* `relay` is a circular buffer of recently received leader messages. */
     struct relayed_message received = { .hash = hash_body(frame->body->json), .leader = leader };
     for (int i = 0; i < RELAYED_MAX; i++) {
         /* If all heartbeats are identical, one sent back to their sender is this node's own, not a
@@ -406,7 +402,7 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
 
 /* Returns the leader that originated a message of the --set leader-sends type.  This is the sender,
  * `node`, unless the message names another node or is a relay.  A relay is sent within
- * RELAY_DELAY_MAX_US, and at most once to each node. */
+ * RELAY_DELAY_MAX_US of being received, and at most once to each node. */
 static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_line *message) {
     struct relay_history *relay = &self->node[node].relay;
     if (message->leader != NODE_NONE)
@@ -446,7 +442,6 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
         /* A reply does not indicate a leader, even if it has that type. */
         if (text_equal(parsed->type, self->header.programs.leader_sends) && !parsed->is_reply)
             leader = find_origin(self, node, parsed);
-        /* A newer term without a leader makes the node a follower of nobody. */
         if (leader != NODE_NONE || term_is_newer(parsed->term, program->reported.term))
             infer_state(self, node, parsed->term, leader);
     }
@@ -463,7 +458,6 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     (void)network_send(&self->sim.network, parsed->to, &message, &body);
 }
 
-/* Replaces the owned string *target with a copy of a JSON value. */
 static void store_json_copy(struct host *self, char **target, const char *value) {
     char *copy = strndup(value, json_length(value));
     self->is_out_of_memory |= copy == NULL;
@@ -482,8 +476,6 @@ static int64_t line_local_us(const struct host *self, uint8_t node) {
     return time_max(program->store_done_local_us, program->request_local_us);
 }
 
-/* Completes a node's `store`: the value that was being written is now the one that survives a
- * crash. */
 static void finish_store(struct host *self, uint8_t node) {
     struct host_node *program = &self->node[node];
     struct event event;
@@ -496,12 +488,12 @@ static void finish_store(struct host *self, uint8_t node) {
     program->stored_value = program->pending_value;
     program->pending_value = NULL;
     make_event(&event, self->sim.network.now_us, EVENT_STORE, node);
-    /* The event has space for only the first EVENT_BODY_BYTES of the value. */
     text_copy(event.stored_value, EVENT_BODY_BYTES + 1, program->stored_value);
     network_emit(&self->sim.network, &event);
 }
 
-/* Makes a node wait for its slow disk, from from_local_us on; for ever if the disk hangs. */
+/* Blocks a node on a disk write that starts at `from_local_us`.  If the disk hangs, the write does
+ * not complete. */
 static void wait_for_disk(struct host *self, uint8_t node, int64_t from_local_us) {
     struct host_node *program = &self->node[node];
     self->sim.network.node[node].is_waiting_for_disk = true;
@@ -515,8 +507,8 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
                                   size_t length) {
     struct host_node *program = &self->node[node];
     struct parsed_line parsed;
-    /* A malformed line stays PARSED_IGNORED, except that a faulty `state` or `store` is carried
-     * out as far as it makes sense. */
+    /* A malformed line stays PARSED_IGNORED, except that the valid parts of a `state` or `store`
+     * are still executed. */
     (void)parse_output_line(self, node, line, length, &parsed);
 
     switch (parsed.kind) {
@@ -543,7 +535,6 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
         break;
     case PARSED_STATE:
         program->has_reported_state = true;
-        /* An unsolicited `state` must not underflow the count. */
         program->pending_responses -= program->pending_responses > 0;
         program->is_response_due = false;
         if ((parsed.fields & STATE_HAS_MEMORY) != 0) {
@@ -606,7 +597,6 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
     program->is_response_due = true;
 
     const int64_t offset_us = self->sim.network.node[node].clock_offset_us;
-    /* The ids count all lines to all programs from 0; line_bytes is 0 only before the first. */
     self->envelope =
         (struct line_envelope){ .from = from,
                                 .to = node,
@@ -623,11 +613,10 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
                             self->sim.network.node[node].incarnations + 1, &line);
 
     text_append_char(&line, '}');
-    /* self->line has space for the longest line that a program may write, plus our head. */
+    /* self->line has space for the longest line that a program may write, plus the envelope. */
     REQUIRE(!line.truncated);
     self->line_bytes = line.length;
 
-    /* This fails if out of memory, or if too much is queued for the program. */
     if (!process_write_line(&program->process, line.data, line.length)) {
         self->is_out_of_memory |= program->process.is_out_of_memory;
         if (!self->is_out_of_memory)
@@ -636,7 +625,6 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
                                        PROCESS_BACKLOG_BYTES >> 20);
     }
 
-    /* Let the lockstep engine record that a response is due. */
     if (self->on_lockstep_line != NULL)
         self->on_lockstep_line(self, node);
 }
@@ -661,7 +649,6 @@ static int64_t next_local_us(const struct network *network, uint8_t node) {
                                                    : program->wake_local_us;
 }
 
-/* Completes the node's `store` if it waits for its disk, or else wakes its program. */
 static void on_timer(struct network *network, uint8_t node) {
     static const char wake[] = "{\"type\":\"wake\"}";
     struct host *self = (struct host *)network;
@@ -675,7 +662,6 @@ static void on_timer(struct network *network, uint8_t node) {
     write_line(self, node, NODE_NONE, "wake", wake, strlen(wake));
 }
 
-/* Sends a program the message for a user command.  No response is required. */
 static void write_command(struct host *self, uint8_t node, const char *body) {
     const bool was_response_due = self->node[node].is_response_due;
     struct text type = text_local(EVENT_WORD_BYTES);
@@ -745,15 +731,12 @@ static void on_idle(struct network *network) {
     if (network->err != ERR_NONE)
         return; /* a response may be missing */
 
-    /* Something can still happen if a frame or timer is due, or a cut link may be healed. */
     if (self->is_deadlock_reported || sim_next_us(&self->sim) != TIME_NEVER ||
         cuts_any(&network->cuts))
         return;
 
     for (uint8_t node = 0; node < network->config.nodes; node++) {
         const struct host_node *program = &self->node[node];
-        /* Not a deadlock if a node is not running, leads or has an unknown role, or if a `store` or
-         * a real-time response is pending. */
         if (!network_is_running(network, node) || !program->has_reported_state ||
             reported_is_leader(&program->reported))
             return;
@@ -807,8 +790,6 @@ enum err host_init_node(struct host *self, uint8_t node, struct err_info *info) 
     return ERR_NONE;
 }
 
-/* Starts an incarnation of a node and emits its START `event`, sending `init` if necessary.
- * Returns false if the program could not be started. */
 static bool on_start(struct network *network, uint8_t node, struct event *event) {
     struct host *self = (struct host *)network;
     struct host_node *program = &self->node[node];
@@ -821,8 +802,6 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
     program->output_line_count = 0;
     program->wake_local_us = TIME_NEVER;
     program->reason[0] = '\0';
-    /* The node restarts as a follower without a leader.  Its term survives unless the disk was
-     * wiped. */
     reported_restart(&program->reported);
     if (network->node[node].is_wiped)
         program->reported.term = TERM_NONE;
@@ -864,12 +843,9 @@ void host_handle_exit(struct host *self, uint8_t node, const char *exit_status) 
     host_kill(self, node);
 }
 
-/* Appends the last line of a program's stderr, and the path of its log.  Needs no lock, since only
- * the cluster's owner writes these fields. */
 static void last_stderr(struct network *network, uint8_t node, struct text *last,
                         struct text *path) {
     const struct process *process = &((struct host *)network)->node[node].process;
-    /* Without a launcher, the process has never been started. */
     if (process->launcher == NULL)
         return;
     process_append_last_stderr_line(process, last);
@@ -918,7 +894,6 @@ void host_close(struct host *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
     for (uint8_t i = 0; i < self->header.elect.nodes; i++) { /* let them exit in parallel */
         sys_close(&self->node[i].process.stdin_fd);
-        /* A process that was stopped with SIGSTOP could not end. */
         process_set_stopped(&self->node[i].process, false);
     }
 

@@ -23,10 +23,9 @@ extern char **environ;
 #endif
 
 /* The guard script.  $1 is the directory.  The input lines "+ PID" and "- PID" add and remove
- * process groups.  A process that has left its group is found by the directory in its environment;
- * the line
- * "." skips that search.  A process inside exec() has no environment, hence the sleep.  The user's
- * PATH may not include the standard tools. */
+ * process groups.  A process that has left its group is found by searching /proc for the directory
+ * in its environment.  The input line "." skips that search.  The sleep is needed because a process
+ * inside exec() has no environment.  The user's PATH may not include the standard tools. */
 static char guard_script[] =
     "trap '' HUP INT QUIT TERM TSTP\n"
     "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
@@ -56,9 +55,6 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
                                 (char[]){ "ringleader" }, self->dir,        NULL };
     int fds[2];
     const bool piped = sys_pipe(fds);
-    /* The guard reads our pipe, and has its own process group, so that Ctrl-C does not reach it.
-     * With -1 for its stdout, that goes to /dev/null like its stderr.  The result is 0 or an
-     * errno. */
     const int error = !piped ? errno
                              : process_spawn_shell(&self->guard_pid, arguments, environ, fds[0], -1,
                                                    "/dev/null", POSIX_SPAWN_SETPGROUP);

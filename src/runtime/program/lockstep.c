@@ -57,12 +57,12 @@ struct lockstep {
     bool is_response_due[NODES_MAX];
     struct lockstep_pending *pending[NODES_MAX]; /* owned; oldest first */
     bool in_command;
-    int ignored_count; /* command message types that got no response */
+    int ignored_count;
     char ignored_types[IGNORED_MAX][EVENT_WORD_BYTES];
     struct pool_run *pool; /* owned; NULL: a new process for each incarnation */
     bool is_reused[NODES_MAX];
-    /* A shadow starts with each incarnation of its node.  If the node reports `memory`, the shadow
-     * receives it with each line, which reveals any state missing from it. */
+    /* A shadow process starts with each incarnation of its node.  If the node reports `memory`, the
+     * shadow receives that value with each line, which reveals any state that `memory` omits. */
     bool has_shadows;
     struct process shadow[NODES_MAX];
     char shadow_line[2 * HOST_LINE_BYTES + 1];
@@ -105,7 +105,6 @@ static void on_line(struct host *host, uint8_t node) {
     if (shadow->pid == 0)
         return;
 
-    /* The shadow gets the same body with its own envelope. */
     struct text line = text_init(self->shadow_line, sizeof self->shadow_line);
     struct line_envelope head = host->envelope;
     const char *extra;
@@ -159,7 +158,6 @@ static void compare_responses(struct lockstep *self, uint8_t node, const struct 
     process_kill(&self->shadow[node]);
 }
 
-/* Reads the response of a node's shadow, if any, and compares it with the node's. */
 static void check_shadow(struct lockstep *self, uint8_t node,
                          const struct lockstep_pending *pending) {
     /* One difference is enough, and these errors would explain it. */
@@ -181,7 +179,6 @@ static void check_shadow(struct lockstep *self, uint8_t node,
 
 /* ---- executing responses ---- */
 
-/* Removes and frees a node's oldest pending response. */
 static void drop_oldest_response(struct lockstep *self, uint8_t node) {
     struct lockstep_pending *first = self->pending[node];
     self->pending[node] = first->next;
@@ -189,7 +186,6 @@ static void drop_oldest_response(struct lockstep *self, uint8_t node) {
     free(first);
 }
 
-/* Executes the next line of a node's oldest pending response.  Returns false if none is left. */
 static bool handle_next_line(struct lockstep *self, uint8_t node) {
     struct lockstep_pending *first = self->pending[node];
     struct host_node *program = &self->host.node[node];
@@ -243,10 +239,10 @@ static void execute_pending(struct lockstep *self, uint8_t node) {
 
 /* ---- reading responses ---- */
 
-/* Picks the number of lines after which a node crashes mid-response, or -1 to wait for a later
- * response.  Crashes matter most between a `store` and the surrounding messages, so a response to a
- * message that contains a `store` is never skipped.  Responses to wakes often are, so that the node
- * makes progress. */
+/* Picks the number of lines after which a node crashes mid-response, or returns -1 to defer the
+ * crash to a later response.  Crashes matter most between a `store` and the surrounding messages.
+ * So if the response to a message contains a `store`, the crash is never deferred.  For a response
+ * to a `wake` it usually is, so that the node makes progress. */
 static int pick_crash_point(struct lockstep *self, uint8_t node, const struct response *response) {
     enum { OTHERS_ONE_IN = 8, ANYWHERE_ONE_IN = 4 };
     const char *line;
@@ -285,7 +281,6 @@ static void queue_response(struct lockstep *self, uint8_t node) {
     if (self->in_command)
         queued.timeout_ns = COMMAND_TIMEOUT_NS;
 
-    /* Once a program has timed out, the run has failed, and we wait only briefly for others. */
     const bool failed = (host->protocol_errors >> PROTOCOL_ERROR_NO_RESPONSE & 1) != 0;
     const enum response_status status = response_read(
         &queued.response, &program->process, failed ? AFTER_FAILURE_TIMEOUT_NS : queued.timeout_ns);
@@ -297,7 +292,6 @@ static void queue_response(struct lockstep *self, uint8_t node) {
     }
 
     if (self->in_command && status == RESPONSE_TIMED_OUT && queued.response.line_count == 0) {
-        /* `ignored_types` is circular: the newest type replaces the oldest. */
         memcpy(self->ignored_types[self->ignored_count++ % IGNORED_MAX], program->request_type,
                EVENT_WORD_BYTES);
         return;
@@ -311,7 +305,6 @@ static void queue_response(struct lockstep *self, uint8_t node) {
         queued.lines_left = pick_crash_point(self, node, &queued.response);
     if (status == RESPONSE_TOO_LONG)
         queued.lines_left = 0; /* thousands of messages would only be noise */
-    /* Only pick_crash_point() gives a positive number. */
     queued.crashes = queued.lines_left > 0;
 
     host->is_out_of_memory |= status == RESPONSE_NO_MEMORY || program->process.is_out_of_memory;
@@ -342,11 +335,10 @@ static void on_response(struct network *network, uint8_t node) {
 }
 
 /* Forwards a user command to a node.  If that sends the program a message, waits for the response,
- * unless the type has been ignored before. */
+ * unless the program has ignored that message type before. */
 static void on_command(struct network *network, uint8_t node, const struct command *command) {
     struct lockstep *self = (struct lockstep *)network;
     self->in_command = true;
-    /* If this sends a line, on_line() sets self->is_response_due[node]. */
     program_nodes.handle_command(network, node, command);
 
     for (int i = 0; i < self->ignored_count && i < IGNORED_MAX; i++) {
@@ -384,15 +376,12 @@ static bool begin_incarnation(struct lockstep *self, uint8_t node) {
     return network->err == ERR_NONE;
 }
 
-/* Starts an incarnation of a node, sending `init` if necessary.  Returns false if its program could
- * not be started. */
 static bool on_start(struct network *network, uint8_t node, struct event *event) {
     struct lockstep *self = (struct lockstep *)network;
     return (self->host.node[node].is_init_sent || begin_incarnation(self, node)) &&
            program_nodes.start(network, node, event);
 }
 
-/* Ends an incarnation of a node and drops its pending responses. */
 static void on_stop(struct network *network, uint8_t node) {
     struct lockstep *self = (struct lockstep *)network;
     program_nodes.stop(network, node);
@@ -402,7 +391,6 @@ static void on_stop(struct network *network, uint8_t node) {
         drop_oldest_response(self, node);
 }
 
-/* Returns the reusable processes to the pool, ends all others, and frees the pending responses. */
 static void close_all(struct network *network) {
     struct lockstep *self = (struct lockstep *)network;
     pool_leave(self->pool);

@@ -82,7 +82,6 @@ void program_append_init(const struct trace_header *header, uint8_t node, const 
 
 /* ---- values ------------------------------------------------------------------------- */
 
-/* Returns the node that a JSON value names, or NODE_NONE. */
 static uint8_t read_node(const struct trace_header *header, const char *value) {
     if (json_type_of(value) != JSON_STRING)
         return NODE_NONE;
@@ -111,8 +110,8 @@ static bool is_null_or_empty(const char *value) {
     return type == JSON_NULL || (type == JSON_STRING && json_string_equals(value, ""));
 }
 
-/* Reads a term: a number such as 3, or a number with a node's name such as [3, "B"].  [0, null]
- * and [0, ""] stand for one that has no name yet.  Returns false if the value is neither. */
+/* Reads a term: a number such as 3, or a number with a node's name such as [3, "B"].  [0, null] and
+ * [0, ""] are terms without a name yet.  Returns false for any other value. */
 static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
     struct json_member first, name, extra;
     int64_t number;
@@ -122,7 +121,6 @@ static bool read_term(const struct trace_header *header, const char *value, uint
         return true;
     }
 
-    /* It must be a list of exactly two members. */
     if (json_type_of(value) != JSON_ARRAY || !json_next(&value, &first) ||
         !json_next(&value, &name) || json_next(&value, &extra))
         return false;
@@ -137,7 +135,6 @@ static bool read_term(const struct trace_header *header, const char *value, uint
     return true;
 }
 
-/* Reads a list of nodes' names.  Returns false if the value is anything else. */
 static bool read_nodes(const struct trace_header *header, const char *value, struct node_set *out) {
     struct json_member item;
     *out = SET_EMPTY;
@@ -187,9 +184,10 @@ static bool read_duration_us(const char *value, int64_t *out) {
     return true;
 }
 
-/* Reads `wake_in_ms`; null is TIME_NEVER.  It is rounded up to whole milliseconds, so that `now_ms`
- * has reached the deadline when the wake comes.  It is at least one, or a node that keeps asking
- * for 0 would stop virtual time.  Returns false if the value is neither a number nor null. */
+/* Reads `wake_in_ms`, where null means TIME_NEVER.  The delay is rounded up to whole milliseconds,
+ * so that `now_ms` has reached the deadline when the wake arrives.  The minimum is 1 ms, because a
+ * node that kept requesting 0 would stop virtual time.  Returns false if the value is neither a
+ * number nor null. */
 static bool read_wake_us(const char *value, int64_t *out) {
     *out = TIME_NEVER;
     if (!read_duration_us(value, out))
@@ -204,8 +202,6 @@ struct excerpt {
     char data[EXCERPT_BYTES + ESCAPED_CHAR_BYTES + sizeof "..."];
 };
 
-/* Returns about EXCERPT_BYTES of a text, with control characters made visible, and "..." if there
- * is more. */
 static struct excerpt excerpt(const char *from, size_t length) {
     struct excerpt out;
     struct text raw = text_local(EXCERPT_BYTES + 8); /* one character more than is shown */
@@ -269,13 +265,11 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     case STATE_HAS_VOTERS:
         return read_voter_view(header, value, &out->view) ? NULL : "a list of names, each one of ";
     default:
-        /* STATE_HAS_MEMORY, which may be any JSON value. */
         out->memory = value;
         return NULL;
     }
 }
 
-/* Describes an unknown `state` field, and suggests the closest valid one or lists all. */
 static void describe_unknown_field(const char *name, struct text *error) {
     struct text word = text_local(EXCERPT_BYTES);
     json_decode_string(name, &word);
@@ -310,7 +304,6 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
 
         if (i == COUNT_OF(state_fields) && error->length == 0)
             describe_unknown_field(member.name, error);
-        /* Unknown fields and the ignored ones have no value to read. */
         if (i >= STATE_FIELD_COUNT)
             continue;
 
@@ -336,7 +329,6 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
     }
 }
 
-/* Adds an item of `fault_tolerance` to *out.  Returns false if the item is unknown. */
 static bool add_tolerated_fault(const char *item, struct fault_tolerance *out) {
     for (int i = 0; i < SURVIVES_COUNT && json_type_of(item) == JSON_STRING; i++) {
         const char *word = survivable_info[i].name;
@@ -352,7 +344,6 @@ static bool add_tolerated_fault(const char *item, struct fault_tolerance *out) {
     return false;
 }
 
-/* Reads the optional `fault_tolerance` list of an `init_ok`. */
 static void parse_survives(struct parsed_line *out, struct text *error) {
     const char *list = json_find(out->body, "survives");
     if (list == NULL || json_type_of(list) == JSON_NULL)
@@ -376,8 +367,6 @@ static void parse_survives(struct parsed_line *out, struct text *error) {
     }
 }
 
-/* Parses a message addressed to ringleader, whose type and body are already in *out, and sets
- * out->kind. */
 static void parse_host_message(const struct trace_header *header, struct parsed_line *out,
                                struct text *error) {
     static const char *const types[] = { "init_ok", "state", "store" };
@@ -396,7 +385,6 @@ static void parse_host_message(const struct trace_header *header, struct parsed_
                 out->stored_value = member.value;
         }
 
-        /* A `value` that was found has replaced the body. */
         if (out->stored_value == out->body)
             text_append(error, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
@@ -414,8 +402,6 @@ static void parse_host_message(const struct trace_header *header, struct parsed_
 
 /* ---- any line from a program -------------------------------------------------------- */
 
-/* Describes why a line is not JSON, with advice for the usual causes.  Parsing failed at
- * at_byte. */
 static void describe_invalid_json(const char *line, size_t length, size_t at_byte,
                                   struct text *error) {
     const struct excerpt all = excerpt(line, length);
@@ -467,8 +453,6 @@ static void describe_unknown_receiver(const struct trace_header *header, const c
     text_append(error, " and ringleader");
 }
 
-/* Reads the members that any body may have, such as type, term and msg_id, from out->body into
- * *out.  Returns false if it has no type. */
 static bool parse_body(const struct trace_header *header, struct parsed_line *out) {
     static const char *const origins[] = { "from", "src", "source", "sender", "origin" };
     struct json_member member;

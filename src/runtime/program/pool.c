@@ -87,7 +87,7 @@ struct process_pool {
 };
 
 struct pool_node {
-    bool is_recorded; /* is running, started without files, and all responses were complete */
+    bool is_recorded; /* running, started without files, and all responses were complete */
     struct process_usage usage;
     struct transcript transcript;
     struct step_kinds kinds;
@@ -245,7 +245,7 @@ static bool reproduces(struct process_pool *self, struct process *process,
     return false;
 }
 
-/* Probes a process if that is due.  One that does not pass is closed. */
+/* Probes `process` if a probe is due.  If the probe fails, closes the process and returns false. */
 static bool passes_probe(struct process_pool *self, struct process *process) {
     const struct transcript *transcript = NULL;
 

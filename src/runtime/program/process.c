@@ -95,7 +95,6 @@ bool process_inspect(long pid, struct process_info *out) {
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, START_TIME = 19 };
     char path[64], line[400];
     snprintf(path, sizeof path, "/proc/%ld/stat", pid);
-    /* process_next_info() passes 0 for the entries of /proc that are not processes. */
     if (pid <= 0 || !sys_read_file(path, line, sizeof line))
         return false;
 
@@ -104,7 +103,7 @@ bool process_inspect(long pid, struct process_info *out) {
         return false;
 
     const char *name = line + strcspn(line, "(") + 1;
-    /* The state follows the name: R runs or is ready to, D waits for a disk. */
+    /* The state letter follows the name. */
     *out = (struct process_info){ .pid = (pid_t)pid, .is_active = at[2] == 'R' || at[2] == 'D' };
     snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
 
@@ -114,8 +113,7 @@ bool process_inspect(long pid, struct process_info *out) {
             out->parent = (pid_t)value;
         if (i == GROUP)
             out->group = (pid_t)value;
-        /* The four times are user and system time, its own and that of children it has waited
-         * for. */
+        /* Sum utime, stime, cutime and cstime. */
         if (i >= FIRST_TIME && i <= LAST_TIME)
             out->cpu_ticks += value;
         if (i == START_TIME)
@@ -158,7 +156,6 @@ struct path {
     char data[300];
 };
 
-/* Returns the path of the process's directory (with the suffix "") or of its log (with ".log"). */
 static struct path path_of(const struct process *self, const char *suffix) {
     struct path path;
     snprintf(path.data, sizeof path.data, "%s/%u%s", self->launcher->dir, self->node_dir_id,
@@ -170,7 +167,6 @@ void process_append_log_path(const struct process *self, struct text *path) {
     text_appendf(path, "%s", path_of(self, ".log").data);
 }
 
-/* Returns the size of the log in bytes, or 0 if there is none. */
 static int64_t log_size(const struct process *self) {
     struct stat log;
     return stat(path_of(self, ".log").data, &log) == 0 ? log.st_size : 0;
@@ -208,7 +204,6 @@ bool process_has_files(const struct process *self) {
     return entries > 2; /* . and .. */
 }
 
-/* nftw() callback: removes a file or an empty directory, ignoring errors. */
 static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
     (void)status;
     (void)type;
@@ -249,8 +244,6 @@ static void notify_guard(const struct process *self, char change) {
     (void)!write(self->launcher->guard_pipe, line.data, strlen(line.data));
 }
 
-/* Makes the process's directory, and runs the command in a shell with `in` and `out` as its stdin
- * and stdout.  Sets self->pid.  Returns 0 or an errno. */
 static int spawn_program(struct process *self, const char *command, int in, int out) {
     const struct path dir = path_of(self, "");
     char line[4096], node_dir[sizeof dir + sizeof "NODE_DIR="];
@@ -267,7 +260,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     for (char *at = self->extra_env; at != NULL && *at != '\0'; at += strlen(at) + 1)
         extra++;
 
-    /* The two more are for NODE_DIR and the final NULL. */
+    /* Two extra slots, for NODE_DIR and the final NULL. */
     char **environment = calloc(count + extra + 2, sizeof *environment);
     if (environment == NULL)
         return ENOMEM;
@@ -277,7 +270,6 @@ static int spawn_program(struct process *self, const char *command, int in, int 
         environment[count++] = at;
     environment[count] = node_dir;
 
-    /* A new session detaches it from the terminal; either way it leads a new group. */
     const int error =
         process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").data,
                             self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
@@ -351,7 +343,6 @@ pid_t process_wait(pid_t pid, int *status, int64_t timeout_ns) {
     }
 }
 
-/* Kills the process group, waits for its leader, and stores the leader's exit status. */
 static void kill_group(struct process *self) {
     (void)kill(-self->pid, SIGKILL); /* before the wait, while the pid cannot be reused */
     if (process_wait(self->pid, &self->wait_status, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) == 0)
@@ -364,7 +355,7 @@ void process_reap(struct process *self) {
     siginfo_t child = { .si_pid = 0 };
     if (self->pid == 0)
         return;
-    /* WNOWAIT leaves it a zombie, so that no other process can get the number of its group. */
+    /* WNOWAIT leaves the process a zombie, so that its process group ID cannot be reused yet. */
     const int result = waitid(P_PID, (id_t)self->pid, &child, WEXITED | WNOWAIT | WNOHANG);
     if (result != 0 || child.si_pid != 0)
         kill_group(self);
@@ -499,7 +490,8 @@ enum process_read_result process_read_line(struct process *self, const char **li
             sys_close(&self->stdout_fd);
     }
 
-    /* It has ended even if a process that left its group still holds its stdout. */
+    /* The process counts as exited even if a descendant that left its group still holds its
+     * stdout. */
     if (self->stdout_fd < 0)
         process_reap(self);
     return self->pid == 0 ? PROCESS_EXITED : PROCESS_NO_DATA;
@@ -507,7 +499,6 @@ enum process_read_result process_read_line(struct process *self, const char **li
 
 /* ---- stderr ---- */
 
-/* Reads at most TAIL_BYTES of the log, and returns how many bytes it got. */
 static size_t read_log(const struct process *self, int64_t from_byte, char out[TAIL_BYTES]) {
     const int fd = open(path_of(self, ".log").data, O_RDONLY | O_CLOEXEC);
     if (fd < 0)

@@ -1,5 +1,6 @@
-/* A clock that measures real time minus the time for which the machine kept a program from running.
- * Computing and sleeping count; waiting for a CPU or the disk does not. */
+/* A clock that measures real time minus the time in which a busy machine prevented a program from
+ * running.  Computing and sleeping count as elapsed time.  Waiting for a CPU or the disk does
+ * not. */
 #pragma once
 
 #include <stdint.h>
@@ -21,7 +22,8 @@ struct program_clock {
 /* Starts the clock for a running program.  *self may be zeroed or open. */
 void program_clock_restart(struct program_clock *self, const struct process *process);
 
-/* Returns the elapsed time.  Call several times a second.  Without /proc, this is real time. */
+/* Returns the elapsed time.  Call several times a second.  Without /proc, returns the elapsed real
+ * time. */
 int64_t program_clock_read_ns(struct program_clock *self);
 
 /* No-op if *self is zeroed. */

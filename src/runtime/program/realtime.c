@@ -34,7 +34,7 @@
 #include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
-#define STDIN_TIMEOUT_NS (5 * NS_PER_S) /* the same as that of Maelstrom's clients */
+#define STDIN_TIMEOUT_NS (5 * NS_PER_S) /* same as the timeout of Maelstrom's clients */
 #define EXIT_TIMEOUT_NS NS_PER_S        /* after stdin is closed */
 #define TICK_NS (100 * NS_PER_MS)       /* well below CLUSTER_CLOCK_GAP_NS */
 #define SILENCE_CHECK_NS (500 * NS_PER_MS)
@@ -62,7 +62,7 @@ struct realtime_node {
     int response_line_count;     /* in the pending response */
     int long_chunks;             /* of the current overlong line */
     int credit;
-    int flood_level; /* refills with exhausted credit, minus the others */
+    int flood_level; /* +1 per refill with exhausted credit, -1 per other refill */
 };
 
 struct realtime {
@@ -93,7 +93,6 @@ static bool has_own_clock(const struct realtime *self, uint8_t id, int64_t now_n
            now_ns - node->ready_ns > FIRST_WAKE_NS;
 }
 
-/* Returns the nodes in `among` that have their own clock. */
 static struct node_set nodes_with_own_clock(struct network *network, struct node_set among) {
     for (uint8_t id = 0; id < network->config.nodes; id++) {
         if (!has_own_clock(realtime_of(network), id, sys_now_ns()))
@@ -176,8 +175,9 @@ static void check_silence(struct realtime *self, uint8_t id) {
     }
 }
 
-/* Returns true, and ends the run, if a failed or exited program never started.  Its first response
- * need not end with a `state`, so it lasts until the program receives or writes another line. */
+/* Returns true, and ends the run, if a program that failed or exited had never started
+ * successfully.  In real time the response to `init` need not end with a `state`, so it is taken to
+ * last until the program receives or writes another line. */
 static bool check_failed_start(struct realtime *self, uint8_t id) {
     const struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
@@ -196,7 +196,6 @@ static bool check_failed_start(struct realtime *self, uint8_t id) {
     return base->failure != ERR_NONE;
 }
 
-/* Ends a node's incarnation, and reports the reason if its program failed or exited. */
 static void end_incarnation(struct realtime *self, uint8_t id) {
     const enum response_status end = self->node[id].status;
     const int64_t response_ns =
@@ -253,7 +252,6 @@ static void read_early(struct realtime *self, uint8_t id) {
     }
 }
 
-/* Returns true if every program has responded to `init` or failed. */
 static bool all_ready(const struct realtime *self) {
     for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
         if (!self->node[id].ready && !has_failed(&self->node[id]))
@@ -286,10 +284,9 @@ static bool read_next_line(struct realtime *self, uint8_t id) {
         end_incarnation(self, id);
         break;
     case PROCESS_LINE_TOO_LONG:
-        /* A chunk is as much work as many lines. */
+        /* Reading a chunk costs as much as reading many lines. */
         node->credit = 0;
         host_report_response_error(&self->host, id, RESPONSE_LINE_DROPPED, 0);
-        /* The flag is set until the overlong line ends. */
         node->long_chunks = program->process.is_skipping_line ? node->long_chunks + 1 : 0;
         if (node->long_chunks == LONG_CHUNKS_MAX)
             node->status = RESPONSE_TOO_LONG;
@@ -319,7 +316,6 @@ static bool read_next_line(struct realtime *self, uint8_t id) {
     return true;
 }
 
-/* Reads lines round-robin until no node has both a line and credit. */
 static void read_available_lines(struct realtime *self) {
     for (bool any = true; any;) {
         any = false;
@@ -350,7 +346,7 @@ static void refill_credit(struct realtime *self, uint8_t id) {
 static int64_t plan_wait(struct realtime *self, struct task *task) {
     const struct cluster_clock *clock = &self->base.clock;
     const int64_t next_us = time_min(sim_next_us(&self->host.sim), clock->pause_at_us);
-    /* The result is -1 if cluster time will not get there by itself, as in a pause. */
+    /* The result is -1 if cluster time is not advancing towards next_us, as in a pause. */
     int64_t wait_ns = cluster_clock_wait_ns(clock, next_us, clock->last_read_ns);
     if (self->base.has_started && next_us <= self->base.network->now_us)
         wait_ns = 0;
@@ -363,7 +359,7 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
             task_watch(task, process->stdout_fd, POLLIN);
         if (!process_flush(process))
             task_watch(task, process->stdin_fd, POLLOUT);
-        /* Its pipe is not watched without credit, so come back for the refill. */
+        /* A pipe without credit is not polled, so wake up for the refill. */
         if (self->node[id].credit == 0 && !clock->paused)
             wait_ns = time_min(wait_ns, REFILL_NS);
 
@@ -416,7 +412,6 @@ static int64_t housekeeping_step(struct task *task) {
 
     /* The user has changed the speed, which programs with their own clocks do not notice. */
     if (base->has_started && base->clock.speed_permille != 1000 && !self->speed_noted) {
-        /* The note goes into the trace once, and not for an empty set. */
         self->speed_noted = !set_is_empty(own_clock_nodes);
         cluster_note_own_clocks(base, "speed", own_clock_nodes);
     }
@@ -427,7 +422,6 @@ static int64_t housekeeping_step(struct task *task) {
 
 /* ---- incarnations ---- */
 
-/* Resets a node's state and sends its program `init`. */
 static enum err init_program(struct realtime *self, uint8_t id, struct err_info *info) {
     response_free(&self->node[id].early_lines);
     self->node[id] =
@@ -465,7 +459,6 @@ static bool begin(struct network *network) {
 /* Kills the nodes.  Their processes are moved out of the host, so that they can be waited for
  * without holding the lock. */
 static void kill_nodes(struct realtime *self, struct node_set nodes) {
-    /* A process without a launcher has never started, and process_close() ignores it. */
     struct process killed[NODES_MAX] = { { .launcher = NULL } };
     if (!cluster_begin_step(&self->base))
         return;
@@ -476,11 +469,9 @@ static void kill_nodes(struct realtime *self, struct node_set nodes) {
             continue;
 
         host_end_incarnation(&self->host, id);
-        /* The negative pid stands for the program's whole process group. */
         if (process->pid != 0)
             (void)kill(-process->pid, SIGKILL);
         killed[id] = *process;
-        /* The next incarnation uses the same directory, and so the same files. */
         *process = (struct process){ .launcher = killed[id].launcher,
                                      .node_dir_id = killed[id].node_dir_id,
                                      .stdin_fd = -1,
@@ -531,7 +522,6 @@ static void kill_or_revive(struct network *network, const struct command *comman
     }
 }
 
-/* Ends all programs, and frees what the engine owns. */
 static void close_programs(struct network *network) {
     struct realtime *self = realtime_of(network);
     host_close(&self->host, EXIT_TIMEOUT_NS);
@@ -547,7 +537,6 @@ enum err realtime_open(const struct trace_header *header, const char *command,
         return cluster_out_of_memory_error(info);
 
     host_init(&self->host, header, command, launcher);
-    /* Override some callbacks; the others remain those of host.c. */
     self->kind = program_nodes;
     self->kind.start_all = begin;
     self->kind.kill_or_revive = kill_or_revive;

@@ -37,7 +37,6 @@ bool response_next_line(const struct response *self, size_t *at, const char **li
     if (*at >= self->lines.end)
         return false;
     *line = self->lines.data + *at;
-    /* response_add_line() ends every line with a newline, so there is one to find. */
     *length = (size_t)((const char *)memchr(*line, '\n', self->lines.end - *at) - *line);
     *at += *length + 1;
     return true;
@@ -114,8 +113,6 @@ static enum response_status read_lines(struct response *self, struct process *pr
         if (result != PROCESS_NO_DATA)
             continue;
 
-        /* No line is there yet.  Wait for one, and also for space in its stdin if
-         * process_flush() could not write all that is queued. */
         struct pollfd fds[2] = { { .fd = process->stdout_fd, .events = POLLIN },
                                  { .fd = process->stdin_fd, .events = POLLOUT } };
         const unsigned count = process_flush(process) ? 1 : 2;
@@ -149,7 +146,6 @@ static int64_t longest_wait_ns(const struct process *process, int64_t timeout_ns
     return max_ns > 0 ? max_ns : RESPONSE_REAL_TIME_FACTOR * timeout_ns;
 }
 
-/* Starts a timeout of timeout_ns, of which spent_ns have already passed. */
 static void restart_timeout(struct slow_wait *self, const struct process *process,
                             int64_t timeout_ns, int64_t spent_ns) {
     self->timeout_ns = timeout_ns;

@@ -18,7 +18,6 @@
 /* Small enough to leave space for the advice. */
 enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 };
 
-/* Summary of a program's stdout. */
 struct stdout_summary {
     bool has_responded;
     struct text parse_error; /* for the first invalid line that looks like JSON */

@@ -52,7 +52,6 @@ static bool is_trailer(const char *line) {
 
 /* ---- processing lines ---- */
 
-/* Adds a line, with an ellipsis if it is longer than bytes_max. */
 static void append_shortened(const char *line, size_t bytes_max, struct text *out) {
     size_t length = strlen(line);
     if (length <= bytes_max || bytes_max < strlen("...")) {

@@ -16,7 +16,7 @@ struct transcript {
     bool is_full;
 };
 
-/* Append a line and its response.  A line that the program ignored has no response. */
+/* These append an input line and its response.  A line that the program ignored has no response. */
 void transcript_add_line(struct transcript *self, const char *line, size_t length);
 void transcript_add_response(struct transcript *self, const struct response *response);
 

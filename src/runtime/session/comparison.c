@@ -54,7 +54,8 @@ static bool starts_with_setting(const char *argument) {
         subject_by_name(argument) != NULL)
         return false;
 
-    /* A typo is no path or file name, is no installed program, and is close to a setting. */
+    /* A word counts as a misspelled setting only if it is not a path, file name or installed
+     * program. */
     return strpbrk(word.data, "/.") == NULL && !programs_is_on_path(word.data) &&
            text_closest_match(word.data, known, settings_count()) != NULL;
 }
@@ -77,20 +78,20 @@ bool comparison_parse(struct settings *overrides, const char *argument,
         return false;
     }
 
-    /* A program that is given but empty means the built-in election. */
+    /* A program setting that is specified but empty selects the built-in election. */
     if (built_in)
         overrides->specified_mask |= SETTING_BIT(PROGRAM);
     return true;
 }
 
-/* Takes out of `all` the settings of the first run that do not carry over to the second: they are
- * for another subject, or for another entry of a catalog.  Returns the second's subject. */
+/* Removes from `all` the first run's settings that do not apply to the second run, because they
+ * belong to another subject or catalog entry.  Returns the subject of the second run. */
 static const struct subject *drop_not_inherited(const struct trace_header *first,
                                                 const struct settings *overrides,
                                                 struct settings *all) {
     const struct builtin *entry = catalog_find(all->programs.command);
 
-    /* These go first, since they could decide on the subject. */
+    /* Remove these first, since they could affect the choice of subject. */
     if (settings_have(overrides, SETTING_PROGRAM) && !settings_have_command(overrides))
         all->specified_mask &= overrides->specified_mask | ~SETTINGS_CUSTOM_MASK;
     else if (entry != NULL && entry != catalog_find(first->programs.command))
@@ -108,12 +109,11 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
                             struct trace_header *out, struct err_info *info) {
     const struct elect_config *elect = &first->elect;
 
-    /* `quorum none` next to a program can only mean the built-in election. */
+    /* A setting such as `quorum none` implies the built-in election. */
     if (first->subject->speaks_node_protocol &&
         (overrides->specified_mask & SETTINGS_BUILT_IN_ONLY) != 0)
         overrides->specified_mask |= SETTING_BIT(PROGRAM);
 
-    /* A trace of the model checker has no run in virtual time that could be repeated. */
     if (first->engine == ENGINE_CHECK)
         return err_describe(info, false, "a trace from the model checker cannot be simulated");
     if (settings_have(overrides, SETTING_ENGINE) && overrides->engine != ENGINE_SIM)
@@ -126,8 +126,8 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
                             "it needs the nodes A to %s, too: what happens to them happens in both",
                             node_name((uint8_t)(elect->nodes - 1)));
 
-    /* Keep the first run's timers, so that nothing else differs.  If they do not fit (another hop,
-     * more nodes), derive all but the heartbeat, and then that, too. */
+    /* Use the first run's timers, so that nothing else differs.  If they are invalid for the new
+     * hop time or node count, derive all but the heartbeat.  If that fails too, derive all. */
     struct diagnostics diagnostics;
     for (int attempt = 0; attempt < 3; attempt++) {
         struct settings all;
@@ -142,7 +142,6 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
         if (attempt > 1)
             timers->heartbeat_us = 0;
 
-        /* The first run's ring order may not fit the number of nodes; 0 means A B C ... */
         if (settings_have(overrides, SETTING_NODES))
             all.ring.count = 0;
 
@@ -176,7 +175,6 @@ void comparison_append_label(const struct comparison *self, enum comparison_side
     all.break_none = all.broken_rules.bits == 0;
     const bool program = settings_have_command(&all);
 
-    /* These are left out of the list.  The program is written first, without its keyword. */
     const uint64_t hidden = SETTING_BIT(NAME) | SETTING_BIT(UNSAFE) | SETTING_BIT(ENGINE) |
                             SETTING_BIT(PROGRAM) |
                             (header->subject->has_known_rules ? 0 : SETTINGS_BUILT_IN_ONLY);
@@ -195,8 +193,6 @@ void comparison_append_label(const struct comparison *self, enum comparison_side
 
 /* ---- opening ---------------------------------------------------------------------------- */
 
-/* Starts the second run from time 0, with an empty history and the identity mapping.  Returns false
- * on failure. */
 static bool start(struct comparison *self, struct err_info *info) {
     self->mapped_us = TIME_DISTANT_PAST;
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -262,8 +258,7 @@ static void remap(const struct comparison *self, const struct state *second, uin
             return;
     }
 
-    /* The node that mapped to `counterpart` gets the old one.  The search terminates because
-     * `counterpart` is a permutation. */
+    /* Swap the two mappings.  The search terminates because the map is a permutation. */
     uint8_t other = 0;
     while (node_map->counterpart[other] != counterpart)
         other++;
@@ -289,7 +284,6 @@ struct node_map comparison_node_map(const struct comparison *self, const struct 
     return node_map;
 }
 
-/* Maps a set of nodes from the first run to the second. */
 static struct node_set map_nodes(const struct node_map *self, struct node_set nodes) {
     struct node_set mapped = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -347,8 +341,8 @@ static void mirror_command(struct comparison *self, const struct history *first,
     self->impaired = fault ? set_union(self->impaired, nodes) : set_minus(self->impaired, nodes);
 }
 
-/* Adds the second run's events up to to_us to its history; each takes 1 from *budget.  Returns
- * false if the budget is spent first, or if the run has failed. */
+/* Adds the second run's events up to `to_us` to its history, decrementing *budget for each.
+ * Returns false if the budget runs out first, or if the run has failed. */
 static bool run_until(struct comparison *self, int64_t to_us, int *budget) {
     struct event event;
 
@@ -379,8 +373,6 @@ static bool catch_up(struct comparison *self, const struct history *first, int64
         if (self->events_followed == first->count || event.t_us > to_us)
             break;
 
-        /* In real time, notes are not repeated.  A simulated run is first brought
-         * to the time of the command. */
         if (event.kind != EVENT_COMMAND || (is_real_time && event.command.kind == COMMAND_NOTE))
             continue;
         if (!is_real_time && !run_until(self, event.t_us, &budget))
@@ -389,7 +381,7 @@ static bool catch_up(struct comparison *self, const struct history *first, int64
         mirror_command(self, first, &event);
     }
 
-    /* Real time has no limit: take the events that it has produced so far. */
+    /* In real time, consume all events produced so far. */
     return run_until(self, is_real_time ? TIME_NEVER : to_us, &budget);
 }
 

@@ -1,6 +1,5 @@
-/* A common interface to the three sources of events: the simulator (virtual time), a cluster (real
- * time), and a trace.  The simulator is "paced" if a pacer ties its virtual time to the real
- * clock. */
+/* Dispatches to the three sources of events: the simulator (virtual time), a cluster (real time),
+ * and a trace.  The simulator is "paced" if its virtual time is tied to the real clock. */
 #include "runtime/session/engine.h"
 
 #include <stdlib.h>
@@ -27,7 +26,6 @@
 
 /* ---- the simulator ---------------------------------------------------------------------- */
 
-/* The simulator's sink: queues an event for engine_next(). */
 static void enqueue(struct event_sink *sink, const struct event *event) {
     struct engine *self = (struct engine *)sink; /* its first member */
     if (!buffer_add(&self->queue, event, sizeof *event))
@@ -35,8 +33,6 @@ static void enqueue(struct event_sink *sink, const struct event *event) {
             err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
 }
 
-/* Returns true if the engine or its network has an error, which is copied to self->err and
- * self->info. */
 static bool has_failed(struct engine *self) {
     if (self->err == ERR_NONE && self->network->err != ERR_NONE) {
         self->err = self->network->err;
@@ -53,8 +49,8 @@ static enum engine_status step_sim(struct engine *self, int64_t until_us) {
     if (self->paced)
         to_us = time_min(to_us, cluster_clock_read(&self->clock, sys_now_ns()));
 
-    /* The pacer skips any time for which this process was suspended, and reports it in a CLOCK
-     * event. */
+    /* The clock skips any time for which this process was suspended, and reports it in
+     * EVENT_CLOCK. */
     cluster_clock_report_gap(&self->clock, self->network->now_us, &self->sink);
     to_us = time_max(to_us, self->network->now_us);
 
@@ -95,7 +91,7 @@ static enum engine_status next_from_sim(struct engine *self, int64_t until_us,
         if (wait_ns < 0 || wait_ns > WAIT_MAX_NS)
             wait_ns = WAIT_MAX_NS;
         if (!sys_poll(NULL, 0, wait_ns))
-            return ENGINE_IDLE; /* a signal has ended the sleep */
+            return ENGINE_IDLE;
 
         wait = ENGINE_POLL;
     }
@@ -116,7 +112,7 @@ void engine_jump(struct engine *self, int64_t t_us) {
 
     cluster_clock_pause(&self->clock, true, sys_now_ns());
 
-    /* Set the pacer's reading, and forget any suspension that it has not reported yet. */
+    /* Set the clock, and discard any suspension that it has not reported yet. */
     self->clock.origin_cluster_us = time_max(t_us, self->network->now_us);
     self->clock.skipped_ns = 0;
 }
@@ -178,7 +174,7 @@ enum err engine_open_trace(struct engine *self, const char *path, struct trace_h
 
     *header = self->trace_source->header;
 
-    /* A file may come from anywhere: the command that it names must never be started. */
+    /* A trace file is untrusted, so the command that it names must never be started. */
     programs_set_untrusted(header->programs.command);
     return ERR_NONE;
 }
@@ -200,7 +196,6 @@ void engine_close(struct engine *self) {
 
 /* ---- any engine ------------------------------------------------------------------------- */
 
-/* Returns the next event of a real-time cluster.  With ENGINE_BLOCK, blocks at most once. */
 static enum engine_status next_from_cluster(struct engine *self, int64_t until_us,
                                             enum engine_wait wait, struct event *out) {
     for (;; wait = ENGINE_POLL) {
@@ -228,7 +223,6 @@ enum engine_status engine_next(struct engine *self, int64_t until_us, enum engin
     self->trace_source->is_nonblocking = wait == ENGINE_POLL;
     const struct lines *file = &self->trace_source->lines;
 
-    /* A pipe has no size.  The 1 keeps the divisor from being 0 for a small file. */
     if (file->file_bytes > 0)
         self->progress_permille = (uint32_t)(file->consumed_bytes / (file->file_bytes / 1000 + 1));
     return trace_source_next(self->trace_source, out, &self->err, &self->info);

@@ -1,10 +1,15 @@
 /* Searches the history for the events that explain another event.
  *
  * A step is all that one node does at one instant in response to one cause, a message or a timer.
- * The rules of the built-in election that matter here are: 1, a free node starts a pre-vote; 2, it
- * handles a pre-vote; 4, its heartbeat returns with votes; 5, it sends a heartbeat and votes for
- * itself; 6, it steps down when its lease is over.  Within a step, rule 6 comes first, then the
- * message, then rule 5, then rule 1.
+ * These rules of the built-in election matter here:
+ *
+ *     1  A free node starts a pre-vote.
+ *     2  A node handles a pre-vote.
+ *     4  A node's heartbeat returns with votes.
+ *     5  A node sends a heartbeat and votes for itself.
+ *     6  A leader steps down when its lease expires.
+ *
+ * Within a step, rule 6 comes first, then the message, then rule 5, then rule 1.
  */
 #include "runtime/session/explanation_search.h"
 
@@ -182,8 +187,8 @@ static bool find_outcome(const struct history *history, size_t number, const str
                 return true;
             break;
         case EVENT_DROP:
-            /* UNANSWERED means that passing it on was given up, which is no response to its
-             * arrival. */
+            /* DROP_UNANSWERED means that forwarding was abandoned later, so it is not a response to
+             * the message's arrival. */
             if (same && outcome->id == event->id)
                 return outcome->drop_reason != DROP_UNANSWERED;
             break;
@@ -224,11 +229,11 @@ static bool find_sent(const struct history *history, size_t before, const struct
     return false;
 }
 
-/* Returns the number of events that give the state in which the node decided on `event`.  `number`
- * and `cause` are the numbers of that event and of its cause.  This is the state before the cause,
- * with two exceptions that include the next event: a leader that stepped down (rule 6) reads the
- * message as a follower, and a node that starts a pre-vote after a resignation was released by
- * it. */
+/* Returns how many events to apply to obtain the state in which the node decided on `event`.
+ * `number` and `cause` are the numbers of `event` and of its cause.  Normally this is the state
+ * before the cause.  The event after the cause is included in two cases: a leader stepped down
+ * (rule 6) and so read the message as a follower, or a resignation released a node that then
+ * started a pre-vote. */
 static size_t decision_event_count(const struct history *history, size_t cause, size_t number,
                                    const struct event *event) {
     struct event first;

@@ -20,7 +20,7 @@
 #include "runtime/threads/buffer.h"
 
 struct history_block {
-    unsigned kinds; /* bit set of the event classes in this block */
+    unsigned kinds; /* bit set of enum history_kind */
     struct history_cursor snapshot;
     struct event events[HISTORY_BLOCK_EVENTS];
 };
@@ -32,7 +32,6 @@ struct history_store {
     struct history_block open_block; /* the newest block */
 };
 
-/* Returns the block that has the event with this number, or will have it. */
 static struct history_block *block_of(const struct history *self, size_t number) {
     const struct buffer *full = &self->store->full_blocks;
     struct history_block *block = &self->store->open_block;
@@ -47,7 +46,6 @@ static const struct event *event_of(const struct history *self, size_t number) {
     return &block_of(self, number)->events[number % HISTORY_BLOCK_EVENTS];
 }
 
-/* Frees the oldest full block.  Returns false if there is none. */
 static bool drop_oldest(struct history *self) {
     struct history_block *oldest = block_of(self, self->first_retained);
     if (oldest == &self->store->open_block)
@@ -60,7 +58,6 @@ static bool drop_oldest(struct history *self) {
     return true;
 }
 
-/* Appends a copy of the newest block to the full ones.  Returns false if memory runs out. */
 static bool store_block(struct history *self) {
     struct history_store *store = self->store;
     void *copy = malloc(sizeof store->open_block);
@@ -74,7 +71,6 @@ static bool store_block(struct history *self) {
     return true;
 }
 
-/* Empties the newest block, and stores the present state and view at its start. */
 static void begin_block(struct history *self) {
     struct history_block *block = &self->store->open_block;
     block->kinds = 0;
@@ -137,7 +133,6 @@ void history_add(struct history *self, const struct event *event) {
     if (at < HISTORY_BLOCK_EVENTS - 1)
         return;
 
-    /* Drop old blocks until there is memory for this one. */
     while (self->first_retained < self->count && !store_block(self)) {
         if (!drop_oldest(self))
             self->first_retained = self->count; /* no memory even for this block alone */

@@ -80,7 +80,6 @@ static bool parse_program_name(const char *command, char word[PATH_MAX]) {
             return false;
     }
 
-    /* The characters are those that a shell interprets. */
     return text.length > 0 && !text.truncated && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 
@@ -90,7 +89,6 @@ static bool is_c(const struct builtin *program) {
     return strchr(program->name, '.') != NULL;
 }
 
-/* Returns true if `path` is a Python file and not an option. */
 static bool is_python(const char *path) {
     const char *suffix = strrchr(path, '.');
     return path[0] != '-' && suffix != NULL && text_equal(suffix, ".py");
@@ -179,8 +177,6 @@ enum err programs_check_command(const char *command, struct err_info *info) {
     if (programs_is_on_path(word)) { /* in `python3 raft.py` the script may be missing */
         const char *script = strstr(command, word) + strlen(word);
 
-        /* This overwrites `word` with the second word.  If that names a Python file, it must
-         * exist. */
         const bool python = text_starts_with(word, "python") && parse_program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
@@ -192,7 +188,7 @@ enum err programs_check_command(const char *command, struct err_info *info) {
                             "there is no program `%s`; the file in this directory is `./%s`", word,
                             word);
 
-    /* The nearest may be the word itself, if a catalog has it. */
+    /* If `word` is in the catalog, the closest match is `word` itself. */
     const char *nearest = nearest_name(word);
     if (nearest == NULL || text_equal(nearest, word))
         return err_describe(info, ERR_USAGE, "there is no program `%s`", word);
@@ -273,7 +269,6 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     const char *named = header->programs.command;
     const char *effective = text_equal(named, untrusted_command) ? trusted_command : named;
 
-    /* The command comes from a trace, and the user has given none in its place. */
     if (effective[0] == '\0')
         return programs_reject_untrusted(named, info);
 

@@ -1,8 +1,8 @@
 /* Drives one run.  The engine produces events, the monitor numbers and checks them, and runners
  * submit the scenario's commands.
  *
- * One runner executes the scenario, and each background expectation has its own in self->expect.
- * Checked events wait in self->pending until session_next() returns them.
+ * One runner executes the scenario, and each background expectation has its own runner in
+ * self->expects.  Checked events wait in self->pending until session_next() returns them.
  */
 #include "runtime/session/session.h"
 
@@ -41,8 +41,8 @@
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-/* Turns a failed write of the trace into the session's error, unless it has one.  A closed pipe
- * ends the run quietly; a full disk is an error. */
+/* Makes a failed trace write the session's error, unless the session already has one.  A closed
+ * pipe ends the run silently. */
 static void check_trace(struct session *self) {
     const int failure = self->trace.write_errno;
     if (failure == 0 || self->err != ERR_NONE)
@@ -69,7 +69,6 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->observer->put(self->observer, event);
 }
 
-/* Updates the state that determines the end of the run, for a command that was just executed. */
 static void record_command(struct session *self, const struct command *command) {
     if (command_disturbs(command))
         self->last_fault_us = self->now_us;
@@ -114,7 +113,6 @@ static void process_event(struct session *self, const struct event *event) {
 /* Starts the main runner on `scenario`, which may be NULL, and registers the expected violations
  * and exits with the monitor. */
 static void start_scenario(struct session *self, const struct scenario *scenario) {
-    /* A runner without lines finishes immediately. */
     runner_start(&self->runner, NULL, 0, &self->monitor.state, self->now_us);
     if (scenario == NULL)
         return;
@@ -126,7 +124,6 @@ static void start_scenario(struct session *self, const struct scenario *scenario
     self->monitor.may_exit = set_union(self->monitor.may_exit, scenario_expected_exits(scenario));
 }
 
-/* Emits a runner's result as an EXPECT event. */
 static void report_expectation(struct session *self, const struct runner_action *result) {
     struct event event;
     make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
@@ -159,7 +156,6 @@ static struct runner *open_expect(struct session *self, const struct scenario_li
     struct session_expect *expect = &self->expects[slot];
     expect->line = *line;
 
-    /* Set its time to "+0", so that it is due immediately. */
     expect->line.is_relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
     runner_start(&expect->runner, &expect->line, 1, &self->monitor.state, self->now_us);
@@ -193,7 +189,6 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
         return true;
     }
 
-    /* There was no slot for the expectation, so it counts as failed. */
     if (action.kind == RUNNER_BACKGROUND) {
         struct text text = text_init(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
@@ -212,8 +207,9 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
 /* ---- timeouts ---- */
 
 /* Returns true if the wait timeout applies to the current line.  A limit written by the user is
- * always honored.  Built-in scenarios count in P, which can be half an hour for slow nodes, so
- * their `within` is honored only if it is short and the run has not failed yet. */
+ * always honored.  Built-in scenarios give limits in multiples of the failover time (unit P), which
+ * can be half an hour for slow nodes.  Their `within` is therefore honored only if it is short and
+ * the run has not failed yet. */
 static bool line_may_time_out(const struct session *self) {
     const bool is_built_in = self->scenario != NULL && self->scenario->is_built_in;
     switch (runner_wait_limit(&self->runner)) {
@@ -318,7 +314,6 @@ static void submit_last_commands(struct session *self) {
  * let the monitor decide pending properties, report unbounded expectations, and stop the engine.
  * Returns the time until which the engine may run before the next call. */
 static int64_t advance_shutdown(struct session *self) {
-    /* On the first call, record when the scenario ended. */
     if (self->scenario_end_us == TIME_NEVER) {
         self->scenario_end_us = self->now_us;
         self->monitor.verdict.ended_early =
@@ -514,8 +509,6 @@ void session_count_unreached(struct session *self) {
     *unreached = (uint64_t)count;
 }
 
-/* Ends the session after ENGINE_END or ENGINE_FAILED, writes the verdict, and returns `status`.  An
- * error sets the exit code only if nothing else has. */
 static enum engine_status finish(struct session *self, enum engine_status status) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
@@ -536,7 +529,6 @@ static enum engine_status finish(struct session *self, enum engine_status status
     return status;
 }
 
-/* Updates the progress line on stderr that describes a long wait. */
 static void update_progress(struct session *self) {
     struct session_wait wait;
     if (self->interactive || self->engine.cluster == NULL ||
@@ -585,7 +577,8 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
 
         update_progress(self);
 
-        /* Read first: if no event is left afterwards, time has come at least this far. */
+        /* Read the clock first: if no event remains afterwards, all events up to this time have
+         * been processed. */
         const int64_t present_us = self->interactive ? engine_now_us(&self->engine) : 0;
         const enum engine_status status = engine_next(&self->engine, until_us, wait, out);
 
@@ -596,8 +589,8 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
 
-            /* Report only the caller's limit.  That of a runner or the monitor just means that it
-             * must be called again. */
+            /* Report only the caller's time limit.  Reaching a limit of a runner or the monitor
+             * just means that it must be called again. */
             if (until_us < scenario_until_us)
                 return ENGINE_TIME;
             break;
@@ -626,7 +619,6 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
     return ENGINE_EVENT;
 }
 
-/* Receives the events of session_stream_step(). */
 struct stream_context {
     struct event_sink sink;
     struct session *session;
@@ -679,7 +671,6 @@ void session_end(struct session *self) {
 enum err session_close(struct session *self) {
     struct event event;
 
-    /* It is closed already, or was never opened. */
     if (self->sink.put == NULL)
         return self->err;
 
@@ -687,7 +678,8 @@ enum err session_close(struct session *self) {
         (void)session_next(self, ENGINE_BLOCK, &event);
     waiting_end(&self->waiting);
 
-    /* After a signal, the results so far are printed only when the nodes have gone. */
+    /* After a signal, the partial results are printed only once the nodes have exited, which can
+     * take long. */
     const bool is_slow = !self->reads_trace && self->header.subject->runs_in_real_time;
     if (is_slow)
         signals_restart_grace_period(true);
@@ -697,7 +689,6 @@ enum err session_close(struct session *self) {
 
     self->sink.put = NULL;
 
-    /* The session owns the trace's file, unless that is stdout. */
     if (self->trace_stream != NULL && self->trace_stream != stdout &&
         fclose(self->trace_stream) != 0 && self->err == ERR_NONE)
         self->err =

@@ -37,8 +37,9 @@ int64_t session_unstable_since_us(const struct session *self) {
     return time_max(now.since_us, self->last_fault_us);
 }
 
-/* An action may take the run's whole timeout, and a graceful stop 90 s.  The margin lets these
- * limits expire first, because their messages are more precise. */
+/* Returns the timeout for a command.  An action may take the whole wait timeout, and a graceful
+ * stop 90 s.  The margin lets those limits expire first, because their messages are more
+ * precise. */
 static int64_t command_timeout_us(const struct session *self) {
     enum { MARGIN_S = 100 };
     return time_plus(self->monitor.state.wait_timeout_us, MARGIN_S * US_PER_S);

@@ -66,7 +66,7 @@ int setup_usage_error(const char *format, ...) {
     return EXIT_USAGE;
 }
 
-/* Empties the diagnostics, and names the file that further ones are about. */
+/* Empties the diagnostics, and sets the file name for further messages. */
 static void clear(struct diagnostics *self, const char *source) {
     self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
     self->exit_code = EXIT_PASS;
@@ -87,7 +87,6 @@ void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t
     self->exit_code = exit;
 }
 
-/* Adds them as usage errors. */
 static void add_errors(struct diagnostics *self, const struct statement_error *errors, int count) {
     for (int i = 0; i < count; i++)
         diagnostics_add(self, EXIT_USAGE, errors[i].line, errors[i].column, errors[i].message);
@@ -113,8 +112,8 @@ static bool runs_only_builtins(const struct settings *settings) {
     return program != NULL && text_equal(program->name, settings->programs.command);
 }
 
-/* Adds an error if the scenario's `program` or `beside` line would run anything that a file may not
- * choose. */
+/* Adds an error if the scenario selects a program, or a comparison cluster, that an untrusted file
+ * may not choose. */
 static void check_only_builtins(const struct scenario *scenario, struct diagnostics *diagnostics) {
     struct settings second;
     struct statement_error error;
@@ -132,7 +131,6 @@ static void check_only_builtins(const struct scenario *scenario, struct diagnost
         diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_EXAMPLES);
 }
 
-/* Returns memory from malloc, or NULL after adding an error. */
 static void *allocate(size_t bytes, struct diagnostics *diagnostics) {
     void *memory = malloc(bytes);
     if (memory == NULL)
@@ -178,7 +176,6 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (scenario == NULL)
         return NULL;
 
-    /* Its name is that of its file, without the directory and ".ring". */
     struct text name = text_local(NAME_BYTES);
     const char *slash = strrchr(diagnostics->source, '/');
     const char *base = slash != NULL ? slash + 1 : diagnostics->source, *end = strrchr(base, '.');
@@ -243,7 +240,6 @@ int setup_read_file(const char *path, char *out, size_t bytes, size_t *length) {
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
 }
 
-/* Adds a read error for `path` from errno, and suggests a similar built-in name. */
 static void add_read_error(const char *path, int code, struct diagnostics *diagnostics) {
     const char *reason = strerror(errno);
 
@@ -309,13 +305,13 @@ struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagno
 
 /* ---- the header ------------------------------------------------------------------------- */
 
-/* Adds an error for each violated timer inequality, such as that a lease must end before the votes
- * that it rests on.  The election's guarantees depend on them.  With --set unsafe they are only
- * warnings. */
+/* Adds an error for each violated timer inequality, such as that a lease must expire before the
+ * votes that support it.  The election's guarantees depend on these inequalities.  With --set
+ * unsafe, adds only warnings. */
 static void check_timers(const struct timers *timers, const struct settings *settings,
                          struct diagnostics *diagnostics) {
-    /* Blame the first line that sets a timer; 0, the command line, comes before all.  The
-     * settings from HOP to DRIFT are the timers and the bound on clock drift. */
+    /* Report the first line that sets a timer, where line 0 is the command line.  The settings from
+     * HOP to DRIFT are the timers and the bound on clock drift. */
     uint32_t line = UINT32_MAX;
     for (enum setting i = SETTING_HOP; i <= SETTING_DRIFT; i++) {
         if (settings_have(settings, i) && settings->line[i] < line)
@@ -471,7 +467,6 @@ static void report_unsupported(const struct run_draft *draft, const struct subje
                         text_temp("skipped: %s", info.text));
 }
 
-/* Removes the settings that are for other subjects. */
 static void drop_unsupported(struct run_draft *draft, const struct subject *subject) {
     struct settings *all = &draft->settings;
     for (enum setting i = 0; i < SETTINGS_MAX; i++) {
@@ -488,7 +483,7 @@ static void drop_unsupported(struct run_draft *draft, const struct subject *subj
     if (subject->has_known_rules)
         return;
 
-    /* Its quorum is not known, and it needs the other timers only as units for scenarios. */
+    /* The subject's quorum is unknown, and the other timers serve only as units for scenarios. */
     all->quorum = QUORUM_NONE;
     all->broken_rules = (struct rule_set){ 0 };
     all->timers =
@@ -498,7 +493,6 @@ static void drop_unsupported(struct run_draft *draft, const struct subject *subj
                              accepts_setting(subject, SETTING_LEASE) ? all->timers.lease_us : 0 };
 }
 
-/* Lets the subject complete the settings, and checks them.  Returns false after adding errors. */
 static bool complete_settings(struct run_draft *draft, const struct subject *subject) {
     const struct settings *all = &draft->settings;
     struct diagnostics *diagnostics = draft->diagnostics;
@@ -555,7 +549,6 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     out->elect.timers = timers_derive(all->nodes, all->quorum, &all->timers);
 }
 
-/* Checks that the scenario, the machine and the timers are valid for the run. */
 static void check_run(const struct run_draft *draft, const struct trace_header *run) {
     const struct subject *subject = run->subject;
     const struct scenario *scenario = draft->scenario;

@@ -1,4 +1,4 @@
-/* The subject definition of the built-in election. */
+/* Defines the subject for the built-in election. */
 #include "runtime/session/subject_builtin.h"
 
 #include <stdlib.h>
@@ -31,7 +31,8 @@ static const struct subject_session session = {
     .simulate = simulate,
 };
 
-/* Its links cannot hold messages, so long delays are used to deliver stale ones. */
+/* The built-in election's links cannot hold messages back, so these faults use long delays to
+ * deliver stale messages. */
 static const struct fault_template faults[] = {
     { "pause-before-write", "pause {target} before-write", "resume all", .family = FAMILY_PAUSE,
       .stage_weight = { 2, 6 } },
@@ -45,8 +46,9 @@ static const struct fault_template faults[] = {
       .traits = TRAIT_FIXED_TARGET, .companion_weight = { 8, 8 } },
     { "slight-delay", "delay {slack}", "delay 0ms", .family = FAMILY_NETWORK,
       .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .companion_weight = { 4, 4 } },
-    /* Copies of copies fill a channel, which then loses messages.  With ten nodes 1.1^10 = 2.6
-     * copies of a message return, but 2^10 if each is doubled. */
+    /* Duplicates of duplicates can fill a channel, which then drops messages.  On a ring of ten
+     * nodes, 10% duplication returns 1.1^10 = 2.6 messages for each one sent, but 100% returns
+     * 2^10. */
     { "few-duplicates", "duplicate 10", "duplicate 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .companion_weight = { 4, 4 } },
     { 0 },

@@ -1,4 +1,4 @@
-/* The subject definition of programs that implement the node protocol. */
+/* Defines the subject for node programs. */
 #include "runtime/session/subject_program.h"
 
 #include "core/base/error.h"

@@ -16,7 +16,6 @@
 /* Writes and flushes a line, so that the reader of a pipe sees it immediately.  On failure, stores
  * errno and stops writing. */
 static void write_line(struct trace_file *self, const struct text *line) {
-    /* TRACE_LINE_BYTES is enough for every record. */
     ENSURE(!line->truncated);
     if (fwrite(line->data, 1, line->length, self->file) == line->length &&
         fputc('\n', self->file) != EOF && fflush(self->file) == 0)

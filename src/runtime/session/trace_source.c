@@ -56,8 +56,6 @@ static enum engine_status next_record(struct trace_source *self, struct trace_li
     }
 }
 
-/* Reads the first record, which must be the header, into self->header.  Requires that
- * self->lines is open. */
 static enum err read_header(struct trace_source *self, struct err_info *info) {
     struct trace_line record;
     enum err err = ERR_NONE;

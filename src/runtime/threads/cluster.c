@@ -1,6 +1,5 @@
-/* A cluster in real time: its lock, threads, clock and event queue.  The owner is the one thread
- * that submits commands and reads the events.  Times in _ns are real time, and those in _us cluster
- * time. */
+/* A cluster in real time: its lock, threads, clock and event queue.  Times in _ns are real time,
+ * and times in _us are cluster time. */
 #include "runtime/threads/cluster.h"
 
 #include <errno.h>
@@ -25,7 +24,7 @@
 #include "runtime/threads/cluster_clock.h"
 #include "runtime/threads/sys.h"
 
-/* A signal that comes just before the poll is noticed this much later. */
+/* Longest poll.  A signal that arrives just before the poll is noticed this much later. */
 #define WAIT_NS_MAX (250 * NS_PER_MS)
 /* A channel and a wake pipe for each node, and the wake pipes of the housekeeper and the owner. */
 enum { FDS_MAX = 4 * NODES_MAX + 4 };
@@ -63,7 +62,6 @@ static void unlock(struct cluster *self) {
     ENSURE(pthread_mutex_unlock(&self->lock) == 0);
 }
 
-/* Empties a non-blocking pipe whose bytes only serve to wake a thread. */
 static void drain(int fd) {
     char bytes[256];
     while (read(fd, bytes, sizeof bytes) == sizeof bytes)
@@ -79,7 +77,7 @@ void cluster_request_owner(struct cluster *self) {
     cluster_wake_owner(self);
 }
 
-/* The network's sink: queues an event for the owner.  An allocation failure breaks the cluster. */
+/* The network's sink: queues an event for the owner.  An allocation failure fails the cluster. */
 static void queue_event(struct event_sink *sink, const struct event *event) {
     struct cluster *self = (struct cluster *)sink; /* its first member */
     self->has_failed = self->has_failed || !buffer_add(&self->queue, event, sizeof *event);
@@ -95,7 +93,7 @@ bool cluster_begin_step(struct cluster *self) {
 
     self->network->now_us = cluster_clock_read(&self->clock, sys_now_ns());
     self->step_events = 0;
-    /* Emits an event if the pacer skipped time for which the process was suspended. */
+    /* Emits an event if the clock skipped time for which the process was suspended. */
     cluster_clock_report_gap(&self->clock, self->network->now_us, &self->sink);
     return true;
 }
@@ -116,8 +114,6 @@ void task_watch(struct task *self, int fd, short events) {
     self->fds[self->fd_count++] = (struct pollfd){ .fd = fd, .events = events };
 }
 
-/* The main function of a task's thread: runs a step and sleeps, until the task must quit or the
- * cluster stops. */
 static void *run_task(void *argument) {
     struct task *self = argument;
 #ifdef __linux__
@@ -220,8 +216,6 @@ int64_t cluster_now_us(struct cluster *self) {
     return now_us;
 }
 
-/* Returns those nodes of `among` that read the machine's clock, which speed and drift cannot
- * change. */
 static struct node_set nodes_with_own_clock(const struct cluster *self, struct node_set among) {
     const struct node_kind *kind = self->network->kind;
     return kind->independent_clocks != NULL ? kind->independent_clocks(self->network, among)
@@ -256,12 +250,11 @@ static void run_commands(struct cluster *self, const struct command *commands, i
         do {
             command = commands[done++];
 
-            /* We cannot change the rate of a clock that we do not drive. */
+            /* A node that reads the machine's clock cannot be made to drift. */
             const struct node_set own_clock_nodes = command.kind == COMMAND_DRIFT
                                                         ? nodes_with_own_clock(self, command.nodes)
                                                         : SET_EMPTY;
             command.nodes = set_minus(command.nodes, own_clock_nodes);
-            /* Skip a `drift` that has no nodes left. */
             if (set_is_empty(own_clock_nodes) || !set_is_empty(command.nodes))
                 network_command(network, &command);
 
@@ -370,7 +363,6 @@ enum err cluster_init(struct cluster *self, struct network *network, struct err_
     self->is_owner_waiting = true;
     self->sink.put = queue_event;
     network->sink = &self->sink;
-    /* All tasks start without a thread or a wake pipe. */
     self->housekeeper = (struct task){ .cluster = self, .wake_pipe = { -1, -1 } };
     for (uint8_t i = 0; i < NODES_MAX; i++)
         self->node_tasks[i] = self->housekeeper;
@@ -409,7 +401,6 @@ void cluster_stop(struct cluster *self) {
         task_join(&self->node_tasks[i]);
 
     task_join(&self->housekeeper);
-    /* Wake a waiting owner, so that it sees the end. */
     cluster_wake_owner(self);
 }
 

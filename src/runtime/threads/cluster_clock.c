@@ -1,5 +1,5 @@
-/* Cluster time (_us) as a linear function of real time (_ns), through the origin (real_ns,
- * cluster_us). */
+/* Cluster time (_us) is a linear function of real time (_ns) that passes through the origin
+ * (origin_real_ns, origin_cluster_us). */
 #include "runtime/threads/cluster_clock.h"
 
 #include "core/base/node.h"
@@ -32,7 +32,6 @@ static int64_t real_ns_at(const struct cluster_clock *self, int64_t cluster_us) 
            (us * NS_PER_MS + self->speed_permille - 1) / self->speed_permille;
 }
 
-/* Returns the cluster time at real_ns at the current speed, rounded down. */
 static int64_t cluster_us_at(const struct cluster_clock *self, int64_t real_ns) {
     return time_plus(self->origin_cluster_us,
                      (real_ns - self->origin_real_ns) * self->speed_permille / NS_PER_MS);
@@ -72,8 +71,8 @@ int64_t cluster_clock_read(struct cluster_clock *self, int64_t real_ns) {
         self->pause_at_us = TIME_NEVER;
     }
 
-    /* Move the origin to now: a paused pacer returns cluster_us, and a distant origin would make
-     * the product in cluster_us_at() large. */
+    /* Move the origin to now.  A paused clock returns origin_cluster_us, and a distant origin would
+     * make the product in cluster_us_at() large. */
     if (self->paused || real_ns - self->origin_real_ns > REBASE_NS) {
         self->origin_cluster_us = now_us;
         self->origin_real_ns = real_ns;
@@ -132,7 +131,6 @@ int64_t cluster_clock_wait_ns(const struct cluster_clock *self, int64_t cluster_
     if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->pause_at_us)
         return -1;
 
-    /* Work on a copy, and apply the scheduled speed change if it precedes the target. */
     struct cluster_clock copy = *self;
     if (copy.change_us <= cluster_us_at(&copy, real_ns))
         apply_speed_change(&copy);

@@ -35,7 +35,7 @@
 #define INTERVAL_MIN_NS (50 * NS_PER_MS) /* CPU ticks are too coarse for shorter intervals */
 enum {
     CONTENDED_PERCENT = 35, /* share of the cores used by other processes */
-    SATURATED_PERCENT = 95, /* total share, if neighbours are expected */
+    SATURATED_PERCENT = 95, /* total share, if other clusters share the cores */
     WITHHELD_PERCENT = 25,  /* share of the time lost to a hypervisor or a quota */
     DEPTH_MAX = 64,         /* of the tree of processes */
 };
@@ -70,7 +70,6 @@ struct reading {
 
 /* ---- kernel files ---- */
 
-/* Returns the number that follows `key` in a text, or 0. */
 static int64_t number_after(const char *text, const char *key) {
     const char *at = strstr(text, key);
     return at != NULL ? strtoll(at + strlen(key), NULL, 10) : 0;
@@ -159,7 +158,6 @@ static void find_quota(struct cpu_meter *self, const char *list, const char *key
 
 /* ---- threads and processes ---- */
 
-/* Orders threads by process, and then by their own number. */
 static int compare_threads(const void *a, const void *b) {
     const struct thread_files *one = &((const struct metered_thread *)a)->files,
                               *other = &((const struct metered_thread *)b)->files;
@@ -361,7 +359,6 @@ static void read_process(struct cpu_meter *self, long process, int depth, struct
     }
 }
 
-/* Takes a reading of the cores and of all our threads. */
 static struct reading read_all(struct cpu_meter *self) {
     struct reading reading = { .totals.real_ns = sys_real_ns() };
     reading.elapsed_ns = reading.totals.real_ns - self->totals.real_ns;
@@ -394,7 +391,7 @@ static bool is_contended(const struct cpu_meter *self, const struct reading *rea
     if (now->cores == 0)
         return true;
 
-    /* The total falls when a member is killed, and is then meaningless. */
+    /* The total decreases when a node is killed, and is then meaningless. */
     if (reading->elapsed_ns < INTERVAL_MIN_NS || now->tree_cpu_ns < before->tree_cpu_ns)
         return self->was_contended;
 
@@ -428,7 +425,7 @@ void cpu_meter_open_process(struct cpu_meter *self, long process) {
     char text[2048];
     *self = (struct cpu_meter){ .root_pid = process, .was_contended = true };
 
-    /* A kernel that keeps no such sums has no file, or one of zeroes. */
+    /* Without scheduler statistics, the file is missing or holds zeroes. */
     self->has_schedstat = sys_read_file("/proc/self/schedstat", text, sizeof text) &&
                           !text_starts_with(text, "0 0 0") &&
                           access("/proc/thread-self/children", R_OK) == 0;

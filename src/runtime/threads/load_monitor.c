@@ -26,9 +26,9 @@
 struct load_monitor {
     struct cluster *cluster;
     pthread_t thread;
-    int quit_pipe[2]; /* a pipe that becomes readable to stop the thread */
+    int quit_pipe[2]; /* becomes readable to stop the thread */
     struct cpu_meter meter;
-    int64_t last_read_us; /* the cluster time of the last reading */
+    int64_t last_read_us; /* cluster time */
 };
 
 /* Sleeps until the next reading is due.  Returns false if the thread must stop after it. */
@@ -47,7 +47,6 @@ static bool sleep_until_due(struct load_monitor *self) {
     return quit.revents == 0;
 }
 
-/* Takes a reading, and emits an event if the wait was significant. */
 static void report_waiting(struct load_monitor *self) {
     struct cluster *cluster = self->cluster;
     const int64_t waited_ns = cpu_meter_read_contention_ns(&self->meter);

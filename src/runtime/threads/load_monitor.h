@@ -1,4 +1,4 @@
-/* A thread that detects an overloaded machine and emits BUSY events into a cluster. */
+/* A thread that detects an overloaded machine and emits EVENT_BUSY into a cluster. */
 #pragma once
 
 #include "core/base/error.h"

@@ -40,7 +40,6 @@ enum {
 };
 _Static_assert(sizeof(struct frame) <= 512, "POSIX guarantees whole writes only up to 512 bytes");
 
-/* The input channel of one node. */
 struct channel {
     int pipe[2];    /* carries struct frame; any thread may write, without blocking */
     int first, end; /* inbox[first, end) is in use */
@@ -70,14 +69,11 @@ static bool send_frame(struct network *network, const struct frame *frame) {
     return write(fd, frame, sizeof *frame) == sizeof *frame;
 }
 
-/* Puts a frame into the inbox, in the order of due time and then of id.  Returns false if the
- * inbox is full. */
 static bool inbox_insert(struct channel *self, const struct frame *frame) {
     if (self->end == INBOX_MAX) {
         if (self->first == 0)
             return false;
 
-        /* Compact the inbox. */
         self->end -= self->first;
         memmove(self->inbox, self->inbox + self->first, (size_t)self->end * sizeof *frame);
         self->first = 0;
@@ -115,7 +111,6 @@ static void read_pipe(struct threads *self, uint8_t node) {
     } while (bytes == sizeof frames);
 }
 
-/* Returns when the first frame of the inbox is due, or TIME_NEVER if it is empty. */
 static int64_t next_frame_us(const struct channel *self) {
     return self->first == self->end ? TIME_NEVER : self->inbox[self->first].due_us;
 }
@@ -137,8 +132,6 @@ static int64_t node_step(struct task *task) {
 
     read_pipe(self, node);
     const int64_t frame_us = next_frame_us(channel);
-    /* Its timers are those of the election and, for a leader, its next write.  Each is
-     * TIME_NEVER if there is none, and may be in the past. */
     const int64_t timer_us =
         time_min(network_next_timer_us(network, node), network_next_leader_write_us(network, node));
     const int64_t next_us = time_min(frame_us, timer_us);
@@ -164,8 +157,8 @@ static int64_t node_step(struct task *task) {
 
 /* Runs one step of the housekeeper: updates the membership, delivers the leader's writes to the
  * shared resource, and drops the frames for nodes that are down.  Returns how long to sleep in
- * nanoseconds.  Unless time is paused that is at most TICK_NS, because the pacer treats a long gap
- * between clock readings as a suspension. */
+ * nanoseconds.  Unless time is paused, the result is at most TICK_NS, because the cluster clock
+ * treats a long gap between readings as a suspension. */
 static int64_t housekeeper_step(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     const struct cluster_clock *clock = &self->base.clock;
@@ -199,7 +192,7 @@ static int64_t housekeeper_step(struct task *task) {
 /* ---- starting and killing nodes ---- */
 
 /* Starts a node's thread, and then the node.  The thread sleeps until the node is alive.  If the
- * cluster is stopping, the node stays dead, which is no error. */
+ * cluster is stopping, the node stays down, and no error is returned. */
 static enum err start_node(struct threads *self, uint8_t node, struct err_info *info) {
     struct task *task = &self->base.node_tasks[node];
     const enum err err = task_start(task, node_step, text_temp("node %c", node_letter(node)), info);
@@ -240,8 +233,8 @@ static void end_node(struct threads *self, uint8_t node) {
 static void kill_or_revive(struct network *network, const struct command *command) {
     struct threads *self = threads_of(network);
     for (uint8_t node = 0; node < network->config.nodes && network->err == ERR_NONE; node++) {
-        /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a dead
-         * node or reviving a live one does nothing. */
+        /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a node that
+         * is down, or reviving one that is up, does nothing. */
         const bool running = self->base.node_tasks[node].running;
         if (!set_has(command->nodes, node))
             continue;
@@ -252,7 +245,7 @@ static void kill_or_revive(struct network *network, const struct command *comman
     }
 }
 
-/* Closes the pipes of all nodes, as far as they were opened. */
+/* Closes all pipes that were opened. */
 static void close_pipes(struct network *network) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         sys_close(&threads_of(network)->channel[node].pipe[0]);
@@ -272,7 +265,6 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
         self->channel[node].pipe[1] = -1;
     }
 
-    /* The nodes of the built-in election, with threads for nodes and pipes for links. */
     rng_init(&self->rng, header->seed);
     self->kind = elect_node_kind;
     self->kind.handle_command = on_command;

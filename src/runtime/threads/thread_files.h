@@ -15,7 +15,7 @@ enum thread_file {
 
 struct thread_files {
     long process, thread;
-    bool caches_fds;           /* cache descriptors while enough are free */
+    bool caches_fds;           /* keep descriptors open while enough are free */
     int fd[THREAD_FILE_COUNT]; /* owned; -1: not open */
 };
 

@@ -64,7 +64,6 @@ static void erase_line(void) {
     is_drawn = false;
 }
 
-/* Returns a time to the nearest second. */
 static struct short_text whole_seconds(int64_t us) {
     return short_format("%lld s", (long long)((us + US_PER_S / 2) / US_PER_S));
 }
@@ -174,7 +173,6 @@ static const struct wait_entry *newest_wait(int64_t before_us) {
     return found;
 }
 
-/* Shows the line if it is due and not empty. */
 static void refresh(void) {
     const int64_t now_us = real_us();
     if (!is_on || redirect != NULL || now_us < due_us)

@@ -58,7 +58,7 @@ enum call_kind {
     READS_SECONDS, /* as its result, and into a time_t if there is one */
 };
 
-/* The arguments are counted from 0. */
+/* The intercepted calls.  Arguments are counted from 0. */
 static const struct timed_call {
     int number;
     enum call_kind kind;
@@ -87,7 +87,7 @@ static const struct timed_call {
 
 /* ---- the filter ------------------------------------------------------------------------- */
 
-/* The filter passes FIRST_CALL_ID plus the row of timed_calls to the tracer.  A program's own
+/* The filter passes FIRST_CALL_ID plus the index in timed_calls to the tracer.  A program's own
  * filter may pass other values. */
 enum { FIRST_CALL_ID = 0x7200 };
 enum { CALL_INSTRUCTIONS_MAX = 20 };
@@ -171,8 +171,8 @@ static int64_t ns_of(struct timespec time) {
     return time.tv_sec * NS_PER_SECOND + time.tv_nsec;
 }
 
-/* Returns true for a valid time other than 0, which disarms a timer, or one so late that it means
- * "never". */
+/* Returns true if `time` is a real deadline.  It is not if it is invalid, is 0 (which disarms a
+ * timer), or is so late that it means "never". */
 static bool is_deadline(struct timespec time) {
     return time.tv_sec > 0 && time.tv_sec < FAR_FUTURE_S && time.tv_nsec >= 0 &&
            time.tv_nsec < NS_PER_SECOND;
@@ -186,7 +186,8 @@ static struct timespec deadline_at(int64_t ns) {
 
 /* ---- timers ----------------------------------------------------------------------------- */
 
-/* Returns the number after `label` in a /proc file, searching from the first `after`; or -1. */
+/* Searches a /proc file for `after`, then for `label`, and returns the number that follows.
+ * Returns -1 if there is none. */
 static long read_field(const struct clock_calls *self, const char *path, const char *after,
                        const char *label) {
     char text[1 << 16]; /* some hundred timers */
@@ -404,7 +405,7 @@ void clock_calls_handle_exit(const struct clock_calls *self, struct clock_task *
         if (result == -RESTART_WITH_SAVED_TIME)
             registers.rax = (uint64_t)-RESTART_UNLESS_HANDLED;
     } else if (result == 0 && task->call_offset_ns != self->offset_ns) {
-        /* The clock has jumped while the timer was being set, so the call is made again. */
+        /* The clock was stepped while the timer was being set, so repeat the call. */
         registers.rax = registers.orig_rax;
         registers.rip -= SYSCALL_INSTRUCTION_BYTES;
     }

@@ -1,9 +1,10 @@
-/* Intercepts the system calls that pass a wall-clock time to or from the kernel.
+/* Intercepts the system calls that pass a wall-clock time to or from the kernel, for a node whose
+ * clock is offset from the true time.
  *
  * Shifting only the times that a process reads would create false faults: "until one second from
  * now" would be an hour away, or long past.  A seccomp filter therefore stops these calls for the
- * tracer, which converts between the node's time and the true time.  An offset is how far the
- * node's clock is ahead.
+ * tracer (tracer.h), which converts between the node's time and the true time.  An offset is how
+ * far the node's clock is ahead.  A task is a thread.
  */
 #pragma once
 
@@ -19,7 +20,7 @@ enum { CLOCK_TIMERS_MAX = 1024 };
 
 /* State shared by all tasks. */
 struct clock_calls {
-    int proc_fd; /* borrowed descriptor of the /proc that has the tracer's view of task IDs */
+    int proc_fd; /* borrowed; the /proc of the tracer's PID namespace */
     int64_t offset_ns;
     struct clock_vdso vdso;
     int timer_count;
@@ -41,9 +42,9 @@ struct clock_task {
  * the intercepted calls would fail.  On error, returns false and sets errno. */
 bool clock_calls_intercept(void);
 
-/* Handles a task that the filter has stopped.  If task->call is then set, the task must be stopped
- * again at the call's exit.  On error, returns false and sets errno; the call then uses the true
- * time. */
+/* Handles a task that the seccomp filter has stopped.  If this sets task->call, the caller must
+ * stop the task again at the exit of the system call.  On error, returns false and sets errno, and
+ * the system call uses the true time. */
 bool clock_calls_handle_entry(struct clock_calls *self, struct clock_task *task);
 /* Handles a task that is stopped at the exit of task->call. */
 void clock_calls_handle_exit(const struct clock_calls *self, struct clock_task *task);
@@ -51,7 +52,7 @@ void clock_calls_handle_exit(const struct clock_calls *self, struct clock_task *
  * wait. */
 bool clock_calls_is_waiting(const struct clock_task *task);
 
-/* Adjusts the armed timerfds after the clock has jumped by step_ns. */
+/* Adjusts the armed timerfds after the clock was stepped by `step_ns`. */
 void clock_calls_adjust_timers(const struct clock_calls *self, int64_t step_ns);
 /* Removes the timers of a process that has exited. */
 void clock_calls_remove_process(struct clock_calls *self, pid_t process);

@@ -1,5 +1,5 @@
-/* The memory and registers of a traced task.  The system calls are made directly: their wrappers
- * want pointers for what are addresses of another process. */
+/* Accesses a traced task.  The system calls are made directly, because their libc wrappers take
+ * pointers, whereas these addresses belong to another process. */
 #include "systems/clock/tracee.h"
 
 #if CAN_TRACE

@@ -1,4 +1,4 @@
-/* The memory and registers of a task that this process traces with ptrace(2). */
+/* Accesses the memory and registers of a task (thread) that this process traces with ptrace(2). */
 #pragma once
 
 #include <stdbool.h>
@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* Tracing needs to know the registers, and the clock's stubs are machine code. */
+/* The register handling and the clock stubs (vdso.h) are specific to x86-64. */
 #if defined(__linux__) && defined(__x86_64__) && !defined(__ILP32__)
 #define CAN_TRACE 1
 #else
@@ -14,8 +14,9 @@
 #endif
 
 #if CAN_TRACE
-/* Read or write the memory of a task, which may be running, with the task's own permissions.  On
- * error, return false and set errno, to ESRCH if the task is exiting. */
+/* These read and write the memory of a task, subject to the task's own memory protection.  The task
+ * may be running.  On error, they return false and set errno, which is ESRCH if the task is
+ * exiting. */
 bool tracee_read(pid_t task, uint64_t address, void *out, size_t bytes);
 bool tracee_write(pid_t task, uint64_t address, const void *data, size_t bytes);
 

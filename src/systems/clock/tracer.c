@@ -1,4 +1,4 @@
-/* Traces all processes of a member, to give them a separate wall clock.
+/* Traces the processes of a node.
  *
  * A task is a thread.  A traced task stops, and waitpid() reports it, when it starts another task
  * or a program, when a signal arrives, and at the system calls of calls.h.  It continues when the
@@ -80,7 +80,6 @@ static struct traced_task *add_task(struct clock_tracer *self, pid_t id) {
     return &self->traced[self->task_count++];
 }
 
-/* Removes a task, moving the last entry into its slot. */
 static void remove_task(struct clock_tracer *self, pid_t id) {
     struct traced_task *traced = find_task(self, id);
     if (traced != NULL)
@@ -111,7 +110,7 @@ static bool write_offset(const struct clock_tracer *self, const struct clock_tas
                         sizeof(int64_t));
 }
 
-/* Gives a new thread or process the clock of the task that has made it. */
+/* Gives a new thread or process the clock of the task that created it. */
 static void on_creation(struct clock_tracer *self, const struct clock_task *creator) {
     unsigned long number = 0;
     siginfo_t unused;
@@ -132,13 +131,14 @@ static void on_creation(struct clock_tracer *self, const struct clock_task *crea
     traced->task.process = is_thread ? creator->process : id;
     traced->task.addresses = creator->addresses;
 
-    /* The clock may have jumped since the memory was copied. */
+    /* The clock may have been stepped since the memory was copied. */
     if (!is_thread && creator->addresses.offset_address != 0 && !write_offset(self, &traced->task))
         warn(self, "a process");
     release_task(traced);
 }
 
-/* Gives a new program the clock.  Whichever thread has started it now has the process's id. */
+/* Installs the clock in a new program.  The thread that called execve() now has the ID of the
+ * process. */
 static void on_exec(struct clock_tracer *self, pid_t id) {
     unsigned long former = (unsigned long)id;
     if (tracee_exchange(PTRACE_GETEVENTMSG, id, &former) && (pid_t)former != id)
@@ -213,7 +213,7 @@ static bool step_clock(struct clock_tracer *self, const struct clock_task *task,
     return false;
 }
 
-/* Makes the clock jump.  Returns the number of processes whose clock has moved. */
+/* Steps the clock.  Returns the number of processes affected. */
 static int64_t set_offset(struct clock_tracer *self, int64_t offset_ns) {
     const int64_t old_ns = self->calls.offset_ns;
     struct clock_calls *calls = &self->calls;

@@ -30,7 +30,8 @@ struct stubs {
     const char *begin, *clock_gettime, *gettimeofday, *time, *end;
 };
 
-/* Returns where the machine code of the stubs is.  It is only data here, and runs in the copies. */
+/* Returns the addresses of the stubs' machine code.  This process never executes it, but only
+ * copies it into traced processes. */
 static struct stubs find_stubs(void) {
     struct stubs stubs;
     __asm__(

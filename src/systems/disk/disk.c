@@ -27,11 +27,11 @@
 
 /* Linux 5.19: only a fatal signal ends the wait, as with a real disk. */
 enum { WAIT_KILLABLE = 1 << 5 };
-/* Linux 6.6: caller and listener hand one processor to each other. */
+/* Linux 6.6: switch directly between the caller and the listener on one CPU. */
 #define SET_FLAGS SECCOMP_IOW(4, uint64_t)
 enum { SYNC_WAKE_UP = 1 };
 
-enum { WRITE_SYSCALL_COUNT = 5 }; /* the first ones */
+enum { WRITE_SYSCALL_COUNT = 5 }; /* the first entries of the table below */
 static const int intercepted_syscalls[] = {
     SYS_write,           SYS_writev,    SYS_pwrite64, SYS_pwritev, SYS_pwritev2,
     SYS_fsync,           SYS_fdatasync, SYS_msync,    SYS_syncfs,  SYS_sync,
@@ -105,7 +105,6 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
     return full_disk_contains(self->dir, link);
 }
 
-/* Replies to a system call as a full disk would. */
 static void reply_when_full(struct disk *self, const struct seccomp_notif *call) {
     const enum full_disk_decision decision = full_disk_decide(self->dir, self->volume, call);
     if (decision == FULL_DISK_ACCESS_DENIED && !self->is_denial_reported)
@@ -171,8 +170,8 @@ void disk_set_fault(struct disk *self, const char *arguments) {
     self->is_hang_reported = false;
 
     char pid[2];
-    /* In the sandbox's own /proc we are process 1, a name of one character.  is_affected() needs
-     * that /proc. */
+    /* In the sandbox's own /proc, this is process 1, so the link is one character long.
+     * is_affected() needs that /proc. */
     if (self->delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         sandbox_io_report("warning ",
                           "has no /proc of its own, so only fsync hangs and writes continue");

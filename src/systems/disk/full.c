@@ -25,9 +25,9 @@
 
 enum action {
     WRITES,        /* `size` bytes, at the offset `detail` or else at the file's position */
-    WRITES_VECTOR, /* the same, from `size` buffers that the argument before it lists */
+    WRITES_VECTOR, /* like WRITES, from `size` iovecs in the preceding argument */
     COPIES,        /* as WRITES, but `detail` is the address of the offset, or NULL */
-    ALLOCATES,     /* `size` bytes at the offset `detail`, in the mode of the argument before it */
+    ALLOCATES,     /* `size` bytes at the offset `detail`; the preceding argument is the mode */
     OPENS,         /* `path`, with the flags `detail` */
     OPENS_HOW,     /* the same, but `detail` is the address of the flags */
     CREATES,       /* `path` */
@@ -59,7 +59,7 @@ static const struct disk_syscall {
 #ifdef SYS_openat2
     { SYS_openat2, OPENS_HOW, .fd = 1, .path = 2, .detail = 3 },
 #endif
-#ifdef SYS_open /* newer processors have only the calls above */
+#ifdef SYS_open /* newer architectures have only the calls above */
     { SYS_open, OPENS, .path = 1, .detail = 2 },
     { SYS_creat, CREATES, .path = 1 },
     { SYS_mkdir, CREATES, .path = 1 },
@@ -68,10 +68,9 @@ static const struct disk_syscall {
 #endif
 };
 
-/* O_TMPFILE includes O_DIRECTORY, which alone makes nothing. */
+/* O_TMPFILE includes O_DIRECTORY, which by itself creates nothing. */
 enum { OPEN_UNNAMED = O_TMPFILE & ~O_DIRECTORY };
 
-/* A call that is being decided on. */
 struct intercepted_call {
     const char *dir, *volume;
     const char *new_name; /* name of the file that the call would create, or "" */
@@ -173,7 +172,6 @@ static bool is_on_volume(const struct intercepted_call *self, const char *link) 
     return strstr(path + strlen(self->dir), self->volume) != NULL;
 }
 
-/* Returns true if `path` exists and is on the disk. */
 static bool is_on_disk(struct intercepted_call *self, const char *path) {
     char link[64];
     const int fd = open(path, O_PATH | O_CLOEXEC);
@@ -188,7 +186,6 @@ static bool is_on_disk(struct intercepted_call *self, const char *path) {
     return is_contained;
 }
 
-/* Reads the position and the flags of the descriptor that the call names. */
 static bool read_descriptor(const struct intercepted_call *self, uint64_t *position, long *flags) {
     char path[64], text[128];
     snprintf(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
@@ -207,7 +204,6 @@ static bool read_descriptor(const struct intercepted_call *self, uint64_t *posit
 
 /* ---- writing ---- */
 
-/* Returns how many bytes the call wants to write or to allocate. */
 static uint64_t requested_bytes(struct intercepted_call *self) {
     const struct disk_syscall *entry = self->syscall;
     const uint64_t size = argument(self, entry->size);

@@ -26,11 +26,11 @@ enum { FULL_DISK_FILTER_MAX = 64 };
  * returns its number of instructions.  That code expects the call's number in the accumulator, and
  * leaves it there. */
 size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]);
-/* Decides on a call whose caller is blocked in it.  `directory` is from realpath(), and /proc must
- * be that of this PID namespace.  Only files whose path within the directory contains `volume` are
- * on the disk; "" matches all. */
+/* Decides the outcome of `call`, in which the calling thread is blocked.  `dir` is the disk's
+ * directory, from realpath().  A file is on the disk only if its path within `dir` contains the
+ * string `volume`, so "" matches all files.  /proc must belong to this PID namespace. */
 enum full_disk_decision full_disk_decide(const char *dir, const char *volume,
                                          const struct seccomp_notif *call);
-/* Returns true if the /proc symlink `link` points to `directory` or into it. */
+/* Returns true if the /proc symlink `link` points to `dir` or into it. */
 bool full_disk_contains(const char *dir, const char *link);
 #endif

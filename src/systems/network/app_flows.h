@@ -1,6 +1,6 @@
-/* Tracks the TCP connections of the user's application, and those that a proxy node opens on its
- * behalf, by inspecting forwarded frames.  Unlike polling sockets, this also catches short and
- * refused connections.
+/* Tracks the TCP connections of the user's application (--app), and those that a proxy node opens
+ * on its behalf, by inspecting forwarded Ethernet frames.  Unlike polling sockets, this also
+ * catches short and refused connections.
  *
  * Only the system's client port is tracked.  Traffic to a Sentinel or a REST API on the old
  * primary's host does not show where the requests go.
@@ -16,7 +16,7 @@
 
 enum { APP_FLOWS_MAX = 512 }; /* beyond this, the longest idle connection is evicted */
 
-/* An established connection.  Times are cluster time. */
+/* An established connection.  Times are measured from the start of the run. */
 struct app_flow {
     uint8_t client, server; /* the client is SANDBOX_APP or a proxy */
     uint16_t client_port;
@@ -39,7 +39,8 @@ struct app_flows {
     bool has_other_address;
 };
 
-/* Starts tracking connections to `port` on the members and to proxy_port on the proxies. */
+/* Starts tracking connections to proxy_port on the nodes in `proxies`, and to `port` on all other
+ * nodes. */
 void app_flows_init(struct app_flows *self, uint16_t port, struct node_set proxies,
                     uint16_t proxy_port);
 
@@ -50,7 +51,8 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
 /* Drops the connections opened by `node`, which has gone down. */
 void app_flows_handle_node_down(struct app_flows *self, uint8_t node);
 
-/* Sets the node sets and has_one_address in *out.  max_normal_gap_us is the application's longest
- * normal pause.  A connection counts as idle only after a longer silence. */
+/* Sets the node sets and has_one_address in *out.  max_normal_gap_us is the longest time that the
+ * application normally spends without traffic.  A connection counts as idle only after a longer
+ * silence. */
 void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t max_normal_gap_us,
                          struct app_connections *out);

@@ -1,5 +1,5 @@
-/* Detects a service or application that is blocked on a node, by inspecting the TCP sockets of its
- * sandbox.
+/* Detects that the user's service or application is blocked on a connection to a node, by
+ * inspecting the TCP sockets of the program's sandbox.
  *
  * A socket is blocked if the program keeps it open while the kernel retransmits the same data.  A
  * client with a timeout closes the socket, and so is not blocked for long.
@@ -24,8 +24,8 @@ enum blocked_socket_change {
     BLOCKED_SOCKET_CLEARED,
 };
 
-/* Polls the sockets, at most a few times a second.  A socket also counts as blocked if data sent
- * since sent_after_us (may be TIME_NEVER) has had no response.  Times are real time.  Linux
- * only. */
+/* Polls the sockets, at most a few times a second.  A socket also counts as blocked if it sent data
+ * since sent_after_us and has received no response.  TIME_NEVER disables that check.  Times are
+ * real time.  Linux only. */
 enum blocked_socket_change blocked_socket_poll(struct blocked_socket *self, int64_t now_us,
                                                int64_t sent_after_us);

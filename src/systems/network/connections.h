@@ -1,4 +1,4 @@
-/* Tracks the TCP connections between members from the forwarded Ethernet frames, like a stateful
+/* Tracks the TCP connections between nodes from the forwarded Ethernet frames, like a stateful
  * firewall on each link, and can reset them at both ends. */
 #pragma once
 
@@ -16,8 +16,8 @@ struct tcp_endpoint {
     uint32_t address;
     uint16_t port;
     uint32_t expected_sequence;
-    bool has_sent_fin; /* has sent FIN */
-    bool is_node_down; /* its node has gone down */
+    bool has_sent_fin;
+    bool is_node_down;
 };
 
 struct segment {
@@ -34,7 +34,7 @@ struct connection;
 
 /* Initialize to zero, then set `inject_frame`. */
 struct connections {
-    /* Delivers a frame to a member immediately, bypassing link faults. */
+    /* Delivers a frame to a node immediately, bypassing link faults. */
     void (*inject_frame)(struct connections *self, uint8_t to, const uint8_t *frame, size_t length);
     bool has_unreported_resets;
     bool out_of_memory;
@@ -48,8 +48,8 @@ struct connections {
     } links[NODES_MAX][NODES_MAX];
 };
 
-/* Tracks a frame sent by a member.  Returns false if the frame belongs to a reset connection and
- * must be dropped. */
+/* Tracks a frame sent by the node `from`.  Returns false if the frame belongs to a reset connection
+ * and must be dropped. */
 bool connections_track(struct connections *self, uint8_t from, const uint8_t *frame, size_t length);
 
 /* Responds to a TCP frame like a closed port: refuses a new connection, or resets the sender's end
@@ -61,11 +61,12 @@ void connections_reject(struct connections *self, uint8_t from, const uint8_t *f
  * were open. */
 size_t connections_reset(struct connections *self, uint8_t one, uint8_t other);
 
-/* Returns a note with the number of open connections reset since the last call, or a warning if
- * there were none. */
+/* Returns a `note` command that states how many open connections were reset since the last call.
+ * If there were none, the note is a warning. */
 struct command connections_consume_reset_note(struct connections *self);
 
-/* Marks the endpoints of `node`, which has gone down, as gone.  Its peers may still have theirs. */
+/* Marks the endpoints of `node` as down.  A connection stays in the table while the peer's end is
+ * open. */
 void connections_handle_node_down(struct connections *self, uint8_t node);
 
 void connections_free(struct connections *self);

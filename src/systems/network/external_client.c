@@ -23,9 +23,9 @@ static struct node_set client_side(const struct cuts *cuts,
     return chosen;
 }
 
-/* Returns the members that the client can reach.  The client is on the largest side, ignoring
- * single nodes that were isolated or unplugged.  Ties go to a side without the leader, then to the
- * first.  In each direction, it reaches whatever any node on its side reaches. */
+/* Returns the nodes that the client can reach.  The client is on the largest side, ignoring single
+ * nodes that were isolated or unplugged.  Ties go to a side without the leader, then to the first.
+ * In each direction, it reaches whatever any node on its side reaches. */
 static struct external_client_reachability
 compute_reachability(const struct cuts *cuts, struct external_client_placement placement) {
     const struct node_set chosen = client_side(cuts, placement);

@@ -1,4 +1,4 @@
-/* Applies the rules of `block` to the frames of a real system. */
+/* Filters the Ethernet frames of a real system by the rules of the `block` scenario command. */
 #pragma once
 
 #include <stdint.h>
@@ -16,8 +16,8 @@ struct firewall {
 
 enum firewall_verdict { FIREWALL_ACCEPT, FIREWALL_DROP, FIREWALL_REJECT };
 
-/* Returns the verdict for a frame from one member to another.  Either may be CLIENT_EXTERNAL.  A
- * reject rule takes precedence over a drop rule.  Later fragments of a datagram carry no ports, and
- * are dropped if the first fragment was. */
+/* Returns the verdict for a frame.  `from` and `to` are each a node or CLIENT_EXTERNAL.  A reject
+ * rule takes precedence over a drop rule.  Later fragments of a datagram carry no ports, and are
+ * dropped if the first fragment was. */
 enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8_t to,
                                       struct ethernet_frame frame);

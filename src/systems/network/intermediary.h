@@ -1,5 +1,6 @@
-/* Detects a connection pooler or proxy among the processes in the application's sandbox.  If there
- * is one, the connections to the nodes are not those of the application's driver. */
+/* Detects a connection pooler or proxy among the processes in the sandbox of the user's
+ * application.  If there is one, the connections to the nodes are not those of the application's
+ * database driver. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,6 +16,6 @@ struct intermediary {
 
 /* Scans /proc at most once a second.  Returns true the first time it finds a well-known pooler, or
  * any process that is connected to a node and also accepts TCP connections from inside the sandbox.
- * `uses_request_option` means that --request is in use, which explains local connections to one
- * port. now_us is real time. */
+ * If uses_request_option is set, local connections to one port are expected, because the --request
+ * command makes them.  now_us is real time. */
 bool intermediary_poll(struct intermediary *self, int64_t now_us, bool uses_request_option);

@@ -18,7 +18,8 @@ struct rate {
     int64_t interval_ms, burst;
 };
 static const struct rate new_rate = { 2000, 8 }, routine_rate = { 950, 1 };
-enum { NEW_AFTER_S = 90 }; /* a kind of packet is new if the link has not carried it for so long */
+/* A kind of packet is new if the link has not carried it for this long. */
+enum { NEW_AFTER_S = 90 };
 
 struct packet {
     const char *name;  /* NULL for TCP or UDP data, which is named after its port */

@@ -1,7 +1,8 @@
-/* Classifies packets by their headers, and samples the few that become events.
+/* Classifies the packets between nodes by their headers, and samples the few that become trace
+ * events.
  *
- * Each directed link reports kinds of packet that it has not carried recently, up to a rate limit,
- * plus one routine packet per second.  The rest are only counted.
+ * Each directed link reports the kinds of packet that it has not carried recently, up to a rate
+ * limit.  It also reports one routine packet per second.  The rest are only counted.
  */
 #pragma once
 
@@ -35,7 +36,9 @@ struct traffic_recent {
 struct traffic_link {
     struct traffic_recent recent_kinds[TRAFFIC_RECENT_MAX];
     struct traffic_recent connections[TRAFFIC_RECENT_MAX]; /* value: the next sequence number */
-    int64_t new_bucket_full_us, routine_bucket_full_us; /* when each token bucket is full again */
+    /* Rate limits for new kinds of packet and for routine packets: when each token bucket is full
+     * again. */
+    int64_t new_bucket_full_us, routine_bucket_full_us;
     uint32_t packets;
     uint64_t bytes;
 };

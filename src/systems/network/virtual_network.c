@@ -114,7 +114,7 @@ static uint8_t address_of_external(uint8_t id) {
     return id == EXTERNAL_APP ? SANDBOX_APP : SANDBOX_EXTERNAL;
 }
 
-/* Delivers a member's frame to an external sandbox, if it is addressed to that sandbox and not
+/* Delivers a node's frame to an external sandbox, if it is addressed to that sandbox and not
  * blocked. */
 static void send_to_external(struct virtual_network *self, uint8_t from, uint8_t to,
                              struct ethernet_frame frame) {
@@ -131,7 +131,7 @@ static void send_to_external(struct virtual_network *self, uint8_t from, uint8_t
     sandbox_write_frame(self->interfaces[to].packet_fd, frame);
 }
 
-/* Delivers an external sandbox's frame to a member.  A paused member also gets it, but its kernel's
+/* Delivers an external sandbox's frame to a node.  A paused node also gets it, but its kernel's
  * replies wait until it resumes. */
 static void send_from_external(struct virtual_network *self, uint8_t from, uint8_t to,
                                struct ethernet_frame frame) {

@@ -1,4 +1,4 @@
-/* The virtual Ethernet between the sandboxes of a cluster.
+/* The virtual Ethernet between the sandboxes (network namespaces) of a cluster.
  *
  * Frames are forwarded over the simulated links, so every network fault applies to real packets.
  * All calls need the cluster's lock unless noted otherwise.
@@ -23,8 +23,8 @@
 
 struct virtual_interface {
     int packet_fd;        /* the sandbox's packet socket, owned; -1: none */
-    bool is_ifdown;       /* taken down in the current incarnation */
-    bool is_carrier_down; /* carrier removed in the current incarnation */
+    bool is_ifdown;       /* an `ifdown` command took it down since the node started */
+    bool is_carrier_down; /* its carrier was removed since the node started */
 };
 
 struct virtual_network {
@@ -43,8 +43,8 @@ struct virtual_network {
 void virtual_network_init(struct virtual_network *self, struct host *host,
                           struct impact_counter *impacts);
 
-/* Sets the port labels (see traffic_init()).  Call before the first frame.  The application is
- * assumed to use the first port.  ERR_USAGE. */
+/* Sets the port labels (see traffic_init()).  Call before the first frame.  The user's application
+ * is assumed to connect to the first port.  Returns ERR_USAGE if `ports` is malformed. */
 enum err virtual_network_label_ports(struct virtual_network *self, const char *ports,
                                      struct err_info *info);
 
@@ -55,37 +55,36 @@ void virtual_network_close(struct virtual_network *self);
  * Passing -1 returns ownership to the caller.  Needs no lock. */
 void virtual_network_attach(struct virtual_network *self, uint8_t id, int packet_fd);
 
-/* Closes the socket of a member that goes down, and forgets its connections. */
+/* Closes the socket of a node that goes down, and forgets its connections. */
 void virtual_network_detach(struct virtual_network *self, uint8_t id);
 
-/* Returns the packet socket of a member or of CLIENT_EXTERNAL, or -1. */
+/* Returns the packet socket of a node or of CLIENT_EXTERNAL, or -1. */
 int virtual_network_socket(const struct virtual_network *self, uint8_t id);
 
-/* Reads one frame from a member and sends it over the link to its receiver, or over all links if it
- * is not unicast.  No frame passes between two nodes in `separated`.  Returns false if there was no
- * frame. */
+/* Reads one frame from the node `from` and sends it over the link to its receiver, or over all
+ * links if it is not unicast.  No frame passes between two nodes in `separated`.  Returns false if
+ * there was no frame. */
 bool virtual_network_forward(struct virtual_network *self, uint8_t from, struct node_set separated);
 
-/* Forwards one frame from CLIENT_EXTERNAL or EXTERNAL_APP to the members.  Returns false if there
- * was none. */
+/* Forwards one frame from CLIENT_EXTERNAL or EXTERNAL_APP to the nodes.  Returns false if there was
+ * none. */
 bool virtual_network_forward_external(struct virtual_network *self, uint8_t from);
 
-/* Writes a frame that has arrived over a link to the member's sandbox. */
+/* Writes a frame that has arrived over a link to the sandbox of node `id`. */
 void virtual_network_deliver(struct virtual_network *self, uint8_t id, const struct frame *frame);
 
-/* Removes the carrier from unplugged members, and restores it for the others. */
+/* Removes the carrier from unplugged nodes, and restores it for the others. */
 void virtual_network_sync_carriers(struct virtual_network *self);
 
-/* Updates the firewall, the interfaces and the external client's position.  Call after a link or
- * port command has been applied. */
+/* Updates the firewall, the interfaces and the nodes that the external client can reach.  Call
+ * after applying a command that changes links or blocks ports. */
 void virtual_network_sync_links(struct virtual_network *self, const struct command *command);
 
-/* Returns true if a link is cut or a port is blocked. */
 bool virtual_network_needs_heal(const struct virtual_network *self);
 
-/* Resets the TCP connections between two members. */
+/* Resets the TCP connections between two nodes. */
 void virtual_network_reset_connections(struct virtual_network *self, uint8_t one, uint8_t other);
 
-/* Emits a note on the connections reset since the last call.  The `reset` commands of one statement
- * arrive in one step, and so share a note. */
+/* Emits a note on the connections reset since the last call.  The `reset` commands of one scenario
+ * statement are applied together, and so share one note. */
 void virtual_network_report_resets(struct virtual_network *self);

@@ -1,7 +1,9 @@
-/* Finds, pauses and kills the processes of a member's manager or server.
+/* Finds, pauses and kills the processes of one component of a node.  A component is either the
+ * server (such as PostgreSQL) or its failover manager (such as Patroni).
  *
- * Only the supervisor does this, and only to its descendants.  The sandbox's init process shares
- * the state, so that it can thaw the node without resuming paused components.  Linux only.
+ * Only the node's supervisor (supervisor.h) does this, and only to its descendants.  The sandbox's
+ * init process shares the state, so that it can resume a paused node without resuming paused
+ * components.  Linux only.
  */
 #pragma once
 
@@ -16,8 +18,9 @@
 
 struct components;
 
-/* Allocates the shared state, which is never freed.  Call before forking the supervisor.  The
- * strings are borrowed and may be "".  Returns NULL and sets errno on failure. */
+/* Allocates the shared state, which is never freed.  Call before forking the supervisor.  `manager`
+ * and `server` are substrings of the components' command lines.  They are borrowed and may be "".
+ * Returns NULL and sets errno on failure. */
 struct components *components_open(const char *manager, const char *server);
 
 /* The next four functions ignore the process exempt_pid (0 for none) and its descendants. */
@@ -32,7 +35,6 @@ int components_kill(struct components *self, enum component component, pid_t exe
  * to all.  Returns the same as components_pause(). */
 int components_stop(struct components *self, enum component component, pid_t exempt_pid,
                     int signal_number);
-/* Returns true if the component has at least one process. */
 bool components_have_processes(const struct components *self, enum component component,
                                pid_t exempt_pid);
 

@@ -1,6 +1,6 @@
-/* Builds the environment of a member.  The instances of a service and the nodes of its store are
- * separate groups, and each sees only its own nodes, because a store would count the instances as
- * voters. */
+/* Builds the environment of a sandbox.  The instances of a service and the nodes of its lock store
+ * are separate groups.  Each group sees only its own nodes, because the store would count the
+ * instances as voters. */
 #include "systems/node/environment.h"
 
 #include <stdlib.h>
@@ -91,7 +91,7 @@ static void append_expanded(const char *list, struct node_set store, uint8_t ent
     }
 }
 
-/* Adds the variables of a sandbox whose output is searched for work. */
+/* Adds the --works, --begins and --ends patterns that a sandbox's output is matched against. */
 static void append_patterns(const struct system_setup *setup, struct text *out) {
     const char *const patterns[] = { setup->works, setup->begins, setup->ends };
     for (size_t i = 0; i < COUNT_OF(patterns); i++)

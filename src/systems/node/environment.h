@@ -1,4 +1,4 @@
-/* Builds the environment of a member: the variables documented for its commands, and the internal
+/* Builds the environment of a sandbox: the variables documented for its commands, and the internal
  * ones that configure its init process. */
 #pragma once
 
@@ -15,16 +15,16 @@ enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + REDACT_LIST_BYTES + 16
 /* Appends "NAME=value" and a NUL to a list of variables, unless the value is empty. */
 void environment_append(struct text *out, const char *name, const char *value);
 
-/* Appends the variables of `node`, derived from the header and the adapter.  `shared_dir` is the
- * path for $SHARED_DIR. */
+/* Appends the variables of `node`.  `shared_dir` is the value of $SHARED_DIR. */
 void environment_append_for_node(const struct trace_header *header,
                                  const struct system_config *config, uint8_t node,
                                  const char *shared_dir, struct text *out);
-/* Appends the variables of the external client. */
+/* Appends the variables of the external client (external_client.h). */
 void environment_append_for_external_client(const struct trace_header *header,
                                             const struct system_config *config,
                                             const char *shared_dir, struct text *out);
-/* Appends the variables of the application, for which {host} is entry_node. */
+/* Appends the variables of the user's application.  The placeholder {host} in them expands to the
+ * address of entry_node. */
 void environment_append_for_app(const struct trace_header *header,
                                 const struct system_config *config, uint8_t entry_node,
                                 const char *shared_dir, struct text *out);

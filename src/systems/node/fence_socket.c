@@ -1,4 +1,4 @@
-/* Relays fencing requests from a member's commands to ringleader, and the replies back. */
+/* Relays fencing requests from a node's processes to ringleader, and the replies back. */
 #include "systems/node/fence_socket.h"
 
 #ifdef __linux__

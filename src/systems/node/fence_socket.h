@@ -1,7 +1,8 @@
-/* The socket on which a member's commands request fencing.
+/* The socket on which a node's processes request fencing (powering another node off or on).
  *
- * The member's init process owns it and only relays lines.  It reports a request as "fence CALLER
- * REQUEST", and ringleader replies with "fence CALLER REPLY" (fencing.h).
+ * The node's init process owns the socket and only relays lines.  It sends a request to ringleader
+ * as "fence CALLER REQUEST", and ringleader replies with "fence CALLER REPLY" (fencing.h).  CALLER
+ * is an index into `callers`.
  */
 #pragma once
 
@@ -33,5 +34,5 @@ struct fence_socket {
 bool fence_socket_open(struct fence_socket *self);
 /* Reports new requests to ringleader, without blocking. */
 void fence_socket_serve(struct fence_socket *self);
-/* Sends the reply in "CALLER REPLY" to that caller. */
+/* `arguments` has the form "CALLER REPLY".  Sends REPLY to CALLER and closes its connection. */
 void fence_socket_reply(struct fence_socket *self, const char *arguments);

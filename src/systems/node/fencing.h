@@ -1,7 +1,7 @@
 /* Queues the fencing requests with which the nodes of a real system power each other off and on.
  *
- * Requests arrive as lines from the members (fence_socket.h) and wait here until they are due.  All
- * calls need the cluster's lock.  Times are cluster time.
+ * Requests arrive as lines from the nodes (fence_socket.h) and wait here until they are due.  All
+ * calls need the cluster's lock.  Times are measured from the start of the run.
  */
 #pragma once
 
@@ -18,8 +18,9 @@ struct fence_request {
     enum fence_action action;
     uint8_t requester, target;
     unsigned long caller; /* index of the caller within the requesting node */
-    uint64_t incarnation; /* of the requester; a later incarnation gets no reply */
-    bool is_delayed;      /* accepted by the device, which acts even if the requester goes down */
+    uint64_t incarnation; /* of the requester; if it has restarted since, it gets no reply */
+    /* The request has a delay, and is executed even if the requester goes down meanwhile. */
+    bool is_delayed;
     int64_t due_us;
 };
 
@@ -29,7 +30,7 @@ struct fencing {
     struct fence_request requests[NODES_MAX * FENCE_CALLERS_MAX]; /* earliest first */
 };
 
-/* Handles a line from a member.  Returns false if it is not a fencing request. */
+/* Handles a line that `node` sent to ringleader.  Returns false if it is not a fencing request. */
 bool fencing_handle_line(struct fencing *self, uint8_t node, const char *line);
 bool fencing_has_due_request(const struct fencing *self);
 /* Dequeues the next due request into *out and emits its event.  Returns false if there is none. */

@@ -1,4 +1,4 @@
-/* Turns the counts of impacts into events.  Times are cluster time. */
+/* Turns the counts of impacts into events. */
 #include "systems/node/impact_counter.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* Counts the effects of faults on each member (systems/subject/trace/impact.h), and reports them as
+/* Counts the effects of faults on each node (systems/subject/trace/impact.h), and reports them as
  * rate-limited events: the first immediately, then one per second. */
 #pragma once
 
@@ -20,7 +20,7 @@ struct impact_counter {
 
 void impact_counter_add(struct impact_counter *self, uint8_t node, enum impact impact,
                         uint64_t count);
-/* Handles a member's line "impact NAME COUNT".  Returns false for any other line. */
+/* Handles the line "impact NAME COUNT" from `node`.  Returns false for any other line. */
 bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const char *line);
 /* Emits one SYSTEM_EVENT_IMPACT.  Returns false if none is due. */
 bool impact_counter_emit(struct impact_counter *self, struct network *network);

@@ -1,5 +1,5 @@
-/* Tails the members' logs.  A line gets the cluster time at which it is read, so a node's clock and
- * time zone do not matter. */
+/* Tails the nodes' logs.  A line gets the time of the run at which it is read, so a node's clock
+ * and time zone do not matter. */
 #include "systems/node/log_follower.h"
 
 #include <ctype.h>

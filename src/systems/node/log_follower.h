@@ -1,8 +1,8 @@
-/* Tails the members' logs and emits notable lines as SYSTEM_EVENT_LOG.
+/* Tails the nodes' logs and emits notable lines as SYSTEM_EVENT_LOG.
  *
- * Each line that matches a log rule becomes an event.  Equal lines read in the same poll share one.
- * A node without a match for LOG_RECENT_US reports its last few lines instead, once a second.  All
- * calls except open and close need the cluster's lock.
+ * Each line that matches a log rule becomes an event.  Equal lines read in the same poll share one
+ * event.  If no line of a node has matched for LOG_RECENT_US, the node's last few lines (its tail)
+ * are reported instead, once a second.  All calls except open and close need the cluster's lock.
  */
 #pragma once
 
@@ -37,7 +37,8 @@ struct log_follower {
     struct event pending[LOG_PENDING_MAX];
 };
 
-/* Initializes a zeroed struct.  `system` is as for line_matcher_open().  ERR_NO_MEMORY. */
+/* Initializes a zeroed struct.  `system` is as for line_matcher_open().  Fails only with
+ * ERR_NO_MEMORY. */
 enum err log_follower_open(struct log_follower *self, struct log_scanner *scanner,
                            const char *system, struct err_info *info);
 /* Reads what has been logged since the last call, limited to a few milliseconds of work. */

@@ -596,7 +596,8 @@ static void set_clock(const struct member_process *self, const char *offset_us) 
         sandbox_io_report_impact(IMPACT_CLOCKS_STEPPED, (uint64_t)step_count);
 }
 
-/* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
+/* Executes a request from ringleader.  Time spent paused does not count against the jobs'
+ * timeouts. */
 static void on_request(struct member_process *self, const char *line) {
     struct job *client = &self->jobs[JOB_WRITE];
     const char *argument = line + strcspn(line, " ");

@@ -66,7 +66,8 @@ enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
 enum err members_create_shared_dir(struct members *self, struct err_info *info) {
     struct launcher *launcher = self->host->launcher;
 
-    /* `started` counts the launcher's processes, and so gives each run another directory. */
+    /* dir_count grows with each process that the launcher starts, so each run gets its own
+     * directory. */
     snprintf(self->shared_dir, sizeof self->shared_dir, "%s/shared-%u", launcher->dir,
              atomic_load(&launcher->dir_count));
     if (mkdir(self->shared_dir, 0700) != 0)
@@ -270,8 +271,8 @@ enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
                              struct err_info *info) {
     struct host *host = self->host;
 
-    /* An exit is no error after a `shutdown`, or while its disk fails or is full: a
-     * careful database exits when it cannot write. */
+    /* An exit is not an error after a `shutdown`, or while the disk fails or is full: a careful
+     * database exits when it cannot write. */
     const bool is_full = self->requested[id].disk_delay_us == DISK_FULL;
     const bool has_disk_fault = is_full || self->requested[id].disk_delay_us == DISK_FAILS;
     if (has_disk_fault)

@@ -1,8 +1,9 @@
-/* Starts, controls and terminates the processes of a cluster's members.
+/* Starts, controls and terminates the members of a cluster.  A member is one sandbox with its
+ * processes (see member.h).
  *
- * Each process is this program, run again with MEMBER_ARGUMENT (member.h).  The external client (id
- * CLIENT_EXTERNAL) and the application (id EXTERNAL_APP) have one too.  While the cluster's thread
- * runs, all calls need its lock unless noted otherwise.
+ * Each member is started by running ringleader again with MEMBER_ARGUMENT.  Its id is a node,
+ * CLIENT_EXTERNAL (the external client) or EXTERNAL_APP (the user's application).  While the
+ * cluster's thread runs, all calls need the cluster's lock unless noted otherwise.
  */
 #pragma once
 
@@ -24,8 +25,9 @@
 /* The state last requested from a member.  A disk fault persists across restarts. */
 struct member_state {
     bool is_paused, is_stopping;
-    int64_t disk_delay_us;               /* as in the `disk` request */
-    char full_volume[SEARCH_TEXT_BYTES]; /* of the last `disk ... full`, or "" */
+    int64_t disk_delay_us; /* 0 for none, a delay, TIME_NEVER to hang, DISK_FAILS or DISK_FULL */
+    /* The volume named in the last `disk ... full` command, or "". */
+    char full_volume[SEARCH_TEXT_BYTES];
 };
 
 struct members {
@@ -37,7 +39,8 @@ struct members {
     int exec_pipe[2];        /* `ringleader exec` writes a struct member_exec_notice into it */
     struct process external; /* pid is 0 if there is no external client */
     struct process app;
-    uint8_t app_entry_node; /* the application's {host}; set by the owner before the start */
+    /* The node that {host} names for the application; the caller sets it before the start. */
+    uint8_t app_entry_node;
     struct member_state requested[SANDBOXES_MAX];
 };
 
@@ -45,28 +48,27 @@ struct members {
 void members_init(struct members *self, struct host *host, const struct trace_header *header,
                   const struct system_config *config, struct launcher *launcher);
 
-/* Makes the pipe for `ringleader exec`.  ERR_NO_FD. */
+/* Creates the pipe for `ringleader exec`.  Fails with ERR_NO_FD. */
 enum err members_open_exec_pipe(struct members *self, struct err_info *info);
 
-/* Makes the directory that all members share.  ERR_WRITE. */
+/* Creates the directory that all members share.  Fails with ERR_WRITE. */
 enum err members_create_shared_dir(struct members *self, struct err_info *info);
 
-/* If the user wants the logs saved, redirects each member's stderr to a file in the log directory.
- * ERR_WRITE. */
+/* If the logs are to be saved, redirects each member's stderr to a file in the log directory.
+ * Fails with ERR_WRITE. */
 enum err members_save_logs(struct members *self, struct err_info *info);
 
 /* Returns the process of any sandbox. */
 struct process *members_process(struct members *self, uint8_t id);
 
-/* Sends a request to the init process of a member or of CLIENT_EXTERNAL. */
+/* Sends a request line to the init process of a node or of CLIENT_EXTERNAL. */
 void members_send(struct members *self, uint8_t id, const char *line);
 
 /* Starts a sandbox and waits for its packet socket, which the caller then owns.  Needs no lock,
- * because the cluster's thread does not touch a node that is down.  ERR_UNSUPPORTED, and the errors
- * of process_start(). */
+ * because the cluster's thread does not touch a node that is down.  Fails with ERR_UNSUPPORTED or
+ * an error of process_start(). */
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info);
 
-/* Call when a member goes down. */
 void members_handle_node_down(struct members *self, uint8_t id);
 
 /* Terminates the processes of `targets`, which are already marked as down, in parallel.  Waits
@@ -77,12 +79,13 @@ void members_terminate(struct members *self, struct node_set targets);
  * databases are large and many runs may share the launcher's directory. */
 void members_close(struct members *self);
 
-/* Handles the exit of a member's process.  If the cluster `is_starting`, the exit is a setup error
- * rather than a finding: returns ERR_USAGE, and the run must end. */
+/* Handles the exit of a member's process.  If `is_starting` is set, the cluster is still starting,
+ * so the exit is a setup error rather than a test result.  The function then returns ERR_USAGE, and
+ * the run must end. */
 enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
                              struct err_info *info);
 
-/* Freezes or thaws all processes in a running sandbox. */
+/* Pauses or resumes all processes in a running sandbox. */
 void members_set_paused(struct members *self, uint8_t id, bool is_paused);
 
 /* Sends a member its current disk fault.  Call at each start of the member. */
@@ -94,7 +97,6 @@ void members_shut_down(struct members *self, uint8_t id);
 /* Forwards a disk, clock or shutdown command to one member.  Ignores other commands. */
 void members_handle_command(struct members *self, uint8_t id, const struct command *command);
 
-/* Returns the members that are shutting down. */
 struct node_set members_stopping_nodes(const struct members *self);
 
 /* Emits an event for the next command started by `ringleader exec`.  Returns false if there is

@@ -54,7 +54,6 @@ static bool change_mount(const char *path, unsigned flags, struct mount_change c
     return syscall(SYS_mount_setattr, AT_FDCWD, path, flags, &change, sizeof change) == 0;
 }
 
-/* Makes a mount read-only, and all mounts below it. */
 static bool make_read_only(const char *path) {
     return change_mount(path, AT_RECURSIVE, (struct mount_change){ .set = MS_RDONLY });
 }

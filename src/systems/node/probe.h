@@ -1,4 +1,4 @@
-/* Runs a single member without a cluster, to check whether something works on this machine. */
+/* Runs a single sandbox without a cluster, to check whether a feature works on this machine. */
 #pragma once
 
 #include <stdint.h>
@@ -17,12 +17,12 @@ struct probe_options {
     struct text *last_line; /* receives the last line of stderr; may be NULL */
 };
 
-/* Runs the start command of `config` in the sandbox of one member, whose packets go nowhere.
- * Returns the exit status as a shell reports it, or -1 on timeout or if the sandbox cannot be
- * created. */
+/* Runs the start command of `config` in one sandbox that has no peers.  Returns the exit status as
+ * a shell reports it, or -1 on timeout or if the sandbox cannot be created. */
 int probe_run_command(const struct trace_header *header, const struct system_config *config,
                       const struct probe_options *options, struct launcher *launcher);
 
-/* Starts and stops an idle member with a movable clock.  ERR_UNSUPPORTED: this machine does not
- * allow that, and *info gives the reason.  Also returns the errors of process_start(). */
+/* Starts and stops an idle sandbox whose clock can be stepped.  If this machine does not allow
+ * that, returns ERR_UNSUPPORTED with the reason in *info.  May also return an error of
+ * process_start(). */
 enum err probe_movable_clocks(struct launcher *launcher, struct err_info *info);

@@ -17,17 +17,16 @@ uint8_t query_find_node(const struct host *host, char *word);
  * instances. */
 struct node_set query_running(const struct host *host);
 
-/* Returns the running nodes that have this role. */
 struct node_set query_with_role(const struct host *host, const char *role);
 
-/* Returns the running nodes that claim to lead. */
+/* Returns the running nodes that claim to be the leader. */
 struct node_set query_leaders(const struct host *host);
 
-/* Returns the running members that are starting, or whose role is unknown. */
+/* Returns the running nodes that are starting, or whose role is unknown. */
 struct node_set query_without_role(const struct host *host);
 
-/* Returns the running leaders.  In a multi-primary system, one leader represents all that it can
- * reach. */
+/* Returns the running leaders.  In a multi-primary system, primaries that can reach each other
+ * count as one, and only one of them is returned. */
 struct node_set query_distinct_leaders(const struct host *host);
 
 /* Returns the running voters, according to the leader's view and the reported roles. */
@@ -42,5 +41,5 @@ bool query_describe_nodes(const char *prefix, struct node_set nodes, const char 
  * exactly one. */
 bool query_describe_leader_problem(const struct host *host, struct text *out);
 
-/* Appends the last line of a member's log, if any. */
+/* Appends the last line of the log of node `id`, if any. */
 void query_append_log_tail(const struct host *host, uint8_t id, struct text *out);

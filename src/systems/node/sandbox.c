@@ -45,7 +45,6 @@
 
 static const char interface[] = "eth0", veth_peer[] = "cable";
 
-/* Appends a text to a file, which is created if need be. */
 static bool write_file(const char *path, const char *text) {
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_APPEND, 0644);
     const bool written = fd >= 0 && write(fd, text, strlen(text)) > 0;

@@ -1,4 +1,4 @@
-/* Isolates a member in Linux namespaces.
+/* Isolates a node in Linux namespaces.
  *
  * A sandbox has its own processes, mounts, host name and network.  Its network interface leads to a
  * packet socket.  The kernel removes everything when the sandbox's init process exits.  The calling
@@ -50,24 +50,26 @@ int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info
  * namespace shows different settings. */
 const char *sandbox_permission_advice(void);
 /* Sets the host name and /etc/hosts from the value of --names.  Call in the init process, after
- * mounts_setup().  Returns false and sets errno on failure, as do the bool functions below. */
+ * mounts_setup().  This function and the bool functions below return false and set errno on
+ * failure. */
 bool sandbox_set_host_names(uint8_t node, uint8_t node_count, const char *names);
 /* Lets any user in the sandbox listen on any port, as a proxy does on 80 or 443. */
 bool sandbox_allow_low_ports(void);
-/* Lets a store node accept the packets that instances send to 127.0.0.1.  Call this and the next
- * function after sandbox_set_host_names(). */
+/* Lets a node of a lock store accept the packets that service instances send to 127.0.0.1.  Call
+ * this and the next function after sandbox_set_host_names(). */
 bool sandbox_allow_localhost(void);
-/* For a service instance: points the host names "store" and `name` (may be "") to the node `store`,
- * and routes TCP to 127.0.0.1 on `ports` there.  `ports` is a list such as "6379=redis
- * 26379=redis". */
+/* Connects a service instance to its lock store.  The host names "store" and `name` (may be "")
+ * resolve to store_node.  TCP connections to 127.0.0.1 on `ports` are routed to store_node too.
+ * `ports` is a list such as "6379=redis 26379=redis". */
 bool sandbox_route_to_store(uint8_t node, uint8_t store_node, const char *name, const char *ports);
-/* Permanently removes that routing for each port on which a process in this sandbox now listens. */
+/* Permanently undoes sandbox_route_to_store() for each port on which a process in this sandbox now
+ * listens. */
 void sandbox_prefer_local_listeners(void);
 /* Removes or restores the carrier of a sandbox's interface, from outside the sandbox.  Addresses,
  * routes and permanent ARP entries stay. */
 bool sandbox_set_carrier(int packet_fd, bool has_carrier);
-/* Takes the interface down and removes its addresses, or restores its initial configuration.  Also
- * called from outside. */
+/* Takes the interface down and removes its addresses, or restores its initial configuration.  Call
+ * from outside the sandbox. */
 bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up);
 /* Enters the sandbox opened by the process `opener`.  Only children join its PID namespace.  Keeps
  * the working directory if it exists there. */

@@ -1,5 +1,6 @@
-/* I/O helpers for ringleader's own processes inside a sandbox: the init process, the supervisor and
- * the tracer.  Their stdout goes to ringleader, and their stderr is the node's log. */
+/* I/O helpers for ringleader's own processes inside a sandbox: the init process (member.h), the
+ * supervisor (supervisor.h) and the clock tracer.  Their stdout goes to the main ringleader
+ * process, and their stderr is the node's log. */
 #pragma once
 
 #include <stdbool.h>

@@ -12,13 +12,13 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 
-/* Checks that the scopes are well-formed and name only `nodes`.  ERR_USAGE. */
+/* Returns ERR_USAGE if a scope is malformed or names a node that is not in `nodes`. */
 enum err scoped_options_check(const char *options, struct node_set nodes, struct err_info *info);
 
-/* Returns ERR_USAGE if a name is given twice without a scope, or twice for the same node. */
+/* Returns ERR_USAGE if an option appears twice without a scope, or twice for the same node. */
 enum err scoped_options_check_duplicates(const char *options, struct err_info *info);
 
-/* These append the options without a scope, and the options scoped to `node`, respectively.  Each
- * word is preceded by a blank and has its scope removed. */
+/* Appends the options that have no scope, each preceded by a blank. */
 void scoped_options_append_common(const char *options, struct text *out);
+/* Appends the options scoped to `node`, without their scopes, each preceded by a blank. */
 void scoped_options_append_for_node(const char *options, uint8_t node, struct text *out);

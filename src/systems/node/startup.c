@@ -80,7 +80,7 @@ bool startup_is_in_progress(const struct startup *self) {
     return !self->is_ready && self->deadline_us != TIME_NEVER;
 }
 
-/* Returns true if the cluster has a stable leader and every running member has a role. */
+/* Returns true if the cluster has a stable leader and every running node has a role. */
 static bool has_formed(const struct startup *self) {
     /* If several nodes keep working concurrently, leave that to the checkers. */
     if (infers_roles_from_work(self) && service_election_is_overdue(self->service))
@@ -107,8 +107,8 @@ static bool is_state_command_broken(const struct startup *self) {
            first_failing(self, state_failure_is_permanent) != NODE_NONE;
 }
 
-/* Appends the first reason why the cluster has not started.  Returns the member whose log may
- * explain it, or NODE_NONE. */
+/* Appends the first reason why the cluster has not started.  Returns the node whose log may explain
+ * it, or NODE_NONE. */
 static uint8_t describe_system(const struct startup *self, bool is_clock_running,
                                struct text *out) {
     const struct first_leader *first = &self->first_leader;
@@ -303,7 +303,7 @@ static enum err tick_work(struct startup *self, struct err_info *info) {
     return err;
 }
 
-/* A user-defined system with work patterns must meet the start conditions of both a system and a
+/* A custom system with --works patterns must meet the start conditions of both a real system and a
  * service. */
 static enum err tick_custom_system(struct startup *self, struct err_info *info) {
     startup_track_leader(self);

@@ -1,8 +1,9 @@
 /* Decides when a cluster has started, and describes what it is still waiting for.
  *
- * A real system has started once every member has a role, a leader is stable, and writes succeed.
- * Its application, if any, is then started and must succeed too.  A service decides this itself.
- * All calls need the cluster's lock.  Times are cluster time.
+ * A real system has started once every node has a role, a leader is stable, and writes succeed.
+ * The user's application, if any, is then started and must succeed too.  For the user's service,
+ * service.h decides.  All calls need the cluster's lock.  Times are measured from the start of the
+ * run.
  */
 #pragma once
 
@@ -34,7 +35,7 @@ struct startup {
     struct settings_query settings;
     struct state_failure state_failure[NODES_MAX];
 
-    bool is_switchover_pending; /* leadership must still move away from the first member */
+    bool is_switchover_pending; /* leadership must still move away from the first node */
     int switchover_attempts;
     int64_t switchover_deadline_us; /* for the latest attempt; 0: none yet */
 };
@@ -43,8 +44,8 @@ struct startup {
 void startup_init(struct startup *self, struct host *host, struct actions *actions,
                   const struct workload *workload, struct service *service);
 
-/* Call with each line from a member.  Returns true if the line was consumed: a failure of the
- * `state` command, or a settings reply. */
+/* Call with each line that node `id` sends to ringleader.  Returns true if the line was consumed:
+ * it reports a failure of the `state` command, or the node's settings. */
 bool startup_handle_line(struct startup *self, uint8_t id, const char *line);
 
 /* Records the current leader of a cluster that has not started yet. */
@@ -56,14 +57,15 @@ void startup_cancel_deadline(struct startup *self);
 /* Returns true if the cluster has not started yet and no fault has been injected. */
 bool startup_is_in_progress(const struct startup *self);
 
-/* Appends the first reason why the cluster has not started.  `is_clock_running` means that cluster
- * time is running, so the nodes have roles. */
+/* Appends the first reason why the cluster has not started.  Set is_clock_running once the run's
+ * clock has started, after which the nodes have roles. */
 void startup_describe_delay(const struct startup *self, bool is_clock_running, struct text *out);
 
 /* Returns true if a broken client or `state` command prevents the start. */
 bool startup_has_broken_command(const struct startup *self);
 
-/* Call ten times a second, also after the start.  Emits EVENT_READY, or an error event if the nodes
- * are still competing for leadership at the deadline.  The run must end after ERR_START_FAILED (the
- * deadline passed for another reason) or ERR_USAGE (a command is broken or cannot be checked). */
+/* Call ten times a second, also after the start.  Emits EVENT_READY once the cluster has started.
+ * If the nodes are still competing for leadership at the deadline, emits an error event.  If the
+ * deadline passes for another reason, returns ERR_START_FAILED.  If a command is broken or cannot
+ * be checked, returns ERR_USAGE.  The run must end after either error. */
 enum err startup_tick(struct startup *self, struct err_info *info);

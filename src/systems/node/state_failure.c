@@ -1,4 +1,5 @@
-/* Counts the failures of a `state` command, which its member restarts five times a second. */
+/* Counts the failures of a `state` command, which the node's init process restarts five times a
+ * second. */
 #include "systems/node/state_failure.h"
 
 #include <string.h>
@@ -11,7 +12,7 @@ enum { REPEATED_FAILURES = 2, PERMANENT_FAILURES = 8 };
 
 bool state_failure_handle_line(struct state_failure *self, const char *line) {
     static const char prefix[] = "state-fails ";
-    /* The member itself reports `unknown` after each failure. */
+    /* The init process itself reports `unknown` after each failure. */
     if (text_starts_with(line, "state ") && !text_equal(line, "state " ROLE_NAME_UNKNOWN))
         self->count = 0;
     if (!text_starts_with(line, prefix))

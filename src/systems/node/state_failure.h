@@ -1,4 +1,5 @@
-/* Tracks a member's `state` command that keeps failing without printing a state.
+/* Tracks a node's `state` command (which prints the node's role) while it keeps failing without
+ * printing anything.
  *
  * Many such commands fail while their server starts, because they cannot connect.  Others are
  * broken, and waiting does not help.  Only the error text distinguishes the two.
@@ -13,8 +14,8 @@ struct state_failure {
     char description[160]; /* the last failure: "exits with 1: NameError: ..." */
 };
 
-/* Inspects a line from the member.  Returns true if the line reports such a failure and is thus
- * consumed. */
+/* Inspects a line that the node sent to ringleader.  Returns true if the line reports a failure of
+ * the `state` command, and is thus consumed. */
 bool state_failure_handle_line(struct state_failure *self, const char *line);
 bool state_failure_is_repeated(const struct state_failure *self);
 /* Returns true if the command has been failing for seconds with an error that does not suggest that

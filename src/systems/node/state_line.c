@@ -113,16 +113,16 @@ bool state_line_emit_changes(struct host *host, uint8_t id, const struct state_l
         state.term = line->term;
     }
 
-    /* Once any member has printed a LEADER, a line without one means "follows nobody", as does the
-     * line of a member that is not responding.  Otherwise the leader is simply not reported.
+    /* Once any node has printed a LEADER, a line without one means "follows nobody", as does the
+     * line of a node that is not responding.  Otherwise the leader is simply not reported.
      * host_handle_state() derives `names_no_leader` in ROLE events from node->has_reported_leader,
-     * but never clears that flag.  Assign it here, because it must be cleared when "starting" ends.
-     */
+     * but never clears that flag.  Assign it here, because it must be cleared when "starting"
+     * ends. */
     node->has_reported_leader = reports_leaders || !is_responding;
     if (node->has_reported_leader)
         state.fields |= STATE_HAS_LEADER;
 
-    /* A member that is not responding keeps its last view of the voters. */
+    /* A node that is not responding keeps its last view of the voters. */
     if (is_responding)
         state.fields |= STATE_HAS_VOTERS;
 

@@ -1,5 +1,5 @@
-/* Parses and reports the output lines of a member's state command: "ROLE [TERM [LEADER]]
- * [voters=A,B,C]".  All calls need the cluster's lock. */
+/* Parses the output lines of a node's `state` command, "ROLE [TERM [LEADER]] [voters=A,B,C]", and
+ * turns them into events.  All calls need the cluster's lock. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,14 +10,14 @@
 #include "runtime/program/host.h"
 
 struct state_line {
-    char role[64];          /* as it was printed */
+    char role[64];
     bool is_leader;         /* the role is "leader", "master" or "primary" */
     uint32_t term;          /* or TERM_NONE */
     bool has_leader;        /* the line has a LEADER */
     uint8_t leader;         /* the node that LEADER names, or NODE_NONE */
     struct node_set voters; /* empty if not listed */
 
-    /* Only in "exited status=N REASON". */
+    /* Set only for a line of the form "exited status=N REASON". */
     bool has_exit_status;
     uint8_t exit_status;
     char exit_reason[EVENT_TEXT_BYTES];
@@ -28,13 +28,13 @@ static inline const char *state_line_role(const struct state_line *self) {
     return self->is_leader ? "leader" : self->role;
 }
 
-/* Parses a line, and reports an unknown voter as an error.  Returns false if the line has no
- * information: it is blank, or a starting member does not know its state yet. */
+/* Parses a line from node `id`, and reports an unknown voter as an error.  Returns false if the
+ * line is blank, or if the node is starting and reports `unknown`. */
 bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
                       struct state_line *out);
 
-/* Emits events for the changes in `line`.  `reports_leaders` means that some member has printed a
- * LEADER before.  Returns true if the member has entered or left the leader or starting role. */
+/* Emits events for the changes in `line`.  Set `reports_leaders` if any node has printed a LEADER
+ * before.  Returns true if the node has entered or left the leader or starting role. */
 bool state_line_emit_changes(struct host *host, uint8_t id, const struct state_line *line,
                              bool reports_leaders);
 

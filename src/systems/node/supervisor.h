@@ -1,5 +1,5 @@
-/* The process inside a member that runs an adapter's verbs.  It exists only if the adapter has
- * actions, a manager, `settings` or one-time setup steps.
+/* The process inside a node's sandbox that runs an adapter's subcommands (verbs).  It exists only
+ * if the adapter has actions, a failover manager, a `settings` verb or one-time setup steps.
  *
  * It replaces the start command as the child of the member's init process, and exits when that
  * command would.  Everything it starts is therefore subject to the node's disk faults.  It reads
@@ -34,14 +34,14 @@
 
 struct components;
 
-/* All members are borrowed. */
+/* All fields are borrowed. */
 struct supervisor_commands {
-    const char *start_command;     /* the shell command of the service */
-    const char *verb_command;      /* from SUPERVISOR_VERB_VARIABLE */
-    struct components *components; /* components.h */
+    const char *start_command; /* shell command that starts the server */
+    const char *verb_command;  /* from SUPERVISOR_VERB_VARIABLE */
+    struct components *components;
 };
 
-/* Returns the PART of a request or reply, which is its second word. */
+/* Returns the component in a request or reply, which is its second word (PART above). */
 static inline enum component supervisor_parse_component(const char *line) {
     const char *blank = strchr(line, ' ');
     return blank != NULL && blank[1] == '0' + COMPONENT_SERVER ? COMPONENT_SERVER
@@ -49,5 +49,5 @@ static inline enum component supervisor_parse_component(const char *line) {
 }
 
 /* Runs the supervisor in this process, which must have no threads.  Forwards SIGTERM, and exits
- * with the service's status.  Linux only. */
+ * with the status of the start command.  Linux only. */
 _Noreturn void supervisor_main(struct supervisor_commands commands);

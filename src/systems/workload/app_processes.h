@@ -35,15 +35,16 @@ struct app_processes {
     int64_t matched_us; /* time of the last pattern match in any process */
 };
 
-/* Prepares a process for each command before the first "".  Several processes log to app-1.log,
- * app-2.log ... in `log_dir`.  A single process logs to our stderr, as do all if the directory is
- * NULL.  Returns ERR_WRITE or an error of instance_output_open().  Nothing needs closing, since
- * everything ends with the sandbox. */
+/* Prepares a process for each element of `commands` before the first "".  If there are several
+ * processes and log_dir is not NULL, they log to app-1.log, app-2.log ... in log_dir.  Otherwise
+ * they log to our stderr.  Returns ERR_WRITE or an error of instance_output_open().  Nothing needs
+ * closing, since everything ends with the sandbox. */
 enum err app_processes_open(struct app_processes *self,
                             const char *const commands[APP_PROCESSES_MAX],
                             const char *const patterns[PATTERN_KINDS], const char *log_dir,
                             struct err_info *info);
 
+/* Fills `fds` with the output streams of all processes, and returns their count. */
 unsigned app_processes_fill_pollfds(const struct app_processes *self,
                                     struct pollfd fds[APP_STREAMS_MAX]);
 

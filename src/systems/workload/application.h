@@ -1,7 +1,7 @@
-/* Turns the reports from the application's sandbox into events, and decides when the application
- * has started.  The sandbox runs it like a service instance (node/member.c).
+/* Turns the reports from the sandbox of the user's application (--app) into events, and decides
+ * when the application has started.  app_processes.h and requests.h describe the reports.
  *
- * All calls need the cluster's lock.  Times are cluster time.
+ * All calls need the cluster's lock.  Times are measured from the start of the run.
  */
 #pragma once
 
@@ -20,7 +20,7 @@
 
 enum application_stage {
     APPLICATION_NOT_REQUESTED, /* there is no application, or the cluster is not serving yet */
-    APPLICATION_REQUESTED,     /* the owner must start the sandbox and set the next stage */
+    APPLICATION_REQUESTED,     /* system.c must start the sandbox and set the next stage */
     APPLICATION_RUNNING,
 };
 
@@ -30,7 +30,7 @@ struct pending_count {
     int64_t last_us;
 };
 
-/* One process of the application, or the --request runner. */
+/* One process of the application, or the runner of the --request command. */
 struct application_source {
     struct pending_count served, failed;
     struct repeats errors;
@@ -41,14 +41,14 @@ struct application_source {
     char last_line[APP_LINE_BYTES];
 };
 
-/* Initialize to zero, then set the first three members. */
+/* Initialize to zero, then set the first three fields. */
 struct application {
     struct host *host; /* borrowed, as are the next two */
     struct job_history *jobs;
     const struct app_flows *flows;
     enum application_stage stage;
     uint8_t entry_node; /* the node that {host} and localhost point to */
-    /* The last two: time of the last flush and status event. */
+    /* Times of the start request, the last flush of pending counts, and the last status event. */
     int64_t requested_us, flushed_us, status_us;
     struct app_baseline baseline;
     struct application_source sources[APP_SOURCES];
@@ -60,9 +60,9 @@ struct application {
     char intermediary[APP_PROCESS_NAME_BYTES]; /* see network/intermediary.h */
 };
 
-/* Call while the cluster is serving under `leader` but is not ready yet.  The first call requests
- * the application's start.  Returns true once faults may begin, or immediately if there is no
- * application. */
+/* Call repeatedly once the cluster serves requests under `leader`, until EVENT_READY (the end of
+ * startup).  The first call requests the application's start.  Returns true once faults may begin.
+ * If there is no application, returns true immediately. */
 bool application_poll_start(struct application *self, uint8_t leader);
 /* Handles a line from the sandbox, emitting at most 2 * APP_SOURCES + 1 events.  `is_ready` means
  * that the cluster has started. */
@@ -70,6 +70,6 @@ void application_handle_line(struct application *self, const char *line, bool is
 
 /* Appends what the application's startup is waiting for. */
 void application_describe_startup_delay(const struct application *self, struct text *out);
-/* Returns ERR_USAGE, quoting the application's last output, if waiting any longer for its start is
- * pointless. */
+/* Returns ERR_USAGE if the application has failed to start and waiting longer is pointless.  The
+ * message quotes its last output. */
 enum err application_check_start(const struct application *self, struct err_info *info);

@@ -1,15 +1,17 @@
-/* Tracks the numbers that clients write, and detects lost writes.
+/* Tracks the numbers that ringleader's clients write to a real system, and detects lost writes.
  *
  * Each client writes one number at a time.  After every fault, once a single leader is left, all
- * clients read the numbers back while writing continues.  An acknowledged number is lost if a read
- * misses it but contains a later one (a "fresh" read), so a replica that merely lags proves
- * nothing.  If no read is fresh within READ_TIMEOUT_US, stale reads count.  After that timeout the
- * leader's read always counts.  An unacknowledged write is never lost.
+ * clients read the numbers back while writing continues.  This is a read round.  A read is fresh if
+ * it contains a write later than those being checked.  An acknowledged number is lost if a fresh
+ * read misses it, so a replica that merely lags proves nothing.  After READ_TIMEOUT_US, the
+ * leader's read counts even if it is stale.  If no read is fresh by then, all stale reads count.
+ * An unacknowledged write is never lost.
  *
- * If a run gives up with several leaders, each is read separately.  It is unknown which of them
- * would survive, so only writes missing from the most complete one count as lost.
+ * If several leaders remain when a run stops waiting for recovery, each is read separately.  It is
+ * unknown which of them would survive, so only writes missing from the most complete one count as
+ * lost.
  *
- * Times are cluster time.
+ * Times are measured from the start of the run.
  */
 #pragma once
 
@@ -33,10 +35,11 @@ struct write_record {
     struct node_set found_by;            /* clients whose last read found it */
     struct node_set duplicated_in;       /* clients whose last read found it more than once */
     uint8_t client;                      /* the writer */
-    uint8_t node;                        /* with by_leader as in struct write_span */
+    /* If by_leader is set, the leader that accepted the write.  Otherwise the client's own node. */
+    uint8_t node;
     bool by_leader;
     bool is_lost, is_duplicated;     /* already reported as such */
-    uint8_t stored_count[NODES_MAX]; /* occurrences in each member's replica; see comparison.h */
+    uint8_t stored_count[NODES_MAX]; /* occurrences in each node's replica; see comparison.h */
 };
 
 /* Writes of one node or one client that are reported in one event. */
@@ -54,16 +57,19 @@ struct client {
     int reads_in_flight; /* only the latest one counts */
 };
 
-/* Initialize to zero and set `sink`.  Call clients_free() at the end.  A `client` is a node or, for
- * writing, also CLIENT_EXTERNAL. */
+/* Initialize to zero and set `sink`.  Call clients_free() at the end.  A client is identified by
+ * the node that it runs on.  The functions for writes also accept CLIENT_EXTERNAL. */
 struct clients {
     struct event_sink *sink;     /* borrowed; receives the events */
-    int64_t now_us;              /* set by the owner */
+    int64_t now_us;              /* set by the caller */
     struct write_record *writes; /* owned; number n is [n - 1] */
     size_t count, capacity;
     bool out_of_memory;
-    bool stores_nothing;   /* set by the owner: rounds finish without reads and find no loss */
-    bool is_multi_primary; /* set by the owner: a fresh read needs a later write from each leader */
+    /* Set by the caller if the system stores no data.  Read rounds then finish without reads and
+     * find no loss. */
+    bool stores_nothing;
+    /* Set by the caller.  A read is then fresh only if it has a later write from each primary. */
+    bool is_multi_primary;
     int64_t newest_invoked_us; /* invocation time of the newest acknowledged write; 0: none */
     struct client client[CLIENTS_MAX];
     struct write_batch node_batches[2][CLIENTS_MAX][2]; /* [is lost][node][by_leader] */
@@ -85,7 +91,8 @@ struct clients {
 void clients_free(struct clients *self);
 
 /* Allocates and returns the number that `client` must write now.  Returns 0 if its previous write
- * is pending, its next write is not due, leaders are read separately, or memory runs out. */
+ * is pending, its next write is not due, clients_read_separately() was called, or memory runs
+ * out. */
 size_t clients_next_write(struct clients *self, uint8_t client);
 
 /* Records the result of a client's write.  `leader` is the node that accepted it according to the
@@ -93,7 +100,7 @@ size_t clients_next_write(struct clients *self, uint8_t client);
 void clients_complete_write(struct clients *self, uint8_t client, bool acknowledged,
                             uint8_t leader);
 
-/* Returns the number that `client` must look up now, or 0. */
+/* Returns the number that `client` must look up now (see lookups.h), or 0. */
 size_t clients_next_lookup(struct clients *self, uint8_t client);
 
 /* Records the result of a client's lookup.  `server` is the node that responded according to the
@@ -114,9 +121,9 @@ void clients_request_read_without_fault(struct clients *self);
 /* From now on, reads only `leaders`, each separately and once.  Stops all writes and lookups. */
 void clients_read_separately(struct clients *self, struct node_set leaders);
 
-/* Returns the clients that must start a read now: those in the round with neither a fresh read nor
- * one in flight.  `available` holds the clients that can read, and is empty if no round may begin.
- * `leader` holds the leader. */
+/* Returns the clients that must start a read now: those in the round that have neither a fresh read
+ * nor one in flight.  `available` holds the clients that can read.  If it is empty, no round
+ * begins.  `leader` holds the current leader. */
 struct node_set clients_next_reads(struct clients *self, struct node_set available,
                                    struct node_set leader);
 
@@ -128,15 +135,16 @@ void clients_record_found(struct clients *self, uint8_t client, uint64_t number)
  * counts, and the next may start a second later. */
 void clients_complete_read(struct clients *self, uint8_t client, bool complete);
 
-/* Three batches per client, both acknowledged and lost; the lost batches that end before those;
- * stale reads; writes missing from leaders; duplicates; and the end of the round. */
+/* Bound on the events of one call.  Each client has three batches, each of which is emitted as
+ * acknowledged and as lost.  Up to 2 * CLIENTS_MAX lost batches may end before those.  The rest is
+ * for stale lookups, writes missing from each leader, duplicates and the end of the round. */
 enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 2 };
-/* Emits the due events, at most CLIENTS_EVENTS_MAX.  Call ten times a second.  Returns the clients
- * whose reads it has just given up on. */
+/* Emits the due events, at most CLIENTS_EVENTS_MAX.  Call ten times a second.  If a read round
+ * ends, returns the clients whose reads failed or did not count. */
 struct node_set clients_emit_events(struct clients *self);
 
-/* Returns the time of the next client tick.  A scenario counts from the tick at which the cluster
- * started, so later ticks are shifted by half a period.  Otherwise a fault at a round time would
- * race with a write of every client, and machine load would decide which clients keep their
- * connection. */
+/* Returns the time at which the clients next write.  Once the cluster has started, the ticks are
+ * shifted by half a period, because a scenario's times count from the tick at which it started.
+ * Without the shift, a fault at a time such as 1s would race with a write of every client, and
+ * machine load would decide which clients keep their connection. */
 int64_t clients_next_tick_us(int64_t now_us, bool has_started);

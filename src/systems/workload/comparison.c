@@ -1,4 +1,4 @@
-/* Compares replicas.  Members are read independently, so one that hangs delays only its own
+/* Compares replicas.  Nodes are read independently, so one that hangs delays only its own
  * result. */
 #include "systems/workload/comparison.h"
 

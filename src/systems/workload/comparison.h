@@ -1,8 +1,9 @@
-/* Compares each member's replica of the clients' writes with the leader's, while writing continues.
+/* Compares each node's replica of the clients' writes (clients.h) with the leader's, while writing
+ * continues.
  *
- * A member's range of numbers is fixed at its first read, so a member that merely lags matches on a
- * later attempt.  Writes that are in flight when a read begins are excluded.  Each attempt reads
- * the leader again, because a write that has timed out can still take effect.
+ * The range of numbers to compare is fixed at a node's first read, so a node that merely lags
+ * matches on a later attempt.  Writes that are in flight when a read begins are excluded.  Each
+ * attempt reads the leader again, because a write that has timed out can still take effect.
  */
 #pragma once
 
@@ -19,12 +20,13 @@
 /* Only a new write shows that replication works now, so a comparison waits this long for one. */
 #define COMPARISON_WRITE_WAIT_US (2 * US_PER_S)
 
-/* One run of the verb `replica`.  The numbers it finds are counted in each write's stored_count. */
+/* One run of the adapter's `replica` command, which prints the numbers stored on one node.  They
+ * are counted in write_record.stored_count. */
 struct replica_read {
     int64_t begun_us;
     size_t last_number; /* the highest number compared */
     size_t in_flight[CLIENTS_MAX];
-    enum comparison_result result; /* COMPARISON_PENDING if the verb printed numbers */
+    enum comparison_result result; /* COMPARISON_PENDING if the command printed numbers */
     char error[HEALTH_REASON_BYTES];
 };
 
@@ -34,7 +36,7 @@ struct comparison {
     bool is_active;
     int64_t requested_us;
     int64_t leaderless_us;    /* the last time without a leader to compare with */
-    struct node_set matched;  /* since the request */
+    struct node_set matched;  /* nodes that have matched the leader since the request */
     struct node_set reading;  /* a read is in flight */
     struct node_set finished; /* a read has ended, and its result is not reported yet */
     struct compared_node {
@@ -44,21 +46,23 @@ struct comparison {
     } nodes[NODES_MAX];
 };
 
-/* Starts a comparison of all members, discarding any in progress. */
+/* Starts a comparison of all nodes, discarding any in progress. */
 void comparison_request(struct comparison *self);
 /* Ends the comparison, and stops tracking role changes, if all `nodes` have matched. */
 void comparison_end_if_complete(struct comparison *self, struct node_set nodes);
-/* Withdraws a member's match and emits an event for that.  Call before reporting its new role. */
+/* Withdraws the match of `node` and emits an event for that.  Call before reporting its new
+ * role. */
 void comparison_handle_role_change(struct comparison *self, uint8_t node);
-/* Drops the read of a member that has gone down. */
+/* Drops the read of a node that has gone down. */
 void comparison_handle_node_down(struct comparison *self, uint8_t node);
 
-/* Handles a line printed by the verb `replica`. */
+/* Handles a line printed by the `replica` command. */
 void comparison_handle_line(struct comparison *self, uint8_t node, const char *line);
-/* Ends a read.  `error` is NULL if the verb succeeded. */
+/* Ends a read.  `error` is NULL if the `replica` command succeeded. */
 void comparison_end_read(struct comparison *self, uint8_t node, const char *error);
 
-/* Emits at most one COMPARED event per member, and returns the members that must start a read now.
- * `leaders` holds the leader or all primaries, and is empty if there is no single leader. */
+/* Emits at most one SYSTEM_EVENT_COMPARED per node, and returns the nodes that must start a read
+ * now.  `leaders` holds the leader, or all primaries of a multi-primary system.  It is empty if
+ * there is no leader or there are competing leaders. */
 struct node_set comparison_step(struct comparison *self, struct node_set readable,
                                 struct node_set leaders);

@@ -1,4 +1,5 @@
-/* Reads the output of one service instance, in the init process of its sandbox.
+/* Reads the output of one instance of the user's service, in the init process of its sandbox.  A
+ * work line is a line that matches the --works, --begins or --ends pattern.
  *
  * The service prints to pseudo-terminals, because most programs buffer their output to a pipe.  All
  * output is copied to a log, and ringleader receives these lines:
@@ -36,20 +37,20 @@ enum { INSTANCE_STREAMS = 2, INSTANCE_LINE_BYTES = 160 };
 struct instance_output {
     struct patterns *patterns;                /* owned */
     struct process streams[INSTANCE_STREAMS]; /* only `out`, our end, and its buffer */
-    int slave_fds[INSTANCE_STREAMS];          /* the ends that the service gets */
+    int slave_fds[INSTANCE_STREAMS];          /* the service's ends of the pseudo-terminals */
     int log_fd;                               /* borrowed; at first our stderr, the node's log */
     char prefix[16];                          /* for all reports except `clock`; initially "" */
     bool ends_are_work;     /* an --ends line counts as a success, and is not reported as `said` */
     bool reports_unmatched; /* send `said` lines */
-    /* The time at which the next output read was printed.  The owner sets it whenever it lets a
-     * write of the service continue, so a line gets the time of its write() however late it is
-     * read. */
+    /* The time at which the output that is read next was printed.  The caller intercepts the
+     * service's write() calls and sets this at each one, so a line gets the time of its write()
+     * however late it is read. */
     int64_t written_us;
     int64_t clock_us;
     int64_t matched_us;
 
-    /* Lines in quick succession with the same token and no job are merged, and only the last is
-     * reported. */
+    /* Work lines in quick succession with the same fencing token and no job name are merged, and
+     * only the last is reported. */
     struct pending_line {
         struct pattern_match match;
         int64_t printed_us, reported_us;
@@ -72,7 +73,7 @@ bool instance_output_read_lines(struct instance_output *self);
 void instance_output_flush(struct instance_output *self);
 
 /* Handles the output printed up to now_us, which must be a time before the call.  Returns true if
- * there may be more.  Unless `is_paused`, periodically sends a `clock` line. */
+ * there may be more.  Unless is_paused is set, periodically sends a `clock` line. */
 bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_paused);
 
 /* Handles the final output of a service that has exited with `status`, and reports the exit unless
@@ -82,5 +83,6 @@ void instance_output_handle_exit(struct instance_output *self, int status, int64
 
 /* Parses a number and the following blank from one of these report lines. */
 int64_t instance_output_parse_number(const char **at);
-/* Converts a recent TIME to cluster time.  now_us is the current cluster time. */
+/* Converts a recent TIME from a report line to the time since the start of the run.  now_us is the
+ * current time on that scale. */
 int64_t instance_output_to_cluster_us(int64_t real_us, int64_t now_us);

@@ -1,11 +1,12 @@
 /* Detects stale reads.
  *
  * A few times a second, each client looks up a number whose write was acknowledged.  If it is
- * missing, either the read is stale or the write is lost.  Only the next read round can decide
- * that, so results are queued here until then.  A lookup of a lost write is ignored, whatever its
- * result.
+ * missing, either the read is stale or the write is lost.  Only the next read round (see clients.h)
+ * can decide that, so results are queued here until then.  A lookup of a lost write is ignored,
+ * whatever its result.
  *
- * A `client` is a node or CLIENT_EXTERNAL.  Times are cluster time.
+ * A client is identified by its node, or is CLIENT_EXTERNAL.  Times are measured from the start of
+ * the run.
  */
 #pragma once
 
@@ -27,7 +28,7 @@ enum lookup_result { LOOKUP_UNKNOWN, LOOKUP_FOUND, LOOKUP_MISSING };
 struct lookup {
     size_t number;
     int64_t invoked_us, completed_us;
-    uint8_t client, server; /* as in struct stale_interval */
+    uint8_t client, server; /* `server` is the node that responded; see struct stale_interval */
     bool is_found;
 };
 
@@ -35,11 +36,12 @@ struct lookup {
 struct lookups {
     struct lookup_reader {
         size_t number; /* being looked up now; 0: none */
-        /* Time of the last lookup, and of the last `missing` (or 0). */
+        /* When the last lookup started, and when a lookup last returned LOOKUP_MISSING (0:
+         * never). */
         int64_t invoked_us, missed_us;
         uint8_t writer; /* for the caller: the client whose write was last looked up */
         bool is_stale;  /* the last checked lookup was stale */
-        struct stale_interval stale_period; /* the period that lookup belongs to */
+        struct stale_interval stale_period; /* the period that the last stale lookup belongs to */
         uint32_t unreported_count;          /* stale reads of that period not yet emitted */
     } reader[CLIENTS_MAX];
     uint32_t completed_count; /* lookups with the result `found` or `missing` */
@@ -68,6 +70,7 @@ typedef enum write_outcome lookups_outcome_fn(const void *context, size_t number
 
 enum { LOOKUPS_EVENTS_MAX = 2 * CLIENTS_MAX };
 /* Checks the queued results up to the first whose write has an unknown outcome, and emits at most
- * LOOKUPS_EVENTS_MAX STALE events.  Returns false if more remain for the next call. */
+ * LOOKUPS_EVENTS_MAX events of kind SYSTEM_EVENT_STALE.  Returns false if more remain for the next
+ * call. */
 bool lookups_emit_stale_reads(struct lookups *self, lookups_outcome_fn *get_outcome,
                               const void *context, struct event_sink *sink, int64_t now_us);

@@ -1,7 +1,8 @@
-/* The patterns that recognize a service's work lines: --works, --begins and --ends.
+/* Matches the output of the user's program against the patterns from --works, --begins and --ends,
+ * which recognize the lines that show it working.
  *
- * They are PCRE2 regular expressions, and match anywhere in a line.  The named groups `lock`, `job`
- * and `token` capture those values.
+ * They are PCRE2 regular expressions, and match anywhere in a line.  The named capture groups
+ * `lock`, `job` and `token` extract the lock's name, the job's name and the fencing token.
  */
 #pragma once
 
@@ -24,9 +25,9 @@ struct pattern_match {
     struct work_line line;
 };
 
-/* Compiles a pattern for each enum work_kind.  NULL or "" means none.  The caller closes *out,
- * which is NULL on failure.  ERR_USAGE: a syntax error, described with its option and position.
- * ERR_NO_MEMORY. */
+/* Compiles a pattern for each enum work_kind.  A source of NULL or "" means no pattern.  The caller
+ * closes *out, which is NULL on failure.  On a syntax error, returns ERR_USAGE with the option and
+ * the position.  May also return ERR_NO_MEMORY. */
 enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns **out,
                        struct err_info *info);
 /* Validates the patterns of `setup` and sets its `groups`.  Returns the errors of patterns_open(),
@@ -39,5 +40,5 @@ void patterns_close(struct patterns *self);
  * *out except the line's text.  --ends takes precedence over the other patterns. */
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out);
 
-/* Returns the option for a kind of pattern, such as "--works", as a static string. */
+/* Returns a static string such as "--works". */
 const char *patterns_option_name(enum work_kind kind);

@@ -1,7 +1,8 @@
 /* Runs the --request command repeatedly in the application's sandbox.  Linux only.
  *
- * Requests run one at a time, but a hanging request delays the next by only a second.  ringleader
- * receives these lines, with times as in instance_output.h:
+ * The next request starts shortly after the previous one exits, or once that has run for a second.
+ * Up to REQUEST_TIMEOUT_S + 1 requests can therefore overlap.  ringleader receives these lines,
+ * with times as in instance_output.h:
  *
  *     served TIME       the request exited with status 0
  *     refused REASON    the request failed

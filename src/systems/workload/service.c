@@ -37,7 +37,7 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"
 
-/* Limited, since the first instance may need the others or start slowly. */
+/* How long the first instance runs alone at most.  It may need the others, or start slowly. */
 #define HEAD_START_US (8 * US_PER_S)
 #define NO_MATCH_TIMEOUT_US (30 * US_PER_S) /* default if --set wait-timeout is not specified */
 #define REPEATS_US (3 * US_PER_S) /* a service that repeats one line this long must be working */

@@ -1,8 +1,9 @@
-/* The cluster logic specific to a service, or to a user-defined system with work patterns.
+/* The cluster logic for the user's service, whose instances compete for a lock in a lock store.
+ * Also used for a custom system (the user's own server) that has --works patterns.
  *
- * Starts the instances once their store is serving, orders their reported lines by print time,
- * turns them into events, and derives each instance's role from its work.  All calls need the
- * cluster's lock.  Times are cluster time unless the name says real.
+ * Starts the instances once the lock store is serving, orders their reported lines by print time,
+ * turns the lines into events, and derives each instance's role from its work.  All calls need the
+ * cluster's lock.  Times are measured from the start of the run, unless the name says real.
  */
 #pragma once
 
@@ -23,14 +24,15 @@ enum { SERVICE_QUEUE_MAX = 512, SERVICE_UNMATCHED_LINES = 2 };
 enum { SERVICE_EVENTS_MAX = 2 * NODES_MAX + 4 };
 
 struct service_instance {
-    bool is_alive, is_paused;     /* as last passed to `work` */
-    bool should_run;              /* its turn to start has come */
-    int64_t first_begun_us;       /* first start, or TIME_NEVER */
-    int64_t begun_us;             /* latest or next start, or TIME_NEVER */
-    int64_t clock_real_us;        /* all lines up to this time have been reported */
-    int64_t exited_us;            /* last unexpected exit, or TIME_DISTANT_PAST */
-    int64_t first_matched_us;     /* first match since the last exit; 0: none */
-    uint32_t early_failure_count; /* in a row; see EARLY_FAILURE_US */
+    bool is_alive, is_paused; /* as last passed to service.work */
+    bool should_run;          /* it is time for this instance to run */
+    int64_t first_begun_us;   /* first start, or TIME_NEVER */
+    int64_t begun_us;         /* latest or next start, or TIME_NEVER */
+    int64_t clock_real_us;    /* all lines up to this time have been reported */
+    int64_t exited_us;        /* last unexpected exit, or TIME_DISTANT_PAST */
+    int64_t first_matched_us; /* first match since the last exit; 0: none */
+    /* Consecutive failures right after the first match; see EARLY_FAILURE_US. */
+    uint32_t early_failure_count;
     char stderr_tail[EVENT_TEXT_BYTES];
 };
 
@@ -43,10 +45,11 @@ struct service {
         /* From the first instance's start to its first work; 0: not known yet. */
         startup_duration_us;
     bool is_ready;
-    /* Set by the owner: the system's other start conditions are not met yet. */
+    /* Set by startup.c while a custom system has not met its other start conditions. */
     bool is_blocked_by_system;
-    bool has_seen_fault;         /* set by the owner; a slow start is then not an error */
-    struct err_info group_error; /* describes an invalid value captured by a group, or "" */
+    bool has_seen_fault; /* set by startup.c; a slow start is then not an error */
+    /* Describes an invalid value in a pattern's capture group, or "". */
+    struct err_info group_error;
 
     /* The first instance's last output lines, while no pattern has matched. */
     char unmatched_lines[SERVICE_UNMATCHED_LINES][150];
@@ -67,10 +70,11 @@ void service_init(struct service *self, struct host *host);
 /* Updates the instances after nodes have started, stopped, paused or resumed.  Call immediately
  * after each change.  Does nothing on a zeroed struct. */
 void service_sync_nodes(struct service *self);
-/* Handles a line from a member.  Returns false if it is not a line specific to instances. */
+/* Handles a line that `node` sent to ringleader.  Returns false if it is not one of the lines that
+ * only instances send. */
 bool service_handle_line(struct service *self, uint8_t node, const char *line);
-/* Reports the state of a store node.  Omits its terms and votes, which are unrelated to who holds
- * the lock.  Returns true if its role has changed. */
+/* Reports the state of a node of the lock store.  Omits its terms and votes, which are unrelated to
+ * who holds the lock.  Returns true if its role has changed. */
 bool service_handle_store_state(struct service *self, uint8_t node, const struct state_line *line);
 
 static inline bool service_has_space(const struct service *self) {
@@ -79,11 +83,11 @@ static inline bool service_has_space(const struct service *self) {
 /* Emits the oldest queued line once no older one can arrive.  Returns true if it emitted one. */
 bool service_emit_line(struct service *self);
 
-/* Call ten times a second once the store has started.  Emits READY when the service has started.
- * ERR_USAGE: the service cannot be checked, for example because no line matches. */
+/* Call ten times a second once the lock store has started.  Emits EVENT_READY when the service has
+ * started.  Returns ERR_USAGE if the service cannot be checked, for example because no line
+ * matches. */
 enum err service_tick(struct service *self, struct err_info *info);
-/* Returns true if the nodes of a user-defined system have had enough time to settle on one
- * worker. */
+/* Returns true if the nodes of a custom system have had enough time to elect one leader. */
 bool service_election_is_overdue(const struct service *self);
 /* Appends the reason why the service has not started yet. */
 void service_describe_startup_delay(const struct service *self, struct text *out);

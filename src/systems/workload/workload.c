@@ -28,7 +28,7 @@
 #include "systems/workload/comparison.h"
 #include "systems/workload/lookups.h"
 
-/* A read round waits this many failover times for a revived member. */
+/* A read round waits this many failover times for a restarted node. */
 enum { REJOIN_WAIT_FAILOVERS = 4 };
 
 void workload_init(struct workload *self, struct members *members,
@@ -193,7 +193,7 @@ static bool writes_succeed(const struct workload *self, int64_t newest_us) {
            (newest_us > 0 && self->host->sim.network.now_us - newest_us < 3 * US_PER_S);
 }
 
-/* Returns the first client that has reported an error, or NODE_NONE.  Once a member's client has
+/* Returns the first client that has reported an error, or NODE_NONE.  Once a node's client has
  * succeeded, only the external client can delay the start. */
 static uint8_t failing_client(const struct workload *self) {
     const bool only_external =
@@ -234,7 +234,7 @@ uint8_t workload_describe_startup_delay(const struct workload *self, struct text
     return set_first(header_client_nodes(&self->host->header));
 }
 
-/* ---- comparing members ---- */
+/* ---- comparing replicas ---- */
 
 static struct comparison *comparison_of(struct workload *self) {
     (void)clients_of(self);
@@ -333,10 +333,10 @@ struct node_set workload_separated_leaders(const struct workload *self) {
     return self->clients.separated_leaders;
 }
 
-/* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader
- * that most running voters reach, and no cut links or blocked ports unless the user has asked for
- * it.  It waits a while for a member that is starting, which may yet turn out to be a second
- * leader. */
+/* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader that
+ * most running voters can reach.  Unless a `read` command forces it, no link may be cut and no port
+ * blocked.  It is delayed for a while if a node is starting, since that node may turn out to be a
+ * second leader. */
 static struct node_set readers(const struct workload *self) {
     const struct network *network = &self->host->sim.network;
     const struct node_set leaders = query_distinct_leaders(self->host);

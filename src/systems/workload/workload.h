@@ -1,5 +1,5 @@
-/* Drives the clients of a running cluster: requests writes, lookups and reads, and collects the
- * results, which clients.h interprets.  All calls need the cluster's lock. */
+/* Drives ringleader's clients of a running real system: requests writes, lookups and reads, and
+ * collects the results, which clients.h interprets.  All calls need the cluster's lock. */
 #pragma once
 
 #include <stdbool.h>
@@ -26,7 +26,8 @@ struct workload {
     struct comparison comparison;
     char client_error[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* each client's last failure, or "" */
     bool is_measuring;                                    /* the cluster has started */
-    bool is_read_forced; /* a `read` command is pending, which does not wait for links to heal */
+    /* A `read` scenario command is pending, which does not wait for links to heal. */
+    bool is_read_forced;
 };
 
 /* Initializes a zeroed workload.  `sink` receives the clients' events. */
@@ -35,14 +36,13 @@ void workload_init(struct workload *self, struct members *members,
 
 void workload_close(struct workload *self);
 
-/* Call when a member goes down. */
 void workload_handle_node_down(struct workload *self, uint8_t id);
 
 /* Handles a line that any client can send, including the external one: a write or lookup result, or
  * an error.  Returns false for other lines. */
 bool workload_handle_client_line(struct workload *self, uint8_t client, const char *line);
 
-/* Like workload_handle_client_line(), but also handles a member's read results. */
+/* Like workload_handle_client_line(), but also handles a node's read results. */
 bool workload_handle_node_line(struct workload *self, uint8_t id, const char *line);
 
 /* Emits the due client events, at most CLIENTS_EVENTS_MAX and a note.  Call ten times a second. */
@@ -55,36 +55,38 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
 /* Returns true if writes succeed well enough for the cluster to count as started. */
 bool workload_has_started(const struct workload *self);
 
-/* Returns true if no such write has succeeded yet and a client has reported an error. */
+/* Returns true if a client has reported an error and no write has succeeded yet.  If there is an
+ * external client, only its writes count. */
 bool workload_has_startup_error(const struct workload *self);
 
-/* Appends why writes do not succeed yet.  Returns the member whose log may explain it, or
+/* Appends why writes do not succeed yet.  Returns the node whose log may explain it, or
  * NODE_NONE. */
 uint8_t workload_describe_startup_delay(const struct workload *self, struct text *out);
 
-/* Requests a read round, after anything that may have lost writes. */
+/* Requests a read round (see clients.h).  Call after anything that may have lost writes. */
 void workload_request_read(struct workload *self);
 
 /* Requests a read round after `command`.  For `read`, the round does not wait for links to heal. */
 void workload_handle_command(struct workload *self, const struct command *command);
 
-/* Call when the run gives up.  If there are several leaders, reads each of them separately. */
+/* Call when the run stops waiting for recovery.  If there are several leaders, reads each of them
+ * separately. */
 void workload_read_leaders_separately(struct workload *self);
 
 /* Returns the leaders that are read separately.  No packet may pass between them, or a client that
  * picks the best leader would read the same one from both. */
 struct node_set workload_separated_leaders(const struct workload *self);
 
-/* Returns the members that must be sent the request `read` now. */
+/* Returns the nodes that must be sent the request `read` now. */
 struct node_set workload_next_reads(struct workload *self);
 
 /* Appends why the clients have not read back yet. */
 void workload_describe_read_delay(const struct workload *self, struct text *out);
 
-/* Starts comparing the members with the leader, if the system supports that. */
+/* Starts comparing each node's replica with the leader's, if the system supports that. */
 void workload_request_comparison(struct workload *self);
 
-/* Call before a member's new role is reported. */
+/* Call before a node's new role is reported. */
 void workload_handle_role_change(struct workload *self, uint8_t id);
 
 /* Advances the comparison, with at most NODES_MAX events.  Call it ten times a second. */

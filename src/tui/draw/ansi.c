@@ -149,7 +149,6 @@ static void update_screen(struct asciicast *self, const struct cells *cells, str
         for (int row = 0; row < rows; row++) {
             if ((changed[row] >> style_key & 1) == 0)
                 continue;
-            /* Select the style once, before its first changed row. */
             if (out->length == before)
                 append_sgr(out, &sample, self->theme);
             update_row(self, cells->cell[row], row, style_key, out);

@@ -19,7 +19,7 @@ struct asciicast {
     FILE *file;
     int64_t start_us; /* real time of the first frame */
 
-    /* The last frame; `rows` is 0 before the first. */
+    /* Size, theme and cells of the last frame.  `rows` is 0 before the first frame. */
     int rows, cols;
     enum theme theme;
     struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];

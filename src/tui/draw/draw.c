@@ -1,4 +1,4 @@
-/* Draws frames, bars, and wrapped or truncated text. */
+/* Draws borders, bars, and wrapped or truncated text. */
 #include "tui/draw/draw.h"
 
 #include <string.h>
@@ -38,7 +38,7 @@ struct rect draw_border(struct cells *cells, struct rect rect, enum border_shape
 
     const int used = 2 + cells_put_text(cells, rect, 0, 2, STYLE_TITLE,
                                         *title != '\0' ? text_temp(" %s ", title) : "");
-    /* `right_title` needs a space on each side and two more columns of the line. */
+    /* right_title needs a space on each side and two more columns of the line. */
     if (*right_title != '\0' && used + text_columns(right_title) + 4 <= rect.cols)
         draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right_title));
     if (!boxed)

@@ -121,8 +121,8 @@ bool ring_layout_is_in_panel(const struct ring_layout *self, int row, int col) {
 
 /* ---- the ring ---- */
 
-/* Walks clockwise round the rectangle `ring`, from within the first panel.  Stores the cells
- * that no panel covers in out->path, and where each link begins in out->first. */
+/* Walks clockwise round the rectangle `ring`, from within the first panel.  Stores the cells that
+ * no panel covers in out->path, and the start of each link in out->link_start. */
 static void place_path(struct rect ring, struct ring_layout *out) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
@@ -194,7 +194,7 @@ static void place_in_gaps(const struct ring_layout_shape *shape, int cols,
 
 void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
                          struct ring_layout *out) {
-    const int full_rows = panel_lines + 2; /* with its frame */
+    const int full_rows = panel_lines + 2; /* with its border */
     struct ring_layout_shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
 

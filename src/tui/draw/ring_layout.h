@@ -1,8 +1,8 @@
 /* The geometry of the main page: the positions of panels, links and text.
  *
- * The panels sit on a ring, drawn as a rounded rectangle.  A node's place is its clockwise index
- * from the top panel.  The layout depends only on the size and the number of nodes, so it is
- * stable.  Positions are relative to the layout's area.
+ * Each node has a panel.  The panels sit on a ring, drawn as a rounded rectangle.  A node's place
+ * is its clockwise index from the top panel.  The layout depends only on the size and the number of
+ * nodes, so it is stable.  Positions are relative to the layout's area.
  */
 #pragma once
 
@@ -31,12 +31,14 @@ struct ring_layout_cell {
 
 struct ring_layout {
     uint8_t nodes;
-    bool fits;                    /* if false, nothing else is valid; show a list instead */
-    int inset_cols;               /* columns left and right of the ring */
+    bool fits;      /* if false, the other fields are invalid and the caller must show a list */
+    int inset_cols; /* columns left and right of the ring */
     struct rect panel[NODES_MAX]; /* by place */
-    struct rect headline, incident, events; /* between the panels; rows == 0 if there is no space */
-    /* The visible cells of the ring, clockwise.  The link from place i to the next is [first[i],
-     * first[i + 1]).  A cut is drawn at cut[i]. */
+    /* Text areas between the panels.  An area has 0 rows if there is no space for it. */
+    struct rect headline, incident, events;
+    /* The visible cells of the ring, clockwise.  The link from place i to the next place covers the
+     * indices [link_start[i], link_start[i + 1]).  If that link is cut, the cut symbol is drawn at
+     * path[cut_index[i]]. */
     struct ring_layout_cell path[RING_LAYOUT_PATH_MAX];
     int link_start[NODES_MAX + 1], cut_index[NODES_MAX];
 };
@@ -45,13 +47,12 @@ struct ring_layout {
  * Requires NODES_MIN <= nodes <= NODES_MAX. */
 void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
                          struct ring_layout *out);
-/* Returns whether this cell lies in the panel of any node. */
 bool ring_layout_is_in_panel(const struct ring_layout *self, int row, int col);
 
 /* The cells that an animated message passes, at constant speed. */
 struct ring_layout_route {
-    int cell_count, link_count; /* number of cells and of links */
-    int first_cut, last_cut;    /* indices of cells with a cut symbol, or -1 */
+    int cell_count, link_count;
+    int first_cut, last_cut; /* indices of the first and last cell with a cut symbol, or -1 */
     struct ring_layout_cell cell[RING_LAYOUT_PATH_MAX];
 };
 

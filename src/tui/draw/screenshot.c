@@ -64,7 +64,6 @@ static void write_strokes(const struct svg_span *span, int width, FILE *out) {
         if (stroke == NULL || stroke->width_px != width)
             continue;
 
-        /* The first such character opens the element. */
         if (!any) {
             fprintf(out, "<path stroke=\"#%06x\"", span->foreground);
             if (span->attributes & THEME_DIM)
@@ -209,7 +208,6 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
         write_strokes(&span, 3, out);
         write_strokes(&span, CELL_WIDTH, out);
         write_text(&span, theme_foreground_rgb(theme, plain), out);
-        /* Skip the span; the loop adds the last 1. */
         at += span.count - 1;
     }
 

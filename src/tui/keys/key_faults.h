@@ -6,7 +6,6 @@
 
 /* Isolates the selected node from all others, or reconnects it. */
 void key_isolate(struct dashboard *d);
-/* Restores all links. */
 void key_heal(struct dashboard *d);
 /* Undoes the most recent fault that is still active. */
 void key_undo(struct dashboard *d);

@@ -4,9 +4,9 @@
 
 #include "tui/model/dashboard.h"
 
-/* k kills the selected node; s pauses or resumes it. */
+/* For the key k, kills the selected node.  For the key s, pauses or resumes it. */
 void key_kill_or_pause(struct dashboard *d);
-/* Revives the selected node if it is down, or else the one that went down last. */
+/* Revives the selected node if it is down.  Otherwise revives the node that went down last. */
 void key_revive(struct dashboard *d);
-/* Kills the leader, or the next one to be elected if there is none. */
+/* Kills the leader.  If there is no leader, kills the next one to be elected. */
 void key_kill_leader(struct dashboard *d);

@@ -3,9 +3,11 @@
 
 #include "tui/model/dashboard.h"
 
-/* Stops or starts the clock; in the past, stops or starts the playback. */
+/* Stops or starts the cluster's clock.  If the past is shown, stops or starts the playback
+ * instead. */
 void key_pause(struct dashboard *d);
-/* Advances the paused clock by one hop; in the past, by one event. */
+/* Advances the paused clock by one hop (message delay).  If the past is shown, moves forward by one
+ * event instead. */
 void key_step(struct dashboard *d);
 /* Jumps to the previous or next event (, and .) or timeline mark (< and >). */
 void key_jump(struct dashboard *d);

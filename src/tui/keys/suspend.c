@@ -7,7 +7,7 @@
 #include "tui/terminal/display.h"
 
 void suspend_process(struct dashboard *d) {
-    /* They would keep running. */
+    /* Nodes with their own clocks would otherwise keep running. */
     const bool pauses = d->session->engine.has_own_clocks && !d->is_paused;
     if (pauses)
         speed_set_paused(d, true);

@@ -8,11 +8,10 @@
 
 struct dashboard;
 
-/* Returns the view to the present, where commands take effect.  Call it before choosing commands
- * from the view.  Returns false, with a status message, if the user may not act. */
+/* Moves the view to the present, where commands take effect.  Call it before choosing commands
+ * based on the view.  If the user may not change the cluster, shows an error and returns false. */
 bool action_prepare(struct dashboard *d);
 
 /* Submits commands to take effect at the same instant.  The view must be at the present. */
 void action_submit(struct dashboard *d, const struct command *commands, int count);
-/* Submits one command for one node, like action_submit(). */
 void action_submit_to_node(struct dashboard *d, enum command_kind kind, uint8_t node);

@@ -37,7 +37,6 @@
 
 /* ---- recording -------------------------------------------------------------------------- */
 
-/* Appends a row, or marks the log as truncated if it is full. */
 static void add_row(struct command_log *self, int64_t t_us, enum command_log_kind kind,
                     const char *text) {
     self->is_truncated |= self->count == COMMAND_LOG_ROWS_MAX;
@@ -48,9 +47,9 @@ static void add_row(struct command_log *self, int64_t t_us, enum command_log_kin
     text_copy(row->text, sizeof row->text, text);
 }
 
-/* Returns the timeout of a saved expectation, rounded up to whole seconds.  It is the recovery
- * bound (a generous guess for real-time subjects) plus the time for all nodes to join a changing
- * membership, or took_us if that is longer. */
+/* Returns the timeout of a saved expectation: max(took_us, bound), rounded up to whole seconds.
+ * The bound is the recovery time limit, or a generous guess for real-time subjects.  With
+ * QUORUM_ACTIVE, it also includes the time for all nodes to join the membership. */
 static struct short_text expectation_timeout(const struct state *state, int64_t took_us) {
     const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
@@ -71,7 +70,6 @@ static void add_outcome(struct command_log *self, const struct state *state,
             text_temp("expect %s within %s", condition, span.data));
 }
 
-/* Appends a row for the first violation of a property. */
 static void add_violation(struct command_log *self, const struct state *state,
                           enum property property) {
     add_outcome(self, state, text_temp("violation %s", property_name(property)));
@@ -164,7 +162,6 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
     return false;
 }
 
-/* Returns the links that are cut before row `end`. */
 static struct cuts cuts_before(const struct command_log *self, int end, uint8_t nodes) {
     struct cuts cuts;
     cuts_init(&cuts, nodes);
@@ -369,9 +366,9 @@ static struct saved_run_params describe_saved(const struct trace_header *header,
     return saved;
 }
 
-/* Nodes that report their roles may lead at the same time unless `overlap` is set.  If the run had
- * a split brain that was not a violation, sets a limit in *settings that it exceeds, and returns
- * true. */
+/* Nodes that report their roles may be leaders at the same time unless `overlap` is set.  If the
+ * run had a split brain that was not a violation, sets an overlap limit in *settings that the split
+ * brain exceeds, and returns true. */
 static bool forbid_split_brain(const struct command_log *self, const struct saved_run_params *saved,
                                struct settings *settings) {
     const uint32_t two_leaders = 1u << PROPERTY_ELECTION_SAFETY | 1u << PROPERTY_SINGLE_LEADER;

@@ -1,5 +1,4 @@
-/* Opens, hides and closes the comparison cluster.  It receives the same commands as the main
- * cluster but has different settings, such as another quorum or program. */
+/* Opens, hides and closes the comparison cluster. */
 #include "tui/model/compare_mode.h"
 
 #include "core/base/error.h"

@@ -1,4 +1,4 @@
-/* Reads the user's defaults. */
+/* Reads the user's configuration file. */
 #include "tui/model/config.h"
 
 #include <string.h>

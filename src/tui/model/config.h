@@ -1,7 +1,7 @@
-/* Reads the user's defaults from $XDG_CONFIG_HOME/ringleader/config.
+/* Reads the user's configuration from $XDG_CONFIG_HOME/ringleader/config.
  *
- * The lines are `theme NAME` and `speed X`, as at the prompt.  Key scripts ignore the file, so that
- * their output does not depend on the user.
+ * The lines are `theme NAME` and `speed X`, as at the dashboard's `:` prompt.  Runs with scripted
+ * key presses (--keys) ignore the file, so that their output is the same for every user.
  */
 #include <stdbool.h>
 #include <stddef.h>
@@ -17,13 +17,13 @@
 
 struct user_config {
     enum theme theme;
-    uint32_t speed_permille; /* of the cluster's clock; 0: automatic */
+    uint32_t speed_permille; /* cluster clock speed; 0 means automatic */
 };
 
 /* Applies one line, given without its line break.  On an error, leaves *out unchanged, sets *error
  * and returns false. */
 bool config_parse_line(const char *line, size_t length, struct user_config *out,
                        struct statement_error *error);
-/* Fills in the unset options from the file's valid lines.  `warning` receives the first error as
- * "FILE:LINE:COLUMN: ...", or "". */
+/* Fills in the unset fields of *options from the valid lines of the file.  Sets `warning` to the
+ * first error, as "FILE:LINE:COLUMN: ...", or to "" if there is none. */
 void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]);

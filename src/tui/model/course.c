@@ -68,7 +68,6 @@ bool course_is_next_ready(const struct dashboard *d) {
            !dashboard_is_running_scenario(d);
 }
 
-/* Appends the end-of-course message. */
 static void describe_end(struct text *out) {
     const int missing = progress_next_lesson();
     if (missing < 0)

@@ -23,7 +23,7 @@ enum journal_kind { JOURNAL_KEY, JOURNAL_COMMAND, JOURNAL_CHECKPOINT };
 
 struct journal_entry {
     enum journal_kind kind;
-    int line_index;   /* index of the scenario line */
+    int line_index;   /* in the scenario */
     int64_t delay_us; /* since the scenario reached that line */
     int64_t t_us;     /* cluster time */
     struct short_text key;
@@ -46,7 +46,6 @@ static struct {
 
 /* ---- recording -------------------------------------------------------------------------- */
 
-/* Appends an entry at the scenario's current line.  Returns false if the journal is full. */
 static bool append(const struct dashboard *d, struct journal_entry entry) {
     if (journal.count == ENTRIES_MAX)
         return false;

@@ -26,7 +26,6 @@
 
 /* ---- the expected view ---- */
 
-/* Makes the lesson expect this comparison cluster, or none if it is NULL. */
 static void adopt_comparison(struct lesson *lesson, const struct comparison *second) {
     struct text label =
         text_init(lesson->view.comparison_label, sizeof lesson->view.comparison_label);

@@ -173,7 +173,6 @@ static bool prepare(struct next_run *self) {
     return diagnostics->exit_code == EXIT_PASS;
 }
 
-/* Makes the scenario `name` the only one in this run's options. */
 static void choose_name(struct next_run *self, const char *name) {
     text_copy(self->scenario_name, sizeof self->scenario_name, name);
     /* `sources` is an array of pointers, and `operand` serves as its one element. */
@@ -196,7 +195,6 @@ static void choose_example(struct next_run *self, const char *name) {
     choose_name(self, name);
 }
 
-/* Creates this run's directory for node logs.  Returns the result of log_dir_open(). */
 static enum err open_log_dir(struct next_run *self, struct err_info *info) {
     const struct log_dir logs = { self->options.log_dir, self->options.force };
     struct text name = text_local(NAME_BYTES + sizeof "-2147483647-logs");
@@ -282,7 +280,6 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
 static bool may_replace_run(struct dashboard *d) {
     if (d->next_run->command_line->is_replay)
         return status_message_error(d, "this is a recording: ringleader SCENARIO");
-    /* With --readonly, dashboard_may_act() shows the error. */
     return !d->is_readonly || dashboard_may_act(d);
 }
 

@@ -14,9 +14,9 @@
 
 enum { NORMAL = 1000, DOUBLE_SPEED = 2000 }; /* permille of real time */
 
-/* Returns true if a pre-vote that `node` starts at begin_us is worth slowing down for.  It is not
+/* Returns true if a pre-vote that `node` starts at begin_us should be shown slowly.  Returns false
  * if the reachable nodes have a leader, or the last fault is older than the recovery bound.
- * Without a reachable quorum, only the first attempt is shown, until its message is lost. */
+ * Without a reachable quorum, only the first attempt is slowed, until its message is lost. */
 static bool is_worth_showing(const struct state *state, uint8_t node, int64_t begin_us,
                              int64_t now_us) {
     const struct timers *timers = &state->elect.timers;
@@ -87,9 +87,9 @@ static int64_t next_pre_vote_us(const struct state *state, int64_t now_us) {
     return next_us;
 }
 
-/* Returns the speed for node programs, whose election timers are unknown: `slow` while a
- * candidate's messages or a new leader's first messages are in flight, WAITING_FACTOR * slow for a
- * limited time while a node reaches no leader, and otherwise normal. */
+/* Returns the speed for node programs, whose election timers are unknown.  While a candidate's
+ * messages or a new leader's first messages are in flight, it is `slow`.  While a node cannot reach
+ * a leader, it is WAITING_FACTOR * slow for a limited time.  Otherwise it is NORMAL. */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
     enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, UNREACHABLE_LEADER_US = 600000 };
     /* The limit is NO_LEADER_US if there is no leader, and UNREACHABLE_LEADER_US if only some nodes
@@ -125,7 +125,7 @@ struct pace pace_compute(const struct state *state, int64_t now_us, bool may_spe
     const int64_t hop_us = state->elect.timers.hop_us;
     /* The minimum speed assumes PACE_HOP_US, and is lower for longer hops. */
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / hop_real_us;
-    /* At this speed a hop takes hop_real_us; it is kept between the slowest and real time. */
+    /* At this speed a hop takes hop_real_us.  It is clamped to [slowest, NORMAL]. */
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / hop_real_us, slowest), NORMAL);
     if (!state->subject->has_known_rules)
         slow = speed_of_programs(state, now_us, slow);

@@ -92,7 +92,6 @@ bool pending_cancel(struct dashboard *d) {
     return true;
 }
 
-/* Dequeues the first fault and injects it into `leader`. */
 static void inject_first(struct dashboard *d, uint8_t leader) {
     struct pending *self = &d->pending;
     const enum pending_fault fault = self->faults[0];

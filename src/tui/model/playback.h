@@ -1,4 +1,4 @@
-/* Playback of the history: seeking, playing and returning to the present. */
+/* Playback of the run's event history: seeking, playing and returning to the present. */
 #pragma once
 
 #include <stdint.h>
@@ -11,5 +11,6 @@ void playback_seek(struct dashboard *d, int64_t t_us);
  * present. */
 void playback_go_to_present(struct dashboard *d);
 
-/* Advances the playhead by the elapsed real time, if it is playing. */
+/* If the playback is running, advances the playhead (the displayed position) by the elapsed real
+ * time. */
 void playback_advance(struct dashboard *d);

@@ -19,7 +19,6 @@
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
 
-/* Returns the mark that the event leaves on the timeline, or MARK_COUNT if it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
     switch (event->kind) {

@@ -7,7 +7,7 @@ struct dashboard;
 
 /* Returns the name of built-in scenario `i`, or NULL past the last. */
 const char *scenario_control_builtin_name(int i);
-/* Returns true if `name` could be a scenario or a file; otherwise shows an error. */
+/* Returns true unless `name` is empty or "-" (stdin), in which case it shows an error. */
 bool scenario_control_check_name(struct dashboard *d, const char *name);
 /* Starts a scenario on the cluster in its current state.  Shows an error and returns false on
  * failure. */

@@ -49,8 +49,9 @@ static struct pace automatic_pace(const struct dashboard *d, const struct state 
     return pace_compute(state, now_us, may_speed_up, shown_hop_us(d, state));
 }
 
-/* Returns the desired clock speed: real time if the subject needs it, else the user's setting, else
- * the automatic speed capped by the lesson.  Nodes with their own clocks get no automatic speed. */
+/* Returns the desired clock speed.  A real-time subject runs at real time.  Otherwise the user's
+ * setting applies, if any, or else the automatic speed capped by the lesson.  Nodes with their own
+ * clocks get no automatic speed. */
 static struct pace desired_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
     if (runs_in_real_time(d))

@@ -18,8 +18,8 @@ bool status_message_error(struct dashboard *d, const char *format, ...)
 struct text status_message_begin(struct dashboard *d);
 
 void status_message_clear(struct dashboard *d);
-/* Shows the error `message`, or a note that earlier events were dropped from the history.  Always
- * returns false. */
+/* Reports a failed search back in time.  If the history has dropped its oldest events, the error
+ * says so.  Otherwise the error is `message`.  Always returns false. */
 bool status_message_error_no_earlier(struct dashboard *d, const char *message);
 /* Shows a message if the playhead could not reach t_us because the history has dropped it. */
 void status_message_warn_if_dropped(struct dashboard *d, int64_t t_us);

@@ -6,13 +6,14 @@
 enum { XDG_FILE_BYTES_MAX = 1 << 16 };
 
 struct xdg_file {
-    char path[PATH_MAX]; /* "" if there is none */
+    char path[PATH_MAX]; /* "" if no path could be determined */
     char bytes[XDG_FILE_BYTES_MAX];
     const char *end;
 };
 
-/* Sets the path to ringleader/`name` under the environment variable `variable`, or else under $HOME
- * followed by `fallback`.  The path is "" if neither variable is absolute, or it is too long. */
+/* Sets self->path to DIR/ringleader/`name`.  DIR is the value of the environment variable
+ * `variable` if that is an absolute path, and otherwise $HOME followed by `fallback`.  The path is
+ * "" if $HOME is needed but not absolute, or if the result is too long. */
 void xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
                        const char *name);
 /* Reads the whole file.  Returns NULL or an error message.  A missing file counts as empty, and a

@@ -35,7 +35,6 @@ void bars_draw_one(const struct scene *scene, uint8_t node, struct rect rect) {
     }
 }
 
-/* Draws the title, and the meanings of as many marks as fit. */
 static void draw_legend(const struct scene *scene, struct rect rect) {
     enum { GAP_COLS = 2 };
     int col = cells_put_text(scene->cells, rect, 0, 0, STYLE_DIM, scene->bars.title) + GAP_COLS;

@@ -1,8 +1,4 @@
-/* Builds the space-time diagram for one time window.
- *
- * Time runs downwards, row_us per row, and each node has a vertical lane.  An arrow is a message
- * between lanes; a mark is any other drawn event.
- */
+/* Builds the space-time diagram for one time window. */
 #include "tui/pages/diagram.h"
 
 #include "core/base/node.h"
@@ -32,7 +28,6 @@ struct arrow *diagram_find_arrow(struct diagram *self, const struct event *event
     return count > 0 ? &self->arrows[count - 1] : NULL;
 }
 
-/* If the event delivers or drops the message of an arrow, records when and how that arrow ends. */
 static void end_arrow(struct diagram *self, const struct event *event) {
     struct arrow *arrow = event->kind != EVENT_SEND ? diagram_find_arrow(self, event) : NULL;
     if (arrow == NULL)
@@ -50,7 +45,6 @@ static void end_arrow(struct diagram *self, const struct event *event) {
     }
 }
 
-/* Adds an arrow for a message that was sent, unless messages of its kind are hidden. */
 static void add_arrow(struct diagram *self, struct state_message sent) {
     if ((sent.message == MESSAGE_ACKNOWLEDGEMENT || sent.routine) && !self->shows_acks)
         return;

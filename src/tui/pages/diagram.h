@@ -1,6 +1,8 @@
 /* Collects the contents of the space-time diagram from the history.
  *
- * In all functions, `end` is the number of events up to the playhead; later events are ignored.
+ * Time runs downwards, and each node has a vertical line, its lane.  An arrow is a message between
+ * two lanes.  In all functions, `end` is the number of events up to the displayed time; later
+ * events are ignored.
  */
 #pragma once
 
@@ -35,7 +37,7 @@ struct arrow {
 
 /* An event that is not a message. */
 struct diagram_mark {
-    size_t event_index; /* index in the history */
+    size_t event_index; /* in the history */
     int64_t t_us;
     uint8_t node; /* NODE_NONE for the whole cluster */
     struct glyph glyph;
@@ -43,7 +45,9 @@ struct diagram_mark {
 
 /* The diagram for one time window. */
 struct diagram {
-    int64_t top_us, row_us, now_us; /* nothing is known after now_us */
+    /* The time at the top row, the time per row, and the displayed time.  Nothing is known after
+     * now_us. */
+    int64_t top_us, row_us, now_us;
     int rows;
     bool shows_acks; /* include hop acknowledgements and routine packets */
 
@@ -57,15 +61,15 @@ struct diagram {
     struct diagram_mark marks[DIAGRAM_ITEMS_MAX];
 };
 
-/* Fills in arrows, marks and cells for the window given by top_us, row_us, now_us, rows and
- * acks.  `cache` is for history_view(). */
+/* Fills in the arrows, marks and lane cells.  The caller sets top_us, row_us, now_us, rows and
+ * shows_acks first.  `cache` is passed to history_view(). */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct history_cursor *cache);
 /* Returns the arrow of the message that the event sends, delivers or drops, or NULL if it is not in
  * the window. */
 struct arrow *diagram_find_arrow(struct diagram *self, const struct event *event);
 
-/* Moves *number to the previous or next event drawn on the node's lane.  Returns false if there is
- * none nearby. */
+/* Moves the event index *number to the previous or next event drawn on the lane of `node`.  Returns
+ * false if a search of bounded length finds none. */
 bool diagram_find_adjacent_event(const struct history *history, size_t end, uint8_t node,
                                  bool shows_acks, bool forward, size_t *number);

@@ -1,4 +1,4 @@
-/* The headline in the middle of the ring: who leads, or why nobody does. */
+/* Formats the headline in the middle of the ring. */
 #include "tui/pages/headline.h"
 
 #include <sys/stat.h>
@@ -100,7 +100,7 @@ static void describe_no_candidate(const struct scene *self, struct text *out) {
     }
 }
 
-/* Returns since when all of these nodes have been leading. */
+/* Returns the time since which all of `leaders` have been leaders. */
 static int64_t leading_since_us(const struct state *state, struct node_set leaders) {
     int64_t since_us = 0;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {

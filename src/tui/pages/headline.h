@@ -1,4 +1,4 @@
-/* The headline in the middle of the ring: who leads, or why nobody does. */
+/* The headline in the middle of the ring: the current leader, or the reason why there is none. */
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>

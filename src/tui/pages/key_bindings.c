@@ -15,7 +15,6 @@
 #include "tui/pages/save.h"
 #include "tui/widgets/key.h"
 
-/* Toggles the comparison cluster, or opens the menu to choose one. */
 static void toggle_comparison(struct dashboard *d) {
     if (!compare_mode_toggle(d))
         menu_open_comparison(d);

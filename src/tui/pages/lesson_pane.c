@@ -35,7 +35,6 @@ void lesson_pane_append_text(const struct runner_page *page, struct text *out) {
         text_append(out, lines.data);
 }
 
-/* Writes text word by word, wrapping as needed. */
 static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     for (; *at != '\0'; at += strspn(at, " ")) {
         struct text word = text_local(EVENT_TEXT_BYTES);
@@ -170,8 +169,6 @@ static bool describe_tap(const struct dashboard *d, const struct runner_page *pa
 /* Like lesson_pane_describe_prompt(), but may still mention keys on a touch screen. */
 static bool describe_prompt(const struct dashboard *d, const struct runner_page *page,
                             struct text *out) {
-    /* Special prompts: the view is not the expected one, or this is the last page of a course
-     * lesson. */
     if (lesson_describe_off_track(d, out))
         return true;
     if (course_describe_last_page(d, out))

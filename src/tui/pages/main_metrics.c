@@ -46,9 +46,8 @@ static bool should_show_metrics(const struct scene *self, const struct summary *
     return has_had_command(self->d);
 }
 
-/* Appends one metric.  If `is_detailed`, also notes that the failover is the longest of several,
- * that the downtime may still rise (when writes turn out to be lost), and where the downtime was
- * measured. */
+/* Appends one metric.  If is_detailed, adds qualifiers: "longest" if there were several failovers,
+ * "so far" if the value may still rise, and where the downtime was measured. */
 static void describe_metric(const struct summary *summary, enum summary_metric metric,
                             bool is_detailed, struct text *out) {
     if (is_detailed && metric == SUMMARY_FAILOVER && summary->failover_count > 1)

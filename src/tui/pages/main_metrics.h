@@ -4,6 +4,6 @@
 #include "tui/draw/cells.h"
 #include "tui/pages/scene.h"
 
-/* Draws the scene's metrics in `rect`, abbreviated if necessary.  Draws nothing before the first
- * command or non-zero metric. */
+/* Draws the metrics of the scene's cluster in `rect`, abbreviated if necessary.  Draws nothing
+ * until a command was issued or a metric is non-zero. */
 void main_metrics_draw(const struct scene *self, struct rect rect);

@@ -110,8 +110,8 @@ struct ring_message {
     struct ring_layout_route route;
 };
 
-/* Chooses a message's route.  In the built-in election it goes round the ring in the direction
- * without a cut, else the shorter way, else clockwise. */
+/* Chooses a message's route.  In the built-in election, a message goes round the ring.  It prefers
+ * the direction without a cut, then the shorter direction, then clockwise. */
 static void choose_route(const struct scene *self, const struct state_message *flight,
                          struct ring_layout_route *out) {
     const struct ring_layout *layout = &self->layout;
@@ -303,7 +303,8 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
 }
 
 /* Returns true if a message of the built-in election is drawn as a heartbeat rather than a vote
- * request: its origin leads, or held a lease when the message left. */
+ * request.  That is the case if its origin is the leader, or held a lease when the message was
+ * sent. */
 static bool is_heartbeat(const struct scene *self, const struct state_message *flight) {
     if (self->runs_programs || flight->message != MESSAGE_HEARTBEAT)
         return false;

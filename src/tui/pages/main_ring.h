@@ -6,5 +6,6 @@
 /* Draws the links and their cuts.  A link that the open dialog would change is dashed, with a
  * question mark. */
 void main_ring_draw_links(const struct scene *self);
-/* Draws the messages.  Call it after drawing the text, which they avoid, and before the panels. */
+/* Draws the messages in flight.  Call it after drawing the text, which the messages avoid, and
+ * before drawing the node panels. */
 void main_ring_draw_messages(const struct scene *self);

@@ -8,6 +8,7 @@ void menu_open_examples(struct dashboard *d);
 /* Opens the menu that restarts the cluster with another election algorithm. */
 void menu_open_elections(struct dashboard *d);
 
-/* Opens the menu of comparison clusters: the subject's catalog and, for a simulated cluster, the
- * quorum policies and example programs. */
+/* Opens the menu that chooses a second cluster to compare with.  It lists the built-in systems of
+ * the same kind as the main cluster.  For a simulated cluster, it lists the quorum policies and
+ * example programs. */
 void menu_open_comparison(struct dashboard *d);

@@ -37,7 +37,6 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
         prompt_begin(d, line);
 }
 
-/* Returns true if the statement would have an effect now. */
 static bool has_effect(const struct view *view, const struct text *line) {
     struct statement statement;
     struct statement_error error;
@@ -77,7 +76,6 @@ void fault_menu_add_prompt(const struct fault_menu *menu, const char *line, cons
     menu_add(menu->rows, line, help);
 }
 
-/* Offers repairs for the selected node's faults. */
 static void offer_repairs(const struct fault_menu *menu) {
     fault_menu_add_statement(menu, "plug {target}", "its cable is plugged in again");
     if (set_has(menu->view->state->partly_down, menu->node))
@@ -100,7 +98,6 @@ static void offer_subject_commands(const struct fault_menu *menu) {
     }
 }
 
-/* Offers the rows of the table whose families have a bit in `families`. */
 static void offer_rows(const struct fault_menu *menu, unsigned families) {
     const struct subject *subject = menu->view->header.subject;
     const struct fault_template *form;

@@ -76,7 +76,6 @@ static struct event_list events_matching(const struct view *view, const char *fi
     return list;
 }
 
-/* Returns true if the line's event belongs to the selected incident step. */
 static bool is_in_selected_step(const struct dashboard *d, const struct view_line *line) {
     if (!d->incident_cursor.is_selected || line->event.seq == 0)
         return false;
@@ -115,7 +114,6 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                           text.data);
     }
 
-    /* The rows that the text wraps into, without the two margins. */
     return draw_wrapped_rows(text.data, text_area.cols - 2);
 }
 
@@ -193,12 +191,10 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
             cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
             filtered ? touch_adapt_hint("no line contains this; Esc shows all again").data
                      : "nothing has happened yet");
-    /* While the filter is typed, show it in the message row. */
     if (search_is_open_on(d, &events_page))
         line_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);
 }
 
-/* Appends the lowest visible line. */
 static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
     const struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
     const struct event_list list = events_matching(d->view, scroll_state->search.text);

@@ -5,7 +5,7 @@
 #include "tui/draw/cells.h"
 #include "tui/model/dashboard.h"
 
-/* Draws as many of the view's newest events as fit, newest at the bottom.  Dropped messages appear
- * only on the events page. */
+/* Draws as many of the newest events of `view` as fit in `rect`, newest at the bottom.  Omits
+ * dropped messages, which only the full events page shows. */
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
                  struct cells *cells);

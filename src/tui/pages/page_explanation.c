@@ -1,5 +1,5 @@
-/* The "Why?" page: explains why a node leads or does not, and why an event happened.  For a real
- * system or a service it shows only what the node logged.
+/* The "Why?" page: explains why a node is or is not the leader, and why an event happened.  For a
+ * real system or a service it shows only what the node logged.
  *
  * Explanations are computed once per key press and cached in `state`.
  */
@@ -91,7 +91,6 @@ static void explain_event(struct dashboard *d, size_t number) {
         text_appendf(&heading, ", %s earlier", short_time(-apart_us).data);
 }
 
-/* Explains the node's role and its last event. */
 static void explain_node(struct dashboard *d, uint8_t node) {
     const size_t end = dashboard_shown_event_count(d);
     explain_role(d, node);
@@ -160,7 +159,6 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet,
 
     for (const struct explanation_line *line = explanation->line;
          line < explanation->line + explanation->count; line++) {
-        /* Use glyphs instead of the ASCII labels where possible. */
         const char *label = explanation_kind_info[line->kind].label;
         if (!d->is_ascii && line->kind == EXPLANATION_HELD)
             label = "✓";
@@ -196,7 +194,6 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet,
     }
 }
 
-/* Adds the cached explanations to the sheet: the cause, the node, then the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const bool is_plain = d->view->header.subject->has_known_rules && !state.shows_rule;
     void (*const add)(const struct dashboard *, struct sheet *, const struct explanation *) =
@@ -219,7 +216,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     add(d, sheet, &state.event_explanation);
 }
 
-/* Shows or hides the deciding rule and its conditions. */
 static void toggle_rule(struct dashboard *d) {
     if (!d->view->header.subject->has_known_rules) {
         status_message_error(d, "only the rules of the built-in election are known");
@@ -263,14 +259,12 @@ static void step_event(struct dashboard *d) {
         status_message_error_no_earlier(d, "nothing earlier happened to this node");
 }
 
-/* Explains the node that the key selects. */
 static void step_node(struct dashboard *d) {
     uint8_t node = d->selected_node;
     if (key_to_node(d, &node))
         explain_node(d, node);
 }
 
-/* Closes the sheet and seeks to the explained event. */
 static void seek_to_event(struct dashboard *d) {
     if (!has_event(d))
         return;

@@ -31,7 +31,6 @@
 
 enum { NARROW_COLS = 60 }; /* below this, the labels get less space */
 
-/* State while the sheet is filled. */
 struct help {
     struct sheet *sheet;
     const char *heading; /* pending; written before the next matching entry */
@@ -46,7 +45,6 @@ static void add_entry(struct help *help, const char *label, enum style style, co
     if (help->sheet->highlight != NULL && text_find(all, strlen(all), help->sheet->highlight) < 0)
         return;
     if (help->heading != NULL) {
-        /* An empty line before each heading but the first. */
         help->sheet->row += help->found > 0;
         sheet_add_line(help->sheet, STYLE_TITLE, help->heading);
         help->heading = NULL;
@@ -101,7 +99,6 @@ static void add_properties(const struct dashboard *d, struct help *help) {
     }
 }
 
-/* Adds the scenario language: the commands, the forms of `expect`, and the conditions. */
 static void add_statements(struct help *help) {
     help->heading = "Statements, typed after : or in a scenario";
     const struct command_info *command;
@@ -120,7 +117,6 @@ static void add_statements(struct help *help) {
         add_syntax(help, condition->keyword, condition->syntax, condition->help);
 }
 
-/* Adds the dashboard's own commands. */
 static void add_prompt_commands(const struct dashboard *d, struct help *help) {
     help->heading = "Dashboard commands, typed after :";
     struct prompt_command command;
@@ -151,7 +147,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
                        text_temp("nothing here contains \"%s\"", sheet->highlight));
 }
 
-/* Draws the sheet, with the search in its title. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { TITLE_COL = 3 };
     static const char prompt[] = "glossary /";

@@ -29,8 +29,8 @@
 
 enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
 
-/* Returns the first line of the section for this kind of run, else of the general section, else
- * NULL. */
+/* Returns the first line of the section "[name: kind]", or else of the section "[name]".  Returns
+ * NULL if neither exists. */
 static const char *find_section(const struct builtin *file, const char *name, const char *kind) {
     const char *at = strstr(file->contents, text_temp("[%s: %s]\n", name, kind));
     if (at == NULL)
@@ -113,7 +113,6 @@ static void add_key(struct sheet *sheet, const struct key_binding *key) {
     sheet_add(sheet, STYLE_KEY, key->label, STYLE_PLAIN, key->help);
 }
 
-/* Adds the first half of the keys on the left, and the others beside them. */
 static void add_in_columns(struct sheet *sheet, const struct key_binding *const *keys, int count) {
     const int rows = (count + 1) / 2;
     struct sheet right = *sheet;
@@ -167,7 +166,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     add_legend(d, "common symbols", sheet);
 }
 
-/* Draws the help over everything but the footer. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect above_footer = { 0, 0, layout->footer.row, cells->cols };
     struct sheet sheet = {
@@ -179,7 +177,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     };
     sheet_draw(d, &help_page, &sheet);
 
-    if (d->status_message[0] != '\0') /* the message row may be covered, so draw it on the frame */
+    /* The message row may be covered, so draw the message on the border. */
+    if (d->status_message[0] != '\0')
         draw_text_truncated(cells, sheet.outer, sheet.outer.rows - 1, 2, sheet.outer.cols - 4,
                             d->status_is_error ? STYLE_ERROR : STYLE_KEY,
                             text_temp(" %s ", d->status_message));

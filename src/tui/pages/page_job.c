@@ -1,4 +1,4 @@
-/* The sheet of a subject's job; see struct node_job. */
+/* The sheet that shows the output of a command run inside a node; see struct node_job. */
 #include "tui/pages/page_job.h"
 
 #include <string.h>
@@ -18,12 +18,11 @@
 
 static struct {
     const struct node_job *kind;
-    void *job;  /* owned; lives while the sheet is open */
+    void *job;  /* owned; valid while the sheet is open */
     int status; /* negative while it runs */
     char title[48];
 } state;
 
-/* Adds the command's output so far to the sheet, above its exit status or a note that it runs. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
     (void)d;
@@ -36,7 +35,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
                                      : text_temp("exit status %d", state.status));
 }
 
-/* Ends the command, if it still runs, when the sheet is closed. */
 static void stop(void) {
     state.kind->close(state.job);
 }
@@ -59,7 +57,6 @@ bool job_start(struct dashboard *d, const char *line) {
     const bool has_node = command == line + 1 && node < d->view->node_count;
     struct err_info info;
     command += strspn(command, " ");
-    /* An optional "-- " may come before the command. */
     if (text_starts_with(command, "-- "))
         command += 3;
 

@@ -1,10 +1,11 @@
-/* Starts a subject's job in a node, and shows its output. */
+/* Runs a command typed at the prompt inside a node, and shows its output.  The subject (the kind of
+ * system under test) provides this as a struct node_job. */
 #pragma once
 
 #include <stdbool.h>
 
 #include "tui/model/dashboard.h"
 
-/* Starts the subject's job, which must exist; `line` holds the arguments.  Shows the usage and
- * returns false if they are malformed. */
+/* Starts the command in `line`, which has the form "NODE COMMAND".  The subject must have a
+ * node_job.  If `line` is malformed, shows the usage and returns false. */
 bool job_start(struct dashboard *d, const char *line);

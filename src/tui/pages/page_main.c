@@ -42,7 +42,6 @@
 
 /* ---- the incident summary ---- */
 
-/* Returns the style of a step's glyph. */
 static enum style step_style(const struct incident_step *step) {
 #define X(symbol) STYLE_##symbol,
     static const enum style styles[] = { INCIDENT_STYLES(X) };
@@ -144,7 +143,6 @@ static int draw_suggested_keys(const struct scene *self) {
         (struct rect){ incident.row - raised, incident.col, incident.rows + raised, incident.cols },
         COLS);
 
-    /* A click on a key or its words presses it. */
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
         cells_begin_clickable(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
         cells_put_text(self->cells, rect, i, 0, STYLE_KEY, lines[i][0]);
@@ -201,8 +199,6 @@ static enum style describe_headline(const struct scene *self, struct text *out) 
     return has_subject_headline ? subject_style : default_style;
 }
 
-/* Draws one cluster: links, headline, incident summary, events, messages, panels, bars and
- * metrics. */
 static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
     const struct ring_layout *layout = &self->layout;
@@ -231,7 +227,6 @@ static void draw_scene(const struct scene *self) {
         draw_incident(self, scene_to_screen(self, layout->incident));
     if (layout->events.rows > 0)
         events_draw(d, self->view, scene_to_screen(self, layout->events), self->cells);
-    /* Moving messages are left out if the user has asked for reduced motion. */
     if (!display_traits().reduces_motion || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);
     for (uint8_t node = 0; node < self->view->node_count; node++)
@@ -343,7 +338,6 @@ static void draw_comparison(struct dashboard *d, const struct layout *layout, st
 /* ---- the page and its keys ---- */
 
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    /* Returning to the present clears the selected step. */
     if (!d->playhead->is_past)
         d->incident_cursor.is_selected = false;
 
@@ -353,15 +347,14 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     }
 
     struct scene scene;
-    /* A margin of one column on each side. */
     const struct rect rect = draw_centred_rect(layout->body, layout->body.cols - 2);
     scene_compute(&scene, d, COMPARISON_FIRST, rect, cells);
     record_positions(d, &scene);
     draw_scene(&scene);
 }
 
-/* Handles Esc, which leaves one thing at a time: the past, the selected step, the running
- * scenario. */
+/* Handles Esc.  Each press does the first of these that applies: return to the present, deselect
+ * the incident step, stop the scenario. */
 static void handle_escape_key(struct dashboard *d) {
     if (d->playhead->is_past && d->is_live)
         playback_go_to_present(d);
@@ -374,7 +367,6 @@ static void handle_escape_key(struct dashboard *d) {
                             display_can_quit() ? "; q quits" : "");
 }
 
-/* Seeks to the clicked incident step.  Returns false if the click was elsewhere. */
 static bool main_handle_click(struct dashboard *d, struct click click) {
     if (click.target != CLICK_STEP)
         return false;

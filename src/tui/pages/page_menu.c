@@ -36,7 +36,6 @@ static struct {
 } state;
 static struct menu *const menu = &state.rows;
 
-/* Empties the menu and, if it is searchable, adds the rows that match the current search. */
 static void refill(struct dashboard *d) {
     (void)d;
     menu->count = 0;
@@ -81,7 +80,7 @@ static int overhang(const struct menu_layout *layout, const struct menu_row *row
  * only as tall as needed, and centred. */
 static struct menu_layout lay_out(const struct layout *layout) {
     struct menu_layout out = { .outer = draw_centred_rect(layout->body, MENU_COLS) };
-    /* The frame takes one column on each side. */
+    /* The border takes one column on each side. */
     const int cols = out.outer.cols - 2;
     /* A long list: use all rows from the status line to the message line. */
     if (state.fill != NULL) {
@@ -120,7 +119,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
             out.detail_rows = rows;
     }
 
-    /* The 2 rows are the frame. */
+    /* The 2 rows are the border. */
     const int rows_needed = menu->count + out.detail_rows + 2;
     if (out.outer.rows > rows_needed && state.fill == NULL) {
         out.outer.row += (out.outer.rows - rows_needed) / 2;
@@ -164,7 +163,7 @@ static void draw_for_touch(const struct layout *layout, const char *title, struc
     outer.row = layout->status.row;
     outer.rows = layout->message.row - layout->status.row;
 
-    /* The frame takes 2 rows. */
+    /* The border takes 2 rows. */
     const int shown = (outer.rows - 2) / TOUCH_ROWS;
     const int last_first = menu->count > shown ? menu->count - shown : 0;
     const int first = clamp(menu->cursor - shown / 2, 0, last_first);
@@ -176,7 +175,6 @@ static void draw_for_touch(const struct layout *layout, const char *title, struc
     }
 }
 
-/* Draws the menu: the rows around the cursor, and below them the whole help of the cursor's row. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static const enum style styles[] = {
         [MENU_CHOICE] = STYLE_PLAIN, [MENU_NOTE] = STYLE_DIM, [MENU_HEADING] = STYLE_TITLE
@@ -227,7 +225,6 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                       STYLE_PLAIN, menu->rows[menu->cursor].help);
 }
 
-/* Appends the row under the cursor. */
 static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
     const struct menu_row *row = &menu->rows[menu->cursor];
     (void)d;
@@ -235,8 +232,8 @@ static void describe_for_screen_reader(const struct dashboard *d, struct text *o
         text_appendf(out, "%s: %s", row->name, row->help);
 }
 
-/* Moves the cursor by the rows that the key scrolls: to the first choice that is at least that
- * far away, or else to the last one in that direction. */
+/* Moves the cursor by the number of rows that the key scrolls.  It lands on the first choice at
+ * least that far away, or else on the last choice in that direction. */
 static void move_cursor(struct dashboard *d) {
     const int lines = key_scroll_lines(d), step = lines < 0 ? -1 : 1, from = menu->cursor;
     const int rows = touch_is_enabled() ? lines / TOUCH_ROWS : lines;
@@ -250,16 +247,13 @@ static void move_cursor(struct dashboard *d) {
     }
 }
 
-/* Closes the menu and calls its callback, if the cursor is on a choice. */
 static void choose_row(struct dashboard *d) {
     if (menu->cursor >= menu->count || menu->rows[menu->cursor].kind != MENU_CHOICE)
         return;
-    /* Close all sheets and dialogs, including a search on top of the menu. */
     page_close_overlays(d);
     state.on_choice(d, menu);
 }
 
-/* Chooses the row that was clicked.  Returns false if the click was on something else. */
 static bool click(struct dashboard *d, struct click clicked) {
     if (clicked.target != CLICK_ROW)
         return false;
@@ -273,7 +267,6 @@ static bool is_searchable(const struct dashboard *d) {
     return state.fill != NULL;
 }
 
-/* Opens the search dialog on the menu, if that is searchable. */
 static void search(struct dashboard *d) {
     if (is_searchable(d))
         input_open(d, &search_page, &state.search, refill);

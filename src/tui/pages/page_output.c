@@ -98,7 +98,6 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
     return *tail != '\0';
 }
 
-/* Fills the sheet with the selected node's output, above the path of its file. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
     /* A recording has no engine, and leaves the path empty. */
@@ -116,7 +115,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         sheet_add_line(sheet, STYLE_DIM, "the node has written nothing yet");
 }
 
-/* Returns true if the nodes are programs; otherwise shows an error. */
 static bool open_output(struct dashboard *d) {
     return d->view->header.subject->runs_command ||
            status_message_error(

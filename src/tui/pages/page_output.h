@@ -8,9 +8,9 @@
 #include "tui/model/dashboard.h"
 #include "tui/widgets/sheet.h"
 
-/* Returns the last line that the node wrote to stderr, or "".  Log lines are not returned, because
- * they are too long for a panel and rarely about the role. */
+/* Returns the last line that `node` wrote to stderr, or "".  Returns "" for nodes with log files,
+ * whose lines are too long for a node's panel and rarely concern its role. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
-/* Fills a sheet with the tail of a file, above a status row.  Returns false if the file is empty or
- * unreadable. */
+/* Fills `sheet` with the end of the file at `path`, above a row that shows `status`.  Returns false
+ * if the file is empty or unreadable. */
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status);

@@ -31,7 +31,8 @@
 
 static uint8_t partition_group[NODES_MAX]; /* of each node; below NODES_MAX */
 
-/* True until the user edits the groups; they follow the leader meanwhile. */
+/* True until the user edits the groups.  Until then, they are recomputed from the current
+ * leader. */
 static bool is_suggested;
 
 bool partition_get_command(const struct dashboard *d, struct command *out) {
@@ -81,7 +82,6 @@ static bool waits_for_leader(const struct dashboard *d) {
     return is_suggested && pending_should_queue(d);
 }
 
-/* Closes the dialog and submits its command. */
 static void apply(struct dashboard *d) {
     struct command command;
     suggest_groups(d);
@@ -134,8 +134,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                             meaning.data);
 }
 
-/* Chooses the initial groups: those that a lesson asks for, else the current ones, else the leader
- * with a minority.  Always returns true. */
+/* Chooses the initial groups.  In order of preference, they are the groups that a lesson asks for,
+ * the current partition, or the leader with a minority.  Always returns true. */
 static bool open_partition(struct dashboard *d) {
     struct cuts cuts = d->view->state->cuts;
     struct command requested[STATEMENT_COMMANDS_MAX];
@@ -152,7 +152,6 @@ static bool open_partition(struct dashboard *d) {
     return true;
 }
 
-/* Returns whether a group has a node other than the selected one. */
 static bool has_other_node(const struct dashboard *d, uint8_t group) {
     for (uint8_t node = 0; node < d->view->node_count; node++) {
         if (node != d->selected_node && partition_group[node] == group)
@@ -161,7 +160,6 @@ static bool has_other_node(const struct dashboard *d, uint8_t group) {
     return false;
 }
 
-/* Puts the selected node into a group of its own. */
 static void move_to_new_group(struct dashboard *d) {
     uint8_t group = 0;
     while (has_other_node(d, group))

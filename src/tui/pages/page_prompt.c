@@ -76,7 +76,6 @@ static bool report_parse_error(struct dashboard *d, const struct statement_error
     return status_message_error(d, "%s", error->message);
 }
 
-/* Runs `restart [SETTINGS]`. */
 static bool run_restart(struct dashboard *d, const char *rest) {
     struct settings overrides;
     struct statement_error error;
@@ -101,7 +100,6 @@ static bool run_compare(struct dashboard *d, const char *rest) {
     return true;
 }
 
-/* Runs `until`, which sets or clears the breakpoint. */
 static bool run_until(struct dashboard *d, const char *rest) {
     struct statement_error error;
     return breakpoint_handle_command(d, rest, &error) || report_parse_error(d, &error);
@@ -177,12 +175,10 @@ bool prompt_command_at(const struct dashboard *d, int nth, struct prompt_command
     return true;
 }
 
-/* Returns true if `word` is the first word of `text`. */
 static bool begins_with_word(const char *text, const char *word) {
     return strcspn(text, " ") == strlen(word) && text_starts_with(text, word);
 }
 
-/* Finds the dashboard command that `text` starts with.  Returns false if there is none. */
 static bool find_command(const struct dashboard *d, const char *text, struct prompt_command *out) {
     for (int i = 0; prompt_command_at(d, i, out); i++) {
         if (begins_with_word(text, out->word))
@@ -309,7 +305,6 @@ static void complete(struct dashboard *d) {
     if (candidates.count == 0)
         return;
 
-    /* The length of the prefix that all candidates share. */
     size_t common = strlen(candidates.word[0]);
     for (int i = 1; i < candidates.count; i++) {
         while (strncmp(candidates.word[0], candidates.word[i], common) != 0)
@@ -326,8 +321,6 @@ static void complete(struct dashboard *d) {
 
 /* ---- history --------------------------------------------------------------------------------- */
 
-/* Appends the line to the history, unless it repeats the last one.  If that is full, the oldest
- * line is dropped. */
 static void add_to_history(void) {
     const int last = prompt.history_count - 1;
     if (last >= 0 && text_equal(prompt.history[last], prompt.line.text))
@@ -432,8 +425,9 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     return true;
 }
 
-/* Returns true if a line that is not a valid statement is meant as settings: it starts with a
- * setting's name and, if a command has the same name, also parses as settings. */
+/* Returns true if a line that is not a valid statement should be parsed as settings.  The line must
+ * start with a setting's name.  If a command has the same name, the line must also be valid as
+ * settings. */
 static bool is_settings(const char *text) {
     struct settings overrides;
     struct statement_error error;
@@ -448,7 +442,6 @@ static bool is_settings(const char *text) {
     return false;
 }
 
-/* Returns the dashboard command closest to the first word of `text`, or NULL. */
 static const char *nearest_command(const struct dashboard *d, const char *text) {
     const char *typed = text_temp("%.*s", (int)strcspn(text, " "), text);
     struct prompt_command command;
@@ -515,8 +508,6 @@ static bool run_line(struct dashboard *d) {
     return run_restart(d, text);
 }
 
-/* Handles Enter: closes the prompt and runs the line.  On an error, reopens the prompt with the
- * message. */
 static void submit_line(struct dashboard *d) {
     page_close(d);
     resolve_node_digits(d, &prompt.line);

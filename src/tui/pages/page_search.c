@@ -1,4 +1,4 @@
-/* The dialog that searches the sheet below it.  That sheet draws the line and what it finds. */
+/* The search dialog.  The sheet below it draws the typed line and the matches. */
 #include "tui/pages/page_search.h"
 
 #include "tui/model/dashboard.h"

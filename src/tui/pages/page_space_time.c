@@ -114,8 +114,9 @@ static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t r
     return us + rows / 4 * row_us;
 }
 
-/* Returns the time of the last row while the window follows.  With a steady leader its election
- * stays in view; while all nodes wait for votes to expire, the last incident step does. */
+/* Returns the time of the last row while the window follows the displayed time.  If there is a
+ * steady leader, its election stays in view.  If all nodes are waiting for votes to expire, the
+ * last incident step stays in view. */
 static int64_t last_row_us(const struct canvas *canvas) {
     const struct dashboard *d = canvas->d;
     const struct incident *incident = &d->view->incident;
@@ -146,7 +147,7 @@ static struct canvas lay_out(const struct dashboard *d) {
         state.has_selection = false;
 
     screen_compute_layout(d, &layout);
-    /* `in` is the frame's interior.  Its first row holds the lane names. */
+    /* `in` is the area inside the border.  Its first row holds the lane names. */
     const int box = layout.has_borders && layout.body.rows > 2;
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
@@ -252,7 +253,6 @@ static void draw_lane(const struct canvas *canvas, int lane) {
                        text_temp("%s%s", appearance.glyph, label));
     }
 
-    /* Rows after the displayed time stay empty. */
     for (int row = 0; row < canvas->rect.rows && row <= row_at(canvas, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
         put(canvas, row, col, appearance_of_status[cell->status].line,
@@ -272,7 +272,6 @@ struct stroke {
     struct appearance appearance; /* a dotted line has no corners */
 };
 
-/* Computes a message's columns, progress and appearance. */
 static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *arrow) {
     const struct view *view = canvas->d->view;
     const struct state_message *sent = &arrow->sent;
@@ -491,7 +490,7 @@ static void draw_line_across_lanes(const struct canvas *canvas, const struct dia
         text_appendf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
                      property_info(event.property)->violation_label);
 
-    /* The line passes behind the lanes and behind all that is drawn already. */
+    /* The line passes behind the lanes and everything already drawn. */
     for (int col = GUTTER - 1; col <= end; col++) {
         if (!is_lane(canvas, col) && cells_get_rune(canvas->cells, canvas->rect, row, col) == ' ')
             put(canvas, row, col, is_failure ? U'═' : U'╌', style);
@@ -535,7 +534,6 @@ static void draw_marks(const struct canvas *canvas) {
 
 /* ---- detail area: the legend or the selected event ---- */
 
-/* Draws the legend from the help text, and a hint on selecting events. */
 static void draw_legend(const struct canvas *canvas) {
     const bool routine = state.shows_acks && canvas->d->view->header.subject->sends_packets;
     const char *at =
@@ -580,7 +578,6 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
 
 /* ---- the page -------------------------------------------------------------------------------- */
 
-/* Draws the frame, lanes, messages and marks, and the legend or the selected event. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const bool sends_packets = d->view->header.subject->sends_packets;
     struct canvas canvas = lay_out(d);
@@ -629,7 +626,6 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
     }
 
-    /* Mark the event's row on the selected lane, and in the gutter. */
     const int row = row_at(&canvas, event.t_us);
     cells_set_reverse(cells, canvas.rect, row,
                       lane_col(&canvas, d->view->ring_position[d->selected_node]), 1, true);
@@ -639,7 +635,6 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-/* Starts the window at the last election whenever the page opens. */
 static bool open_diagram(struct dashboard *d) {
     (void)d;
     state.follows_newest = false;
@@ -655,7 +650,6 @@ static void pin_window(const struct canvas *canvas, int64_t top_us, bool may_fol
     state.top_us = time_min(top_us, last_us);
 }
 
-/* Scrolls the window by the key's rows, or for Home to the beginning of the run. */
 static void scroll(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
     /* Only scrolling down may follow again. */
@@ -664,7 +658,6 @@ static void scroll(struct dashboard *d) {
                key_scroll_lines(d) > 0);
 }
 
-/* Unpins the window and clears the selection. */
 static void follow(struct dashboard *d) {
     (void)d;
     state.is_pinned = false;
@@ -672,7 +665,6 @@ static void follow(struct dashboard *d) {
     state.follows_newest = true;
 }
 
-/* Shows or hides the acknowledgements of hops, or routine packets. */
 static void toggle_acks(struct dashboard *d) {
     /* Programs that speak the node protocol have neither. */
     if (!d->view->header.subject->speaks_node_protocol)
@@ -752,8 +744,6 @@ static void select_next_event(struct dashboard *d) {
         status_message_error_no_earlier(d, "nothing earlier on this node's lane");
 }
 
-/* Selects the clicked event and its node (the sender for a message).  Returns false if the click
- * was elsewhere. */
 static bool click(struct dashboard *d, struct click clicked) {
     if (clicked.target != CLICK_EVENT || !history_has(&d->playhead->history, clicked.number))
         return false;

@@ -1,6 +1,7 @@
-/* Draws the panel of a node: a frame with its name and role, around the lines of panel_lines.c.
+/* Draws the panel of a node: a border with its name and role, around the lines from panel_lines.c.
  *
- * A side is a group of nodes that the cut links leave connected. */
+ * A side is a group of nodes that the cut links leave connected.
+ */
 #include "tui/pages/panel_draw.h"
 
 #include <string.h>
@@ -79,8 +80,8 @@ static int draw_line(const struct panel *panel, int index, struct rect rect) {
     return 1;
 }
 
-/* Returns the line to show if only one fits: normally the term and heartbeat, but the detail line
- * if the node has a problem, or is up during a lesson. */
+/* Returns the index of the line to show if only one fits.  That is panel->detail if the node has a
+ * problem, or is up during a lesson.  Otherwise it is the line with the term and heartbeat. */
 static int single_line_index(const struct panel *panel) {
     const bool has_problem =
         panel->report->error[0] != '\0' ||
@@ -90,11 +91,11 @@ static int single_line_index(const struct panel *panel) {
     return has_problem || is_in_lesson ? panel->detail_index : 0;
 }
 
-/* ---- the frame ---- */
+/* ---- the border ---- */
 
-/* Draws the heading on the top edge of `outer`: "▸1 A ★ leader ", or "▸1 A n0 ★ leader " if
- * programs have names of their own.  `border` is the style of the blanks between the words.
- * `is_wide` says that the longest role fits.  Returns the column after the heading. */
+/* Draws the heading on the top edge of `outer`: "▸1 A ★ leader ", or "▸1 A n0 ★ leader " if the
+ * programs have their own node names.  `border` is the style of the blanks between the words.
+ * is_wide is true if the longest role fits.  Returns the column after the heading. */
 static int draw_heading(const struct panel *panel, struct rect outer, enum style border,
                         bool is_wide) {
     const struct scene *scene = panel->scene;
@@ -138,7 +139,7 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     const char *const parts[] = { digit, node_name(panel->node), name.data, glyph, role };
     const enum style styles[] = { STYLE_KEY, selected ? STYLE_SELECTED : style, STYLE_DIM, style,
                                   style };
-    /* Column 0 is the frame's corner, 1 the cursor's arrow, 2 the digit and 4 the letter. */
+    /* Column 0 is the corner, 1 the cursor's arrow, 2 the digit and 4 the letter. */
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : border);
     outer.cols--; /* keep the right corner */
 
@@ -261,8 +262,9 @@ static bool draw_clock_on_edge(const struct panel *panel, struct rect outer, int
     return true;
 }
 
-/* Returns the frame's style: red for a conflicting leader or a down node, amber for a node without
- * a leader, the side's colour in a partition, and otherwise by selection. */
+/* Returns the border's style: red for a conflicting leader or a down node, amber for a node without
+ * a leader, and the side's colour in a partition.  Otherwise it shows whether the node is
+ * selected. */
 static enum style border_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->tui->hides_election
@@ -283,7 +285,7 @@ static enum style border_style(const struct panel *panel, int side) {
 
 void panel_draw(const struct scene *self, uint8_t node) {
     const struct rect outer = scene_to_screen(self, self->layout.panel[scene_place(self, node)]);
-    /* Inside the frame, with one more blank on the left and on the right. */
+    /* Inside the border, with one more blank on the left and on the right. */
     struct rect inner = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     const struct panel panel = panel_build(self, node, inner.cols);
 
@@ -337,19 +339,16 @@ static struct rect split_cols(struct rect *rest, int cols, int gap) {
     return taken;
 }
 
-/* Draws a panel line formatted for the width of `rect`. */
 static void draw_fitted_line(const struct panel *panel, int index, struct rect rect) {
     const struct panel fitted = panel_build(panel->scene, panel->node, rect.cols);
     draw_line(&fitted, index, rect);
 }
 
-/* Draws a warning, unless it is "", and removes its columns from *rest. */
 static void draw_warning(const struct panel *panel, const char *warning, struct rect *rest) {
     if (warning[0] != '\0')
         split_cols(rest, cells_put_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
 }
 
-/* Draws the node's bar, and the first line of its panel if there is space for that. */
 static void draw_row_without_election(const struct panel *panel, struct rect rest) {
     enum { LINE_COLS = 22, HISTORY_COLS_MIN = 20 };
     split_cols(&rest, 1, GAP_COLS); /* subject-specific role names may be longer */
@@ -363,7 +362,6 @@ static void draw_row_without_election(const struct panel *panel, struct rect res
     bars_draw_one(panel->scene, panel->node, rest);
 }
 
-/* Draws the node's term, and after that its bar or as many lines of its panel as fit. */
 static void draw_row(const struct panel *panel, struct rect rest) {
     enum { TERM_COLS = 16, VOTE_COLS = 24, QUOTE_COLS = 25 };
     const struct scene *scene = panel->scene;

@@ -1,4 +1,4 @@
-/* Draws the node panels of a scene. */
+/* Draws the node panels, the boxes on the ring that show each node's state. */
 #pragma once
 
 #include <stdint.h>

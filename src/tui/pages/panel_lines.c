@@ -47,7 +47,6 @@ struct panel_line *panel_add_line(struct panel *panel, enum style style, const c
     return line;
 }
 
-/* Adds a label with a right-aligned value in `style`. */
 static struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
                                          const char *value) {
     struct panel_line *line = panel_add_line(panel, STYLE_PLAIN, label);
@@ -88,7 +87,6 @@ enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
     return panel->is_running && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN;
 }
 
-/* Adds a label, and the age of the node's last heartbeat. */
 static void add_heartbeat(struct panel *panel, const char *label) {
     const struct scene *scene = panel->scene;
     const char *heart = panel_heartbeat_symbol(panel);
@@ -207,7 +205,6 @@ static void add_vote(struct panel *panel) {
         add_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
                   STYLE_BAR, vote_until_us, timers->vote_timeout_us);
     } else if (panel->status == STATUS_CANDIDATE && scene->votes_needed > 0) {
-        /* The line reads "2 of 5 votes ●●○". */
         const struct node_set voters = state_votes_for(scene->state, panel->node);
         panel_add_pair(
             panel, panel_format_votes(scene->state, voters).data, STYLE_PLAIN,
@@ -285,8 +282,8 @@ static const char *error_summary(const char *error) {
     return error[1] == ':' ? error + 2 : error;
 }
 
-/* Adds a program's error or fault, else its reported reason for its role, else a quote derived from
- * the role. */
+/* Adds a node program's error or fault, if any.  Otherwise adds the reason that the program
+ * reported for its role, or else a quote derived from the role. */
 static void add_report(struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;

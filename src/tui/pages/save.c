@@ -34,7 +34,6 @@
 
 enum { SAVE_PATH_BYTES = PROMPT_LINE_BYTES + 40 };
 
-/* Generates an unused file name from the local time. */
 static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
     enum { TRIES_MAX = 99 };
     const time_t now = time(NULL);
@@ -48,7 +47,6 @@ static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
         text_format(out, SAVE_PATH_BYTES, "%s-%d%s", stem, number, extension);
 }
 
-/* Builds the file name from `path`, adding `extension` if it has none. */
 static void build_file_name(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
     if (*path == '\0') {
         generate_name(extension, out);
@@ -178,7 +176,6 @@ static bool write_new(const struct dashboard *d, const struct document *document
     return false;
 }
 
-/* Builds the report and writes it to `file`, and to `second` unless that is "". */
 static bool write_files(struct dashboard *d, const char *file, const char *second) {
     struct document document = { 0 };
     struct err_info info;

@@ -31,16 +31,17 @@ struct scene {
     struct bars bars;
     struct availability availability;
     enum node_status status[NODES_MAX];
-    uint8_t votes_needed;             /* votes needed to lead, or 0 */
-    struct cuts cuts;                 /* current cuts, including the open dialog's preview */
+    uint8_t votes_needed; /* votes needed to become leader, or 0 if there is no quorum */
+    struct cuts cuts;     /* the cut links, including those previewed by the partition dialog */
     struct node_set sides[NODES_MAX]; /* the connected groups under `cuts` */
     uint8_t side_count;
-    /* Each node's counterpart in the main cluster, which keys act on. */
+    /* In compare mode, keys act on the main cluster.  main_node[i] is the node of the main cluster
+     * that corresponds to this scene's node i. */
     uint8_t main_node[NODES_MAX];
 };
 
-/* Computes the scene of one cluster for `rect`.  Rows at the bottom may be reserved for the
- * subject's bars and, with a single cluster, the metrics. */
+/* Computes the scene of one cluster for `rect`.  May reserve rows at the bottom for the activity
+ * bars and, unless in compare mode, the metrics. */
 void scene_compute(struct scene *out, const struct dashboard *d, enum comparison_side cluster,
                    struct rect rect, struct cells *cells);
 

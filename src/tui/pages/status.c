@@ -53,8 +53,6 @@ static struct short_text format_exact_time(int64_t us, bool unit) {
     return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
-/* Adds the clock to the title: whether the past is shown or the run is paused or over, the
- * speed, and the time, which is exact in the past and during a pause. */
 static void add_clock(const struct dashboard *d, enum style style, struct strip *strip) {
     const char *glyph = d->playhead->is_playing ? "▸" : "‖";
     const bool past = d->playhead->is_past;
@@ -166,8 +164,6 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
 /* ---- the status line ---- */
 
-/* Adds who leads to the status line: nobody, one node, several that claim to, or several in a
- * split brain. */
 static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     const struct node_set leaders = situation_leaders(state, d->now_us);
@@ -190,7 +186,8 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     }
 }
 
-/* Adds to the status line how many votes a leader needs, and why not all nodes count if so. */
+/* Adds the quorum size to the status line, and names any nodes that are joining or leaving the
+ * membership. */
 static void add_quorum(const struct state *state, struct strip *strip) {
     const struct node_set voters = state_voters(state), joining = situation_joining_nodes(state);
     if (state->elect.policy == QUORUM_NONE) {
@@ -214,7 +211,6 @@ static void add_quorum(const struct state *state, struct strip *strip) {
         text_appendf(&text, ", still counting %s", short_letters(state->leaving).data);
 }
 
-/* Adds the counts to the status line: the votes needed, and the live nodes. */
 static void add_counts(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     const uint8_t live = set_count(state_live(state));
@@ -422,13 +418,13 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
 
     /* Only the main page shows both clusters. */
     if (d->comparison != NULL && dashboard_is_home(d)) {
-        /* Describe the cluster that is worse off, or still has no leader. */
+        /* Describe the cluster with the more severe situation, or the one that still has no
+         * leader. */
         const struct state *state = comparison_view(d->comparison, d->now_us)->state;
         situation_summarize(state, comparison_time_us(d->comparison, d->now_us), &other);
 
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;
-        /* Higher values are more severe. */
         const bool second =
             other.severity > summary.severity || (other.severity == summary.severity && elects);
         if (second)

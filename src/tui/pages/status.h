@@ -6,9 +6,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
 
-/* Draws the title row, if the layout has one. */
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Draws the status line and the message line. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Draws a cluster's name and verdict in one row, for compare mode. */
+/* Draws a cluster's name and verdict in one row.  Used when two clusters are compared. */
 void status_draw_cluster(const struct scene *self, struct rect rect);

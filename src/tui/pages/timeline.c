@@ -62,7 +62,6 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     const int64_t first_us = history_earliest_us(&d->playhead->history);
     const int64_t now_us = d->now_us;
     const int64_t end_us = dashboard_newest_us(d);
-    /* The line lies between a margin of one column and the label on the right. */
     const struct rect rect = { layout->timeline.row, 1, 1, layout->timeline.cols - 1 - LABEL_COLS };
     int dropped_cols = 0, playhead = 0;
     line.rect = rect;
@@ -100,7 +99,6 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     if (d->playhead->is_past)
         cells_set_reverse(cells, rect, 0, playhead, 1, true);
 
-    /* Make the columns up to the run's end clickable; a click calls timeline_seek() with `col`. */
     for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
         cells_set_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                              (uint32_t)col);

@@ -9,5 +9,6 @@
 
 /* Draws the timeline if the layout has a row for it, and saves its scale for timeline_seek(). */
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Seeks to the mark in `column`, or else to the column's time. */
+/* Seeks to the marked event in the timeline's `column`.  If the column has no mark, seeks to its
+ * start time. */
 void timeline_seek(struct dashboard *d, uint32_t column);

@@ -113,7 +113,6 @@ static void reset_screen(const struct cells *cells, enum theme theme) {
     }
 }
 
-/* Hands one cell, with its combining marks and its style, to curses. */
 static void draw_cell(const struct cell *cell, int row, int col) {
     if (cell->rune == RUNE_RIGHT_HALF)
         return; /* covered by the left half */
@@ -150,7 +149,6 @@ static void anchor_cursor(int row) {
 
 enum pass { PLAIN_CELLS, ALL_CELLS };
 
-/* Draws those of the first `cols` cells of a row that have changed and belong to the pass. */
 static void draw_row(const struct cell *cells, int row, int cols, enum pass pass) {
     struct cell *last = last_frame.cell[row];
     if (memcmp(cells, last, (size_t)cols * sizeof *cells) == 0)
@@ -182,7 +180,6 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
         anchor_cursor(row);
 }
 
-/* Draws the changed cells that belong to the pass, and lets curses write them to the queue. */
 static void draw_pass(const struct cells *cells, enum pass pass) {
     /* With --size there may be more cells than the terminal has. */
     const int rows = clamp(cells->rows, 1, LINES);

@@ -13,7 +13,7 @@
 #include "core/base/error.h"
 
 enum {
-    CHUNK_BYTES = 1 << 16,     /* sent at a time; no terminal takes more */
+    CHUNK_BYTES = 1 << 16,     /* maximum bytes per write; no terminal accepts more */
     REWIND_BYTES = 1 << 16,    /* truncate an empty queue after this many bytes */
     FILE_LIMIT_BYTES = 1 << 20 /* several times the largest screen that pages draw */
 };

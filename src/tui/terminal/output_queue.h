@@ -30,6 +30,6 @@ bool output_queue_drain(char *string, size_t size);
 /* Sends queued bytes with at most one write(), so that signals are handled even if it blocks.  If
  * the terminal is gone, drops the bytes; reading a key reports the loss. */
 void output_queue_send(int fd);
-/* Returns true if bytes remain from output_queue_send() or output_queue_append().  New output from
- * curses is not detected, so send after each frame. */
+/* Returns true if output_queue_send() or output_queue_append() left unsent bytes.  New output from
+ * curses is not detected, so call output_queue_send() after each frame. */
 bool output_queue_has_pending(void);

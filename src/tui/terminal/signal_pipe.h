@@ -6,8 +6,9 @@
 #include "core/base/error.h"
 #include "tui/terminal/display.h"
 
-/* Catches every signal that would end or stop the process, unless it is ignored (nohup) or comes
- * from using the terminal in the background; also SIGCONT and SIGWINCH.  Fails with ERR_NO_FD. */
+/* Installs handlers for SIGCONT, SIGWINCH, and every signal that would end or stop the process.
+ * Skips SIGTTIN, SIGTTOU, and signals that are already ignored (as under nohup).  May fail with
+ * ERR_NO_FD. */
 enum err signal_pipe_open(struct err_info *info);
 /* Restores the previous handlers.  Does nothing if the pipe is not open. */
 void signal_pipe_close(void);

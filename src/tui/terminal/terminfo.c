@@ -34,7 +34,6 @@ static SCREEN *screen;
 
 static struct text expansion; /* global, because the tputs() callback has no context argument */
 
-/* Collects the bytes that tputs() puts out. */
 static int add_to_expansion(int byte) {
     if (byte != '\0')
         text_append_char(&expansion, (char)byte); /* NULs are padding */

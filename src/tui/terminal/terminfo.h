@@ -19,13 +19,13 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
 /* Ends curses without writing anything.  Does nothing if it was not started. */
 void terminfo_close(void);
 
-/* Enables colours unless NO_COLOR (no-color.org) is set, and returns the colour depth.  Unless that
- * is DEPTH_MONO, `pairs` colour pairs are available, numbered from 1. */
+/* Enables colours unless NO_COLOR (no-color.org) is set, and returns the colour depth.  Unless the
+ * depth is DEPTH_MONO, `pairs` colour pairs are available, numbered from 1. */
 enum colour_depth terminfo_start_colours(int pairs);
 /* Returns true if terminfo says that writing in the last column wraps the cursor immediately. */
 bool terminfo_wraps_immediately(void);
-/* Queues the state that curses assumes when it clears the screen: no attributes, and a scrolling
- * region of all `rows`. */
+/* Queues the sequences for the state that curses assumes when it clears the screen: no attributes,
+ * and a scrolling region of all `rows`. */
 void terminfo_queue_reset(int rows);
 /* Queues an absolute cursor move (0-based) without informing curses.  mvcur() cannot be used,
  * because it writes to stdout. */

@@ -31,7 +31,7 @@ bool input_insert_char(struct dashboard *d, int code) {
     return true;
 }
 
-/* Handles the editing key d->key.  The control keys follow readline. */
+/* Handles the pressed editing key.  The control keys follow readline. */
 static void edit(struct dashboard *d) {
     const bool at_end = line->cursor == line->length;
     int from = line->cursor;

@@ -38,7 +38,6 @@ static const struct key_binding dialog_keys[] = {
 
 /* ---- the keys of a page ---------------------------------------------------------------------- */
 
-/* Returns whether `code` is one of the keys that this row stands for. */
 static bool has_code(const struct key_binding *key, int code) {
     int codes[KEY_CODES_MAX];
     for (int i = key_get_codes(key, codes); i-- > 0;) {

@@ -38,7 +38,6 @@ int line_draw(const struct line *self, char glyph, int error_at, struct rect rec
                   i >= error_at ? STYLE_ERROR : STYLE_PLAIN);
     }
 
-    /* The cursor is one cell in reverse video. */
     cells_set_reverse(cells, rect, 0, 2 + self->cursor - first, 1, true);
     return first;
 }

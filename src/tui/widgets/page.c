@@ -1,5 +1,4 @@
-/* The stack of open pages.  One full page fills the body of the screen; sheets (text that
- * scrolls) and dialogs lie on top of it. */
+/* The stack of open pages. */
 #include "tui/widgets/page.h"
 
 #include <string.h>

@@ -11,7 +11,7 @@
 void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
                const char *text) {
     const int col = self->margin + (label != NULL ? self->label_cols : 0);
-    /* Three columns go to the frame and to a margin on the right. */
+    /* Three columns go to the border and to a margin on the right. */
     const int cols = self->outer.cols - col - 3 > 1 ? self->outer.cols - col - 3 : 1;
     if (self->cells != NULL && label != NULL)
         draw_text_truncated(self->cells, self->inner, self->row, self->margin, self->label_cols - 1,

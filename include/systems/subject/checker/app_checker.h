@@ -1,5 +1,5 @@
-/* Checks the application property: the user's application recovers soon after the cluster does, and
- * has no outage longer than `max-downtime`. */
+/* Checks the `application` property.  The user's client program (--app) must recover soon after the
+ * cluster does, and must have no outage longer than --max-downtime. */
 #pragma once
 
 #include <stdint.h>
@@ -18,8 +18,8 @@ void app_checker_handle_event(struct monitor *monitor, const struct event *event
                               enum property property);
 /* Returns the interval in which machine load could explain the application's failure. */
 struct timed_failure app_checker_timed_failure(const struct monitor *monitor);
-/* Returns the time until which a run scheduled to end at planned_end_us must wait for the
- * application, or TIME_DISTANT_PAST. */
+/* Returns the time until which the run must continue to see whether the application recovers.
+ * Returns TIME_DISTANT_PAST if the run can end at planned_end_us. */
 int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Returns why the application would be unchecked if the run ended now (static storage), or NULL. */
 const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct app *app,

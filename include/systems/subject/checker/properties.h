@@ -1,11 +1,13 @@
-/* The properties specific to real systems and services. */
+/* The properties that are checked only for real systems and services.  systems/subject/subjects.h
+ * defines both terms. */
 #pragma once
 
 #include "core/trace/property.h"
 
 extern const struct property_info system_properties[], work_properties[], service_properties[];
 
-/* Property numbers depend on the list of subjects, so they are looked up at run time. */
+/* The enum value of these properties depends on which subjects are registered, so it is looked up
+ * at run time. */
 #define PROPERTY_DURABILITY property_by_name("durability")
 #define PROPERTY_FRESH_READS property_by_name("fresh-reads")
 #define PROPERTY_STORE_DURABILITY property_by_name("store-durability")

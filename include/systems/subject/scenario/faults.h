@@ -1,4 +1,5 @@
-/* Faults specific to real systems and services, and how `survey` injects them. */
+/* Defines the faults of real systems and services, and how the `survey` command injects them.  A
+ * survey runs each fault in a separate run, and reports it as one row of a table. */
 #pragma once
 
 #include "core/scenario/faults.h"
@@ -10,37 +11,39 @@
 enum survey_scope {
     SCOPE_SYSTEM,
     SCOPE_SERVICE,
-    SCOPE_REPLICATED_STORE, /* a service whose store has several nodes */
+    SCOPE_REPLICATED_STORE, /* a service whose lock store has several nodes */
 };
 
 /* The order of a row's steps; see harness/survey/survey_row.c. */
 enum survey_sequence {
-    SEQUENCE_FAILOVER,       /* fault, failover, then the repair if there is one */
-    SEQUENCE_EACH_LINK,      /* the same, with one row per link of harness/survey/survey_links.h */
-    SEQUENCE_RESTART,        /* repair as soon as the targets have stopped */
-    SEQUENCE_NO_FAULT,       /* a restart after a long baseline */
-    SEQUENCE_ROLLING,        /* restart one node at a time, and wait for recovery after each */
-    SEQUENCE_UPGRADE,        /* rolling, with the action `upgrade`; the leader goes last */
+    SEQUENCE_FAILOVER, /* fault, failover, then the repair if there is one */
+    /* Like SEQUENCE_FAILOVER, with one row per link of harness/survey/survey_links.h. */
+    SEQUENCE_EACH_LINK,
+    SEQUENCE_RESTART,  /* repair as soon as the targets have stopped */
+    SEQUENCE_NO_FAULT, /* a long period without faults, then a restart */
+    SEQUENCE_ROLLING,  /* restart one node at a time, and wait for recovery after each */
+    /* Like SEQUENCE_ROLLING, with the adapter's action `upgrade`; the leader goes last. */
+    SEQUENCE_UPGRADE,
     SEQUENCE_MIXED_VERSIONS, /* upgrade all nodes but the leader, then SEQUENCE_FAILOVER */
 };
 
 /* Rows with a higher value start first. */
 enum survey_priority {
     PRIORITY_NORMAL,
-    PRIORITY_LONG, /* a long row, which would otherwise run alone at the end */
+    PRIORITY_LONG, /* a slow row, which would otherwise run alone at the end */
     PRIORITY_COMMON,
     PRIORITY_QUICK, /* a common fault that waits for no timeout, and so gives the first result */
 };
 
 /* How the survey runs a fault. */
 struct fault_survey {
-    const char *legend;          /* a full sentence */
-    enum impact expected_impact; /* if this is never counted, the fault had no effect */
+    const char *legend;          /* describes the fault to the user, in full sentences */
+    enum impact expected_impact; /* if this effect is never observed, the fault tested nothing */
     enum survey_scope scope;
     enum survey_sequence sequence;
     enum survey_priority priority;
-    const char *target;     /* NULL: the leader */
-    const char *clock_jump; /* size of a clock jump */
+    const char *target;     /* node selector; NULL means the leader */
+    const char *clock_jump; /* a duration such as "90s" */
     bool is_total_outage;   /* no system can stay available, so the row has no failover phase */
     bool moves_leader;      /* the leader must change */
 };

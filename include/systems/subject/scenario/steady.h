@@ -1,7 +1,7 @@
-/* Defines steady state: the cluster or service is serving, and all its nodes are healthy.
+/* Defines steady state: the system under test is available, and all its nodes are healthy.
  *
- * The phases of `survey` and the conditions `served` and `steady` share these definitions, which
- * are documented in assets/manual/results.md.  Times are cluster time.
+ * The phases of the `survey` command and the scenario conditions `served` and `steady` share these
+ * definitions, which are documented in assets/manual/results.md.  Times are cluster time.
  */
 #pragma once
 
@@ -12,12 +12,13 @@
 #include "core/base/text.h"
 #include "core/trace/state.h"
 
-/* The latest uninterrupted period of service.  Service means acknowledged writes of the external
- * client, or else of a client on the majority side.  Without clients, it means that a node on that
- * side works, or else leads. */
+/* The latest period of uninterrupted availability.  With an external client, the system is
+ * available while it acknowledges that client's writes.  With other clients only, it must
+ * acknowledge the writes of a client on the majority side of any partition.  Without clients, a
+ * node on that side must print work lines, or be the leader if there are no such lines. */
 struct streak {
     int64_t from_us;           /* earlier requests and work do not count */
-    int64_t first_us, last_us; /* first_us is TIME_NEVER while there is no service */
+    int64_t first_us, last_us; /* first_us is TIME_NEVER while the system is unavailable */
     int64_t max_gap_us;        /* a longer gap after last_us ends the streak */
 };
 
@@ -26,8 +27,8 @@ struct streak streak_begin(int64_t from_us);
 /* Extends or resets the streak.  Call after each event, and at least every STEADY_POLL_US. */
 void streak_update(struct streak *self, const struct state *state, int64_t now_us);
 #define STEADY_POLL_US (100 * US_PER_MS)
-/* Returns true if the streak has lasted until until_us.  This requires a success, not just the
- * absence of errors. */
+/* Returns true if the streak has lasted until until_us.  The absence of errors is not enough: there
+ * must be a success at or after that time. */
 bool streak_has_lasted_until(const struct streak *self, const struct state *state, int64_t until_us,
                              int64_t now_us);
 
@@ -37,12 +38,12 @@ int64_t steady_window_us(const struct state *state, int64_t overlap_us);
 /* Rounds a duration up to whole periods of --every, if that is set. */
 int64_t steady_round_to_periods_us(const struct state *state, int64_t us);
 
-/* Returns the running nodes on the side with the most voters or, for a service, the most store
- * nodes. */
+/* Returns the running nodes on the side of the partition that has the most voters.  For a service,
+ * the nodes of the lock store are the voters. */
 struct node_set steady_reachable_nodes(const struct state *state);
 
-/* Returns the nodes that prevent steady state.  Does not compare data (see health.h), and ignores
- * service exits before from_us. */
+/* Returns the nodes that prevent steady state.  Does not compare the nodes' data (see health.h).
+ * Ignores exits of a service's instances before from_us. */
 struct node_set steady_unhealthy_nodes(const struct state *state, int64_t from_us, int64_t now_us);
 /* Appends what is wrong with each of these nodes, separated by semicolons. */
 void steady_describe_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,

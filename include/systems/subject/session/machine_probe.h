@@ -1,12 +1,12 @@
-/* Probes in an empty sandbox whether this machine supports a fault.  Each probe runs once per
- * process.  The functions return ERR_UNSUPPORTED with the reason in *info, or an error of
- * programs_open(). */
+/* Tests whether this machine can inject a fault, by trying the fault on a dummy node in a sandbox.
+ * Each probe runs once per process.  On failure, the functions return ERR_UNSUPPORTED with the
+ * reason in *info, or an error of programs_open(). */
 #pragma once
 
 #include "core/base/error.h"
 #include "core/scenario/scenario.h"
 
-/* Checks that a node's clock can be made to jump. */
+/* Checks that a node's clock can be stepped. */
 enum err machine_probe_clocks(struct err_info *info);
 /* Checks that all faults of the scenario are supported.  On error, *line is the first unsupported
  * line. */

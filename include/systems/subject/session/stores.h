@@ -1,4 +1,6 @@
-/* Sets up a service and the store that holds its lock.  See assets/manual/locks.md. */
+/* Sets up a service and its lock store.  A service is the user's program, whose instances compete
+ * for a lock.  The lock store, such as Redis or etcd, holds that lock.  See
+ * assets/manual/locks.md. */
 #pragma once
 
 #include "core/base/error.h"
@@ -15,9 +17,11 @@
 
 struct adapter_file;
 
-/* Checks that a service has a command, a store and patterns.  Returns ERR_USAGE otherwise. */
+/* Checks that the settings include the service's command, --store, and valid output patterns.
+ * Returns ERR_USAGE otherwise. */
 enum err stores_check_options(struct settings *settings, struct err_info *info);
-/* Checks only --works, --begins and --ends, which also apply to a custom system. */
+/* Checks the output patterns --works, --begins and --ends.  They also apply to a custom system, the
+ * user's own server. */
 enum err stores_check_patterns(struct system_setup *setup, struct err_info *info);
 
 /* Finds the adapter named by --store.  Returns ERR_USAGE if there is none. */
@@ -33,7 +37,7 @@ enum err stores_add_nodes(const struct adapter_file *file, struct settings *sett
 /* The stores shown in help and error messages, in that order; NULL-terminated. */
 extern const char *const stores_common[];
 
-/* Describes one of stores_common: appends its installed version (or "not installed"), its install
+/* Describes one of stores_common.  Appends its installed version (or "not installed"), its install
  * command, and the names of the environment variables passed to the service. */
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables);

@@ -1,7 +1,8 @@
 /* Operator actions on a node of a real system.
  *
- * An action is an optional adapter verb, such as `resign` or `rejoin`, that runs inside one node.
- * Scenarios and traces contain only action names, never shell commands.
+ * An action is an optional verb of the system's adapter, such as `resign` or `rejoin`, that runs
+ * inside one node.  The scenario commands `call` and `resign` start actions.  Scenarios and traces
+ * contain only action names, never shell commands.
  */
 #pragma once
 
@@ -34,7 +35,7 @@ struct action_names {
     char name[ACTIONS_MAX][ACTION_NAME_BYTES];
 };
 
-/* Splits an action list, dropping whatever exceeds the limits. */
+/* Splits an action list.  Truncates long names, and ignores names beyond ACTIONS_MAX. */
 struct action_names action_list_split(const char *list);
 bool action_is_listed(const char *list, const char *name);
 /* Returns the action for `fault` in a list such as "wipe=replace kill=rejoin", or "". */
@@ -52,26 +53,27 @@ static inline bool action_has_ended(const struct event *event) {
     return stage != ACTION_BEGAN && stage != ACTION_RESTARTS;
 }
 
-/* Returns the component that an event is about, or COMPONENT_COUNT. */
+/* Returns the component (manager or server; see component.h) that an event is about, or
+ * COMPONENT_COUNT. */
 static inline enum component action_event_component(const struct event *event) {
     if (system_event_kind(event) == SYSTEM_EVENT_MANAGER)
         return COMPONENT_MANAGER;
     return system_event_kind(event) == SYSTEM_EVENT_SERVER ? COMPONENT_SERVER : COMPONENT_COUNT;
 }
 
-/* Returns true if the event reports a failure of an action or component.  The verdict repeats the
- * last such event as a warning. */
+/* Returns true if the event reports a failure of an action or component.  The run's result repeats
+ * the last such event as a warning. */
 bool action_has_failed(const struct event *event);
 /* Describes an action or component event: "`rejoin` on A fails with status 1: no primary". */
 void action_describe_event(const struct event *event, struct text *out);
 
-/* The per-node outcome of the latest `call` or `resign`.  Zero-initialize before use.  An action
- * that could not run, or whose node went down, has ended but neither succeeded nor failed. */
+/* The per-node outcome of the latest `call` or `resign` command.  Zero-initialize before use.  If
+ * an action could not run or its node went down, the node is in `ended`, but in neither `succeeded`
+ * nor `failed`. */
 struct last_call {
     struct node_set nodes, ended, succeeded, failed;
-    /* Describes the first unsuccessful outcome, or else a success. */
+    /* Describes the first unsuccessful outcome.  If there is none, describes the latest success. */
     char result_text[EVENT_TEXT_BYTES];
 };
 
-/* Handles the next event, ignoring unrelated ones. */
 void last_call_handle_event(struct last_call *self, const struct event *event);

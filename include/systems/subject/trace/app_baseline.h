@@ -1,7 +1,8 @@
-/* Measures an application's baseline before any fault, and compares later windows with it.
+/* Measures the baseline of the user's application (--app): its throughput, error rate and gaps
+ * before any fault.  Later time windows are compared with the baseline.
  *
- * See assets/manual/applications.md.  A success is a line that matches --works or --ends, or a
- * --request with status 0.  Times are cluster time.
+ * A success is an output line that matches --works or --ends, or a --request command that exits
+ * with status 0.  See assets/manual/applications.md.  Times are cluster time.
  */
 #pragma once
 
@@ -11,19 +12,23 @@
 #include "core/trace/event.h"
 #include "systems/subject/trace/setup.h"
 
-/* A source of successes is a process index, or APP_REQUESTS. */
+/* A source of successes is either the index of an --app process, or APP_REQUESTS for the --request
+ * command. */
 enum { APP_REQUESTS = APP_PROCESSES_MAX, APP_SOURCES };
 
 enum {
-    APP_WINDOWS = 3, /* windows in the baseline, and consecutive windows that confirm a change */
-    APP_MIN_PERCENT = 75, /* tolerance, relative to the baseline's throughput and success rate */
+    /* Windows in the baseline; also the consecutive windows that confirm a change. */
+    APP_WINDOWS = 3,
+    /* A window needs this share of the baseline's throughput and success rate. */
+    APP_MIN_PERCENT = 75,
 };
 
-/* Statistics of the gaps between successes.  The successes in one event are one sample. */
+/* Statistics of the gaps between successes.  All successes reported by one event count as one
+ * sample. */
 struct app_samples {
     uint64_t count;
     int64_t first_us, last_us, longest_gap_us;
-    double squared_gaps_us2; /* sum of the squared gaps */
+    double squared_gaps_us2;
 };
 
 /* Counts for the interval (from_us, until_us]. */
@@ -35,8 +40,9 @@ struct app_window {
 
 /* Zero-initialize, except for idle_timeout_us. */
 struct app_baseline {
-    int64_t idle_timeout_us;                /* --set idle, or 0 */
-    struct app_samples all;                 /* since the last source became active */
+    int64_t idle_timeout_us; /* --set idle, or 0 */
+    /* All sources together, since the latest source had its first success. */
+    struct app_samples all;
     struct app_samples source[APP_SOURCES]; /* for a process, --begins lines count too */
     struct app_window current;
     struct app_window window[APP_WINDOWS]; /* latest complete windows, oldest first */
@@ -45,36 +51,36 @@ struct app_baseline {
 
 enum app_comparison {
     APP_NEAR_BASELINE,
-    APP_CATCHING_UP, /* more than twice the throughput */
+    APP_CATCHING_UP, /* more than twice the baseline's throughput */
     APP_TOO_SLOW,
     APP_TOO_MANY_ERRORS,
 };
 
 /* Counts a SYSTEM_EVENT_APP_SERVED or SYSTEM_EVENT_APP_ERROR, and ignores other events. */
 void app_window_count_event(struct app_window *self, const struct event *event);
-/* Merges a later window into *self, which may be empty. */
 void app_window_merge(struct app_window *self, const struct app_window *later);
 /* Returns the successes per second, or 0 for an empty window. */
 double app_window_throughput(const struct app_window *self);
 /* Returns the share of requests that have failed, from 0 to 1. */
 double app_window_error_rate(const struct app_window *self);
 
-/* Handles an event from before the cluster is ready. */
+/* Adds an event to the baseline.  Call only before EVENT_READY, the end of warm-up. */
 void app_baseline_handle_event(struct app_baseline *self, const struct event *event);
 /* Returns true if there are enough samples and the load is steady. */
 bool app_baseline_is_complete(const struct app_baseline *self);
 /* Returns a source with too few samples for a baseline, or APP_SOURCES. */
 uint8_t app_baseline_find_sparse_source(const struct app_baseline *self);
-/* Returns the baseline's windows merged into one. */
 struct app_window app_baseline_total(const struct app_baseline *self);
 
 /* Returns the mean time between two samples, or 0. */
 int64_t app_baseline_mean_gap_us(const struct app_baseline *self);
-/* Returns the longest time without a success that is not an outage. */
+/* Returns the longest gap between successes that does not count as an outage. */
 int64_t app_baseline_max_gap_us(const struct app_baseline *self);
-/* Returns the longest acceptable gap of one source, whose share of the work may vary. */
+/* Returns the longest acceptable gap between the successes of one source.  This is more lenient
+ * than app_baseline_max_gap_us(), because a source's share of the work may vary. */
 int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t source);
-/* Returns the minimum length of a window.  A window ends with the first success after that. */
+/* Returns the minimum length of a window.  A window ends with the first success after it has
+ * reached this length. */
 int64_t app_baseline_window_us(const struct app_baseline *self);
 
 /* Compares a window with the worst window of a complete baseline. */

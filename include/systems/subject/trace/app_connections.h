@@ -1,5 +1,5 @@
-/* Snapshots of the application's connections to the nodes, and their aggregation over one
- * outage. */
+/* Diagnoses an outage of the user's application (--app) from periodic snapshots of its TCP
+ * connections to the nodes. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,9 +10,9 @@
 
 enum { APP_PROCESS_NAME_BYTES = 16 };
 
-/* A snapshot, carried by the status event.  Except for `blocked`, only the system's client port
- * counts.  "Recently" means within two seconds, or within the application's usual gap if that is
- * longer. */
+/* A snapshot, carried by SYSTEM_EVENT_APP_STATUS.  Except for `blocked`, only connections to the
+ * system's client port count.  "Recently" means within max(2 s, the application's usual gap between
+ * successes). */
 struct app_connections {
     uint32_t blocked_ms;           /* how long a connection to `blocked` has had no reply */
     struct node_set blocked;       /* at most one node */
@@ -21,41 +21,43 @@ struct app_connections {
     struct node_set in_use;        /* subset of `open` with recent requests and replies */
     struct node_set connecting;    /* nodes with a recent connection attempt */
     struct node_set responding;    /* nodes that recently sent data, on any connection */
-    struct node_set kept_by_proxy; /* nodes to which a proxy keeps such a connection open */
+    struct node_set kept_by_proxy; /* nodes to which the proxy node keeps an old connection open */
     bool has_one_address;          /* only one IP address and port was ever contacted */
 };
 
 /* Connection problems, from the most specific to the least. */
 enum connection_symptom {
-    CONNECTION_PROXY_KEEPS,  /* the proxy node keeps a connection to an old primary */
-    CONNECTION_BLOCKED,      /* a connection gets no reply */
-    CONNECTION_IN_USE,       /* requests flow to an old primary */
-    CONNECTION_RETRIES,      /* connects only to an old primary or a silent node */
-    CONNECTION_IDLE,         /* an idle connection to an old primary is open */
-    CONNECTION_ALSO_RETRIES, /* like RETRIES, but another node replies; may be only probing */
+    CONNECTION_PROXY_KEEPS, /* the proxy node keeps a connection to an old primary */
+    CONNECTION_BLOCKED,     /* a connection gets no reply */
+    CONNECTION_IN_USE,      /* requests flow to an old primary */
+    CONNECTION_RETRIES,     /* the application connects only to an old primary or a silent node */
+    CONNECTION_IDLE,        /* an idle connection to an old primary is open */
+    /* Like RETRIES, but another node replies, so the application may only be probing. */
+    CONNECTION_ALSO_RETRIES,
     CONNECTION_NONE
 };
 
 struct app_finding {
     uint8_t node;
     bool is_old_primary;
-    bool is_silent;      /* the node sent no data when the symptom was last seen */
-    int64_t duration_us; /* total time; for BLOCKED, the longest wait of one connection */
+    bool is_silent; /* the node sent no data when the symptom was last seen */
+    /* Total time with the symptom.  For CONNECTION_BLOCKED, the longest wait of one connection. */
+    int64_t duration_us;
 };
 
 /* The symptoms seen during one outage.  Zero-initialize before use. */
 struct app_connection_history {
-    int64_t first_us, last_us; /* times of the first and last snapshot */
-    int64_t available_us;      /* time in that interval in which the cluster served */
-    int64_t wrong_node_us;     /* part of available_us with IN_USE, RETRIES or ALSO_RETRIES */
+    int64_t first_us, last_us;
+    int64_t available_us; /* time between first_us and last_us in which the cluster was available */
+    int64_t wrong_node_us; /* part of available_us with IN_USE, RETRIES or ALSO_RETRIES */
     struct app_finding finding[CONNECTION_NONE];
     uint8_t current_symptoms; /* a bit for each symptom of the last snapshot */
     int64_t idle_closed_us;   /* when the idle connection was first seen to be gone, or 0 */
     bool has_one_address;
-    char intermediary[APP_PROCESS_NAME_BYTES]; /* name of a pooler process, or ""; untrusted */
+    /* Name of a connection pooler's process, or ""; untrusted. */
+    char intermediary[APP_PROCESS_NAME_BYTES];
 };
 
-/* The cluster at the time of a snapshot. */
 struct app_cluster_view {
     struct node_set old_primaries; /* former leaders that have been replaced */
     bool is_available;             /* if false, only a blocked connection is a symptom */
@@ -66,16 +68,18 @@ void app_connections_add_snapshot(struct app_connection_history *self,
                                   const struct app_connections *snapshot,
                                   struct app_cluster_view cluster, int64_t now_us);
 
-/* Records whether the idle connection has been closed.  Use for snapshots after the outage. */
+/* Sets idle_closed_us if the connection of CONNECTION_IDLE is gone in `snapshot`.  Use for
+ * snapshots after the outage. */
 void app_connections_note_close(struct app_connection_history *self,
                                 const struct app_connections *snapshot, int64_t now_us);
 
-/* Returns true if the symptom lasted for at least half of the outage, which justifies advice.
- * IN_USE and RETRIES are added up, because an old primary is first silent and then returns as a
- * replica. */
+/* Returns true if the symptom lasted for at least half of the outage, which justifies advice.  The
+ * durations of IN_USE and RETRIES are added up, because an old primary is first silent and then
+ * returns as a replica. */
 bool app_connections_symptom_dominates(const struct app_connection_history *self,
                                        enum connection_symptom symptom);
-/* Returns the most specific symptom that dominates, or else the one that lasted longest. */
+/* Returns the most specific symptom that dominates.  If none does, returns the longest symptom.
+ * Returns CONNECTION_NONE if all lasted less than 2 s. */
 enum connection_symptom app_connections_main_symptom(const struct app_connection_history *self);
 bool app_connections_have_symptom(const struct app_connection_history *self);
 

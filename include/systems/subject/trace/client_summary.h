@@ -1,4 +1,5 @@
-/* The metrics of a real system, as measured by its clients. */
+/* Computes the metrics of a real system (downtime, split brain, lost writes) from the writes of its
+ * clients. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,9 +13,10 @@
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/writes.h"
 
-/* Private data of a summary with counts_writes.  Metrics may be SUMMARY_UNMEASURED. */
+/* Private data of a struct summary in which counts_writes is set.  Metrics may be
+ * SUMMARY_UNMEASURED. */
 struct client_summary {
-    bool has_external_client;                /* if true, the summary's downtime is that client's */
+    bool has_external_client; /* if true, summary.downtime_us is that of the external client */
     int64_t client_downtime_us[CLIENTS_MAX]; /* indexed by node or CLIENT_EXTERNAL */
     uint64_t client_restarts, slow_writes;   /* as in struct writes */
     int64_t stale_reads;
@@ -23,10 +25,12 @@ struct client_summary {
 PRIVATE_DATA_FITS(struct client_summary, struct summary);
 #define client_summary(summary) PRIVATE_DATA(struct client_summary, summary)
 
-/* Returns the source that measures by the clients' writes, or NULL if the run has no clients. */
+/* Returns the hooks that compute a summary from the clients' writes, or NULL if the run has no
+ * clients. */
 const struct summary_source *client_summary_source(const struct state *state);
 
-/* Implements summary_of_store().  Without clients, only the failover is measured. */
+/* Implements summary_of_store(), which summarizes a service's lock store.  Without clients, only
+ * the failover is measured. */
 bool client_summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
 
 /* Appends "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster", unless no

@@ -1,4 +1,5 @@
-/* Faults and other commands specific to real systems and services. */
+/* The scenario commands that are specific to real systems and services, mostly faults.  A component
+ * is a node's manager or server; see component.h. */
 #pragma once
 
 #include <stdbool.h>
@@ -25,22 +26,22 @@ enum system_command_kind {
     SYSTEM_COMMAND_SEARCH_LOG,
     SYSTEM_COMMAND_COMPARE,
     SYSTEM_COMMAND_CHECK_MEMBERS,
-    SYSTEM_COMMAND_NONE /* a common command, or another subject's */
+    SYSTEM_COMMAND_NONE /* a generic command, or another subject's */
 };
 extern const struct command_info system_commands[SYSTEM_COMMAND_NONE + 1];
 
 enum { ACTION_NAME_BYTES = 24 };
 
-/* Which lines of the logs `search-log` reads. */
+/* Which log lines the `search-log` command reads. */
 enum search_span {
-    SEARCH_UNTIL_FOUND,   /* from the last command on, until the text is found */
-    SEARCH_SINCE_START,   /* from the start until now */
-    SEARCH_SINCE_COMMAND, /* from the last command until now */
+    SEARCH_UNTIL_FOUND,   /* from the previous scenario command on, until the text is found */
+    SEARCH_SINCE_START,   /* from the start of the run until now */
+    SEARCH_SINCE_COMMAND, /* from the previous scenario command until now */
 };
 
 struct system_command {
-    struct packet_filter filter;         /* BLOCK UNBLOCK */
-    char action[ACTION_NAME_BYTES];      /* CALL: the action's name */
+    struct packet_filter filter; /* BLOCK and UNBLOCK */
+    char action[ACTION_NAME_BYTES];
     char search_text[SEARCH_TEXT_BYTES]; /* SEARCH_LOG: the substring to find */
     uint8_t search_span;                 /* SEARCH_LOG: enum search_span */
 };
@@ -59,7 +60,8 @@ static inline bool command_stops_component(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_STOP_MANAGER || kind == SYSTEM_COMMAND_STOP_SERVER;
 }
-/* Returns true if the command kills or stops a component; `revive` repairs both. */
+/* Returns true if the command kills or stops a component.  In both cases, `revive` restarts the
+ * component. */
 static inline bool command_ends_component(const struct command *command) {
     return command_kills_component(command) || command_stops_component(command);
 }
@@ -67,7 +69,6 @@ static inline bool command_pauses_component(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_PAUSE_MANAGER || kind == SYSTEM_COMMAND_PAUSE_SERVER;
 }
-/* Returns true if the command kills, stops or pauses a component. */
 static inline bool command_targets_component(const struct command *command) {
     return command_ends_component(command) || command_pauses_component(command);
 }
@@ -79,13 +80,12 @@ static inline enum component command_component(const struct command *command) {
                ? COMPONENT_SERVER
                : COMPONENT_MANAGER;
 }
-/* Returns true if the command adds or removes a firewall rule.  See
- * systems/subject/trace/packet_rules.h. */
 static inline bool command_changes_firewall(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_BLOCK || kind == SYSTEM_COMMAND_UNBLOCK;
 }
-/* Returns true if the command compares the members' data.  See systems/subject/trace/health.h. */
+/* Returns true if the command compares the data of the cluster's members.  See
+ * systems/subject/trace/health.h. */
 static inline bool command_compares_members(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_COMPARE || kind == SYSTEM_COMMAND_CHECK_MEMBERS;

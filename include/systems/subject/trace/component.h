@@ -1,7 +1,8 @@
 /* The two components of a real system's node that can be killed, stopped or paused separately.
  *
  * The manager, such as Patroni or Sentinel, decides on failovers.  The server is the database that
- * it manages.  The adapter's metadata gives the text that identifies their processes.
+ * the manager controls.  The adapter's `# manager:` and `# server:` lines give the text that
+ * identifies their processes.
  */
 #pragma once
 
@@ -10,7 +11,8 @@ enum component { COMPONENT_MANAGER, COMPONENT_SERVER, COMPONENT_COUNT };
 /* The status of a component on a running node. */
 enum component_status { COMPONENT_IS_RUNNING, COMPONENT_IS_DOWN, COMPONENT_IS_PAUSED };
 
-/* The change reported by a SYSTEM_EVENT_MANAGER or SYSTEM_EVENT_SERVER. */
+/* The change reported by a SYSTEM_EVENT_MANAGER or SYSTEM_EVENT_SERVER.  NOT_* means that the fault
+ * could not be injected. */
 enum component_change {
     COMPONENT_KILLED,
     COMPONENT_NOT_KILLED,
@@ -24,8 +26,8 @@ enum component_change {
     COMPONENT_CHANGE_COUNT
 };
 
-/* Returns the component's name, which is also its metadata key and the adapter verb that starts
- * it. */
+/* Returns the component's name.  The name is also the key in the adapter's metadata, and the verb
+ * that starts the component. */
 static inline const char *component_name(enum component component) {
     return component == COMPONENT_MANAGER ? "manager" : "server";
 }

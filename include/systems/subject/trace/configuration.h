@@ -1,5 +1,5 @@
-/* Records the assignment of and changes to the user's configuration files, and the versions and
- * settings that the nodes report. */
+/* Records which node gets each of the user's server configuration files (--config), how the files
+ * were changed for the test, and which versions and settings the nodes report. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,7 +11,8 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 
-/* ---- node lines: "LETTERS\tTEXT", such as "AC\tredis.conf" ---- */
+/* ---- node lines: lists in text form, with one "NODES\tTEXT" per line, such as "AC\tredis.conf"
+ * ---- */
 
 struct node_line {
     struct node_set nodes;
@@ -32,17 +33,17 @@ struct node_set config_parse_scope(const char **argument);
 
 struct config_assignment {
     char files[PROGRAM_BYTES + 512]; /* node lines: file names */
-    char same_identity[256];         /* node lines: settings that should be unique but are equal */
-    char listed_kinds[128];          /* node lines: node kinds from the member list, if any */
-    uint8_t node_count;              /* number of nodes that the files describe; 0: unspecified */
+    char same_identity[256]; /* node lines: settings that should be unique per node but are equal */
+    char listed_kinds[128];  /* node lines: node kinds, if the files list the cluster's members */
+    uint8_t node_count;      /* number of nodes that the files describe; 0 if they do not say */
 
     /* From the user's haproxy.cfg. */
-    uint16_t proxy_port;        /* port for writes; 0: no such file */
-    uint8_t proxy_server_count; /* number of members listed; 0: unspecified */
-    bool is_only_proxy;         /* no file configures the system's servers */
+    uint16_t proxy_port;        /* port for writes; 0 without a haproxy.cfg */
+    uint8_t proxy_server_count; /* number of backend servers; 0 if unknown */
+    bool is_only_proxy;         /* the only --config file is the proxy's */
 };
 
-/* ---- changes, known before the run ---- */
+/* ---- changes that the adapter makes to the files, known before the run ---- */
 
 enum change_kind { CHANGE_REPLACED, CHANGE_LEFT_OUT, CHANGE_KIND_COUNT };
 enum { CHANGES_BYTES = 2560, CHANGE_FIELD_BYTES = 256 };
@@ -82,7 +83,7 @@ extern const char *const setting_source_names[SETTING_SOURCE_COUNT];
 struct server_settings {
     char lines[SOURCE_DERIVED][1536]; /* node lines NAME=VALUE, as of cluster startup */
     uint32_t omitted_count;           /* settings that did not fit */
-    int64_t failover_us;              /* longest failover time derived by any node, or 0 */
+    int64_t failover_us; /* longest failover time that any node derived from its settings, or 0 */
 
     char first_version[NODES_MAX][NAME_BYTES], version[NODES_MAX][NAME_BYTES]; /* "": unknown */
     struct node_set has_current_version; /* nodes that reported a version since their last start */
@@ -93,9 +94,7 @@ struct server_setting {
     char name[EVENT_TEXT_BYTES], value[EVENT_TEXT_BYTES];
 };
 
-/* Handles the next event, ignoring unrelated ones. */
 void server_settings_handle_event(struct server_settings *self, const struct event *event);
-/* Describes a SYSTEM_EVENT_SETTING or a SYSTEM_EVENT_VERSION. */
 void server_settings_describe_event(const struct event *event, struct text *out);
 /* Parses the line at *at, and advances *at.  Returns false at the end. */
 bool server_settings_next(const char **at, struct server_setting *out);

@@ -1,4 +1,5 @@
-/* Events specific to real systems and services. */
+/* The trace events that are specific to real systems and services.  The table in events.c describes
+ * each kind. */
 #pragma once
 
 #include <stdbool.h>
@@ -40,14 +41,14 @@ enum system_event_kind {
     SYSTEM_EVENT_APP_STATUS,
     SYSTEM_EVENT_APP_JOB,
     SYSTEM_EVENT_APP_EXIT,
-    SYSTEM_EVENT_NONE /* a common event */
+    SYSTEM_EVENT_NONE /* a generic event */
 };
 extern const struct event_info system_events[SYSTEM_EVENT_NONE + 1];
 
 /* The pattern that the line of a SYSTEM_EVENT_WORK matched: --works, --begins or --ends. */
 enum work_kind { WORK_PIECE, WORK_BEGINS, WORK_ENDS };
 
-/* The status of a line's job before that line. */
+/* The status of the job that an output line names, as it was before that line. */
 enum job_status { JOB_NEW, JOB_BEGUN, JOB_FINISHED, JOB_REPEATED };
 
 /* The stage reported by a SYSTEM_EVENT_ACTION.  Each BEGAN is followed by DONE, FAILED, TIMED_OUT
@@ -63,20 +64,21 @@ enum action_stage {
     ACTION_STAGE_COUNT
 };
 
-/* The power operation of a SYSTEM_EVENT_FENCE.  STOP and START events follow if the node's state
- * changes. */
+/* The power operation of a SYSTEM_EVENT_FENCE, in which one node fences another (STONITH).
+ * EVENT_STOP and EVENT_START follow if the node's state changes. */
 enum fence_action { FENCE_OFF, FENCE_REBOOT, FENCE_ON, FENCE_ACTION_COUNT };
 extern const char *const fence_action_names[FENCE_ACTION_COUNT];
 
-/* The payload of a system event.  Each member's comment starts with the event kinds that use it.
- * These members of struct event are also used:
+/* The payload of a system event.  Each member's comment starts with the event kinds that use the
+ * member, without the prefix SYSTEM_EVENT_.  These members of struct event are also used:
  *
- * - node: see client_of_node().
+ * - node: for the events of a client, see client_of_node().
  * - span_from_us, span_until_us: the first and last write for ACKNOWLEDGED, LOST, MISSING_WRITES
- *   and SERVED; the whole stale interval so far for STALE.  For STORE_WAIT, the span ends at t_us.
- * - ended: for STORE_WAIT, the wait is over.
- * - custom_name: the lock for WORK, the action for ACTION, a pooler process for APP_STATUS, and the
- *   matching rules file for LOG.
+ *   and SERVED.  For STALE, the whole stale interval so far.  For STORE_WAIT, the span ends at
+ *   t_us.
+ * - has_exited: for STORE_WAIT, the wait is over.
+ * - custom_name: the lock for WORK, the action for ACTION, a connection pooler's process for
+ *   APP_STATUS, and the matching rules file for LOG.
  * - custom_text, by kind:
  *
  *     EXEC                        the shell command
@@ -97,7 +99,7 @@ struct system_event {
         int64_t printed_us;       /* WORK EXIT APP_*: when it happened, shortly before t_us */
         uint32_t action_status;   /* ACTION MANAGER SERVER: shell exit status */
         struct {
-            /* COMPARED: relative to the leader's write_count. */
+            /* COMPARED: differences from the leader, which has write_count writes. */
             uint32_t missing_count, extra_count;
         };
         struct {
@@ -110,14 +112,17 @@ struct system_event {
         uint32_t merged_line_count; /* WORK: preceding lines merged into this event */
         uint32_t process_count;     /* MANAGER SERVER: processes killed or paused */
         uint32_t app_count;         /* APP_SERVED APP_ERROR: successes or errors up to printed_us */
-        uint32_t job_number;        /* APP_JOB: in order of start, from 1; 0 if never begun */
-        uint32_t line_count;        /* LOG: similar lines, of which this is the first */
-        uint32_t impact_count;      /* IMPACT: since the node's last such event */
+        /* APP_JOB: counts jobs from 1 as they begin; 0 if this job never began. */
+        uint32_t job_number;
+        uint32_t line_count;   /* LOG: similar lines, of which this is the first */
+        uint32_t impact_count; /* IMPACT: since the node's previous IMPACT event */
     };
     union {
-        struct node_set readers;     /* READ: nodes that read; empty if nothing is stored */
-        uint8_t server;              /* STALE: the node that replied, or NODE_NONE */
-        uint8_t app_source;          /* APP_* except APP_STATUS: a process, or APP_REQUESTS */
+        /* READ: nodes that read writes back; empty if the system stores no data. */
+        struct node_set readers;
+        uint8_t server; /* STALE: the node that replied, or NODE_NONE */
+        /* APP_* except APP_STATUS: index of an --app process, or APP_REQUESTS. */
+        uint8_t app_source;
         struct node_set finished_by; /* WORK: instances that finished this job before */
         uint8_t peer;                /* LOG: the node that the line is about, or NODE_NONE */
         uint8_t fenced_by;           /* FENCE: the requesting node */
@@ -137,7 +142,8 @@ struct system_event {
         uint8_t component_change;  /* MANAGER SERVER: enum component_change */
     };
     union {
-        bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
+        /* ACKNOWLEDGED LOST: `node` is the acknowledging leader rather than the client's node. */
+        bool by_leader;
         uint8_t job_status; /* WORK APP_JOB: enum job_status */
     };
 };
@@ -146,8 +152,9 @@ PRIVATE_DATA_FITS(struct system_event, struct event);
 
 enum { WORK_TEXT_BYTES = 160, WORK_JOB_BYTES = 56 };
 
-/* The custom_text of a SYSTEM_EVENT_WORK.  An unmatched group is "".  A value that cannot be stored
- * verbatim ends with a hash of the original, so distinct values stay distinct. */
+/* The custom_text of a SYSTEM_EVENT_WORK.  `job` and `token` are the capture groups of the same
+ * names, or "" if unmatched.  A value that cannot be stored verbatim ends with a hash of the
+ * original, so distinct values stay distinct. */
 struct work_line {
     char text[WORK_TEXT_BYTES]; /* start of the line */
     char job[WORK_JOB_BYTES];

@@ -1,4 +1,5 @@
-/* Counts the effects of faults on a real system, as proof that they were injected.
+/* Counts impacts, the observed effects of faults on a real system, as proof that the faults were
+ * injected.
  *
  * A cut link that carried no packet, or a hung disk that was never written to, has tested nothing.
  * So each fault injector counts the affected operations, and the counts become events.
@@ -12,8 +13,8 @@
 
 struct event;
 
-/* X(symbol, name in a trace, noun, verb).  The first impacts are derived from STOP, PAUSE, START
- * and FENCE events; the others are carried by SYSTEM_EVENT_IMPACT. */
+/* X(symbol, name in a trace, noun, verb).  NODES_STOPPED through FENCINGS are derived from STOP,
+ * PAUSE, START and FENCE events.  The others are reported by SYSTEM_EVENT_IMPACT. */
 #define IMPACTS(X)                                                                                 \
     X(NODES_STOPPED, "nodes-stopped", "node", "stopped")                                           \
     X(NODES_PAUSED, "nodes-paused", "node", "paused")                                              \
@@ -48,8 +49,8 @@ enum impact impact_by_name(const char *name);
 /* Appends a text such as "1,204 packets dropped". */
 void impact_describe(enum impact impact, uint64_t count, struct text *out);
 
-/* Adds the impact of an event.  started_with_wiped_disk is true if the node's latest start was with
- * a wiped disk. */
+/* Adds the impact of an event to the totals.  started_with_wiped_disk matters only for an
+ * EVENT_START. */
 void impacts_count_event(struct impacts *self, const struct event *event,
                          bool started_with_wiped_disk);
 /* Appends the nonzero totals: "1 carrier lost, 1,204 packets dropped". */

@@ -1,9 +1,11 @@
-/* Selects the server log lines to quote for a failed or inconclusive run.
+/* Selects the server log lines to quote in the result of a failed or inconclusive run.
  *
- * A run is divided into phases: startup, baseline, and a new phase at the first fault or repair
- * after each check.  Quotes come from the phases in which a check failed or was undecided, up to
- * that check.  Everything is computed from events, so a trace yields the same quotes as its run.
- * Quotes never affect the verdict.  See assets/manual/results.md.
+ * A run is divided into phases.  The first is startup, and the second (the baseline) lasts until
+ * the first fault.  After each check, such as an `expect`, the next fault or repair begins a new
+ * phase.  Quotes come from the phases in which a check failed or was undecided, up to that check.
+ *
+ * Everything is computed from events, so a trace yields the same quotes as its run.  Quotes never
+ * affect the verdict.  See assets/manual/results.md.
  */
 #pragma once
 
@@ -18,10 +20,10 @@
 
 enum { QUOTES_SHOWN_MAX = 3, QUOTES_STORED_MAX = 12, QUOTE_KEYS_MAX = 48 };
 
-/* For JSON. */
+/* The names of enum match_class in JSON. */
 extern const char *const match_class_names[MATCH_CLASS_COUNT];
 
-/* A line that shows a problem.  The texts are untrusted. */
+/* A log line that indicates a problem.  The strings are untrusted. */
 struct log_quote {
     int64_t first_us;
     uint32_t key, min_count; /* as in struct line_match */
@@ -37,7 +39,7 @@ struct log_quote {
 /* The last unexpected exit of a server. */
 struct quoted_exit {
     int64_t at_us;
-    uint32_t count;                 /* number of such exits */
+    uint32_t count;
     uint8_t status;                 /* shell exit status */
     char error[MATCHED_TEXT_BYTES]; /* untrusted; may be "" */
 };
@@ -47,15 +49,16 @@ struct quote_keys {
     uint32_t key[QUOTE_KEYS_MAX];
 };
 
-/* Part of the state.  Zero-initialize before use. */
+/* Part of struct system_state.  Zero-initialize before use. */
 struct log_quotes {
     enum { QUOTES_STARTUP, QUOTES_BASELINE, QUOTES_FAULTS } phase;
-    bool has_checked;           /* a check has run in this phase */
-    bool has_failed;            /* some check failed or was undecided */
-    bool was_store_unavailable; /* a service's store had no leader at such a check */
-    bool had_link_fault;        /* a link has had a fault */
+    bool has_checked; /* a check has run in this phase */
+    bool has_failed;  /* some check failed or was undecided */
+    /* A service's lock store had no leader at a failed or undecided check. */
+    bool was_store_unavailable;
+    bool had_link_fault;
     struct node_set
-        ever_stopped; /* nodes or their components that were down or paused at some time */
+        ever_stopped; /* nodes that were down or paused, wholly or partly, since the first fault */
     struct quote_keys startup_keys, baseline_keys;
 
     int count;
@@ -69,10 +72,10 @@ void log_quotes_handle_event(struct state *state, const struct event *event);
 /* Marks the current phase as failed, so that its lines are kept. */
 void log_quotes_mark_failed(struct log_quotes *self);
 
-/* Stores the `limit` most relevant lines in `out`, in time order and with distinct problems, and
- * returns their number.  The pointers refer into *self.  Requires limit <= QUOTES_SHOWN_MAX. */
+/* Stores the `limit` most relevant lines in `out`, in time order, and returns their number.
+ * Selects at most one line per problem.  The pointers refer into *self.  Requires limit <=
+ * QUOTES_SHOWN_MAX. */
 int log_quotes_select(const struct log_quotes *self, int limit,
                       const struct log_quote *out[QUOTES_SHOWN_MAX]);
 
-/* Describes a SYSTEM_EVENT_LOG. */
 void log_quotes_describe_event(const struct event *event, struct text *out);

@@ -1,5 +1,6 @@
-/* Tracks the jobs that service instances have begun but not finished.  Zero-initialize a struct
- * open_jobs; it can be copied by assignment. */
+/* Tracks the jobs that a service's instances have begun (--begins) but not finished (--ends).
+ * lock_index refers to work.lock[].  Zero-initialize a struct open_jobs.  It can be copied by
+ * assignment. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,11 +14,12 @@ enum { OPEN_JOBS_MAX = 32 };
 
 struct open_job {
     char name[WORK_JOB_BYTES];
-    int64_t aborted_us;     /* TIME_NEVER while the job runs */
-    bool is_overtaken;      /* its instance finished a later job, and may have abandoned this one */
+    int64_t aborted_us; /* TIME_NEVER while the job runs */
+    bool is_overtaken; /* the same instance finished a later job, and may have abandoned this one */
     bool is_done_elsewhere; /* another execution of this job has finished */
     uint32_t
-        /* From 1 among jobs that were aborted or outlasted a later job; otherwise 0. */
+        /* A job is suspected to be skipped if it was aborted, or if a later job finished first.
+         * Suspects are numbered from 1.  0 for other jobs. */
         suspect_number;
     uint8_t lock_index, node;
 };
@@ -28,14 +30,14 @@ struct open_jobs {
     struct open_job job[OPEN_JOBS_MAX]; /* oldest first; the oldest is evicted when full */
 };
 
-/* Records the job that `event` begins under `lock_index`. */
+/* Records the job that `event` begins. */
 void open_jobs_begin(struct open_jobs *self, uint8_t lock_index, const struct event *event);
-/* Records that `node` finished a job, which it need not have begun. */
+/* Records that `node` finished a job.  The node need not have begun that job. */
 void open_jobs_finish(struct open_jobs *self, uint8_t lock_index, uint8_t node, const char *name);
-/* Aborts all jobs that `node` runs under `lock_index`. */
+/* Aborts all jobs that `node` runs under this lock. */
 void open_jobs_abort(struct open_jobs *self, uint8_t lock_index, uint8_t node, int64_t t_us);
 
-/* Returns true if `node` runs a job under `lock_index` that has not been overtaken. */
+/* Returns true if `node` runs a job under this lock that is neither aborted nor overtaken. */
 bool open_jobs_node_is_busy(const struct open_jobs *self, uint8_t lock_index, uint8_t node);
 /* Returns the subset of `instances` that run the same job as another of them. */
 struct node_set open_jobs_overlapping_nodes(const struct open_jobs *self, uint8_t lock_index,

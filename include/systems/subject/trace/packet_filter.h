@@ -1,4 +1,5 @@
-/* Parses and formats the packet selector of a firewall rule in `block` and `unblock`. */
+/* Parses and formats the packet filter of a firewall rule, as given to the scenario commands
+ * `block` and `unblock`. */
 #pragma once
 
 #include <stdbool.h>
@@ -19,15 +20,16 @@ enum packet_match {
         MATCH_ALL,
 };
 
-/* With a direction, the port is the destination port.  Without one, it matches either port. */
+/* For BLOCK_INBOUND and BLOCK_OUTBOUND, packet_filter.port is the destination port.  For
+ * BLOCK_BOTH_WAYS, it matches the source or destination port. */
 enum block_direction { BLOCK_INBOUND, BLOCK_OUTBOUND, BLOCK_BOTH_WAYS };
 
 struct packet_filter {
-    uint16_t port;      /* of MATCH_PORT, else 0 */
+    uint16_t port;      /* only for MATCH_PORT, otherwise 0 */
     uint8_t match;      /* enum packet_match */
     uint8_t direction;  /* enum block_direction */
-    bool sends_reset;   /* TCP packets are rejected with RST */
-    bool with_external; /* the peers include the external client */
+    bool sends_reset;   /* `reject`: answer TCP packets with RST instead of just dropping them */
+    bool with_external; /* the rule also covers the external client's packets */
 };
 
 struct command;
@@ -35,7 +37,7 @@ struct reader;
 struct text;
 struct unresolved_args;
 
-/* Parse and print the arguments after the nodes of `block` and `unblock`. */
+/* These parse and print the arguments that follow the node list of `block` and `unblock`. */
 bool packet_filter_read(struct reader *in, struct command *out, struct unresolved_args *unresolved);
 void packet_filter_print(const struct command *command, const struct unresolved_args *unresolved,
                          struct text *out);

@@ -1,5 +1,6 @@
-/* Tracks the firewall rules added by `block`.  Unlike a cut (core/trace/cuts.h), a rule does not
- * imply that two nodes can no longer cooperate. */
+/* Tracks the firewall rules added by the `block` scenario command.  Unlike a cut link
+ * (core/trace/cuts.h), a rule may leave two nodes able to communicate, for example on other
+ * ports. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,7 +14,7 @@ enum { PACKET_RULES_MAX = 32 };
 
 struct packet_rule {
     struct node_set nodes; /* nodes that have the rule; never empty */
-    struct node_set peers; /* as named after `with` */
+    struct node_set peers; /* the nodes named after `with`, if any */
     struct packet_filter filter;
 };
 
@@ -25,15 +26,15 @@ struct packet_rules {
 
 enum rules_change { RULES_UNCHANGED, RULES_CHANGED, RULES_FULL };
 
-/* Applies a `block` or `unblock`.  A `heal` without arguments removes all rules. */
+/* Applies a `block` or `unblock` command.  A `heal` without arguments removes all rules. */
 enum rules_change packet_rules_apply_command(struct packet_rules *self,
                                              const struct command *command);
 
-/* Returns true if `node` applies this rule to packets from or to `peer`.  Either may be
- * CLIENT_EXTERNAL. */
+/* Returns true if `node` applies this rule to packets from or to `peer`.  Both `node` and `peer`
+ * may be CLIENT_EXTERNAL, but the external client has no rules of its own. */
 bool packet_rule_covers(const struct packet_rule *self, uint8_t node, uint8_t peer);
 /* Returns true if either node has a rule that covers the other. */
 bool packet_rules_exist_between(const struct packet_rules *self, uint8_t one, uint8_t other);
 struct node_set packet_rules_nodes(const struct packet_rules *self);
-/* Returns the nodes with a rule that blocks all packets of all `peers`. */
+/* Returns the nodes that have a single rule blocking every packet of every node in `peers`. */
 struct node_set packet_rules_blocking_all(const struct packet_rules *self, struct node_set peers);

@@ -1,5 +1,5 @@
-/* Tracks stale reads.  A read is stale if it misses a write that was acknowledged before the read
- * began and was not lost.  See assets/manual/results.md. */
+/* Tracks the stale reads of a real system's clients.  A read is stale if it misses a write that was
+ * acknowledged before the read began and was not lost.  See assets/manual/results.md. */
 #pragma once
 
 #include <stdbool.h>
@@ -19,14 +19,13 @@ static inline int64_t stale_length_us(const struct stale_interval *self) {
     return self->until_us - self->from_us;
 }
 
-/* Part of struct state.  Zero-initialize before use. */
+/* Part of struct system_state.  Zero-initialize before use. */
 struct stale_reads {
-    uint64_t lookups;              /* lookups that returned `found` or `missing` */
-    uint64_t count;                /* stale lookups */
+    uint64_t lookups; /* reads (the client verb `lookup`) that returned `found` or `missing` */
+    uint64_t count;   /* lookups that were stale */
     struct stale_interval longest; /* only if count > 0 */
 };
 
-/* Handles SYSTEM_EVENT_STALE and SYSTEM_EVENT_READ, and ignores other events. */
 void stale_handle_event(struct stale_reads *self, const struct event *event);
 /* Returns the interval that a SYSTEM_EVENT_STALE begins or extends. */
 struct stale_interval stale_interval_of(const struct event *event);
@@ -42,11 +41,11 @@ void stale_describe_count(uint64_t count, int64_t longest_us, struct text *out);
 /* Aggregates the STALE events of one client.  Zero-initialize before use. */
 struct stale_batch {
     uint64_t reads, intervals;
-    struct stale_interval span; /* covers all intervals; has no server if they differ */
+    /* Covers all intervals.  span.server is NODE_NONE if their servers differ. */
+    struct stale_interval span;
 };
 
 void stale_batch_add(struct stale_batch *self, const struct event *event);
 /* Appends "12 STALE reads by C's client from C, from 66.0 s to 79.5 s, in 9 intervals". */
 void stale_batch_describe(const struct stale_batch *self, struct text *out);
-/* Describes a SYSTEM_EVENT_STALE. */
 void stale_describe_event(const struct event *event, struct text *out);

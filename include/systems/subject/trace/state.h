@@ -1,4 +1,5 @@
-/* The state specific to real systems and services. */
+/* The part of struct state that is specific to real systems and services.  It is computed from the
+ * events of a run. */
 #pragma once
 
 #include <stdbool.h>
@@ -27,14 +28,15 @@ extern const struct subject_trace system_trace, service_trace;
 
 struct system_node_state {
     bool has_running_action;
-    bool is_powered_on_by_peer;         /* since its last `revive` */
-    uint8_t fenced_by;                  /* the last node that fenced it, if any */
-    uint32_t fence_count;               /* includes fencings while the node was down */
+    bool is_powered_on_by_peer; /* another node powered this one on since its last `revive` */
+    uint8_t fenced_by;          /* the last node that fenced this one; valid if fence_count > 0 */
+    uint32_t fence_count;       /* includes fencings while the node was down */
     uint8_t component[COMPONENT_COUNT]; /* enum component_status */
 };
 
 struct system_state {
-    /* From the header; see setup.h. */
+    /* Copied from the trace header; see setup.h.  has_work means that the nodes print their work
+     * (work.h). */
     bool has_clients, has_store, has_work, has_roles_by_work;
     struct node_set system_nodes, client_nodes;
     char leader_role_name[EVENT_WORD_BYTES];
@@ -42,10 +44,11 @@ struct system_state {
     char downtime_advice[ADAPTER_ADVICE_BYTES];
     int64_t configured_wait_timeout_us, declared_failover_us;
 
-    struct availability store; /* leaders and failovers of the store, if there is one */
+    struct availability store; /* leaders and failovers of a service's lock store */
     struct system_node_state node[NODES_MAX];
-    struct packet_rules packet_rules; /* added by `block`; state.obstructed has their nodes */
-    bool had_firewall_rule;           /* some node has had such a rule */
+    /* Added by the `block` command; state.obstructed holds their nodes. */
+    struct packet_rules packet_rules;
+    bool had_firewall_rule;
     struct writes writes;
     struct health health;
     struct stale_reads stale;
@@ -61,41 +64,40 @@ struct system_state {
 PRIVATE_DATA_FITS(struct system_state, struct state);
 #define system_state(state) PRIVATE_DATA(struct system_state, state)
 
-/* Returns true if downtime and split brain are measured by work lines.  A real system's clients
- * take precedence. */
+/* Returns true if downtime and split brain are measured by the work that the nodes print.  If a
+ * custom system also has clients, their writes are measured instead. */
 bool state_is_measured_by_work(const struct state *state);
 
-/* Returns the expected failover time (P in scenarios).  After startup, it reflects the settings
- * that the nodes have reported. */
+/* Returns the expected failover time, which is the time unit `P` of scenarios.  After startup, it
+ * reflects the settings that the nodes reported. */
 static inline int64_t state_failover_us(const struct state *state) {
     return state->elect.timers.vote_timeout_us;
 }
 
-/* Returns how long a failover or recovery may take: --set wait-timeout, or else four failover times
- * plus 30 s. */
+/* Returns how long a failover or recovery may take: `wait-timeout` if set, otherwise 4 *
+ * state_failover_us() + 30 s. */
 int64_t state_recovery_timeout_us(const struct state *state);
 
-/* Returns the nodes on which an action is running. */
 struct node_set state_nodes_with_action(const struct state *state);
 /* Returns true if a SYSTEM_EVENT_SERVER_EXIT was caused by a fault or an action. */
 bool state_exit_is_expected(const struct state *state, const struct event *event);
-/* Returns the longest time since from_us in which the clients could not write. */
+/* Returns the longest period since from_us in which the clients could not write. */
 struct outage state_longest_write_outage(const struct state *state, int64_t from_us,
                                          int64_t now_us);
 
-/* Returns the leadership of the system nodes.  For a service, that is the store's leadership. */
+/* Returns the leaders and failovers of a real system.  For a service, returns those of its lock
+ * store. */
 const struct availability *state_system_availability(const struct state *state);
 
-/* Returns the nodes of a service's store. */
 static inline struct node_set state_store_nodes(const struct state *state) {
     return state->voters.by_status[VOTER_STATUS_STORE];
 }
 
-/* Returns the nodes outside the store: the instances of a service. */
+/* Returns the nodes outside the lock store.  For a service, these are its instances. */
 static inline struct node_set state_instances(const struct state *state) {
     return set_minus(set_all(state->elect.nodes), state_store_nodes(state));
 }
 
-/* Returns true if there is a store, but it has no running leader that accepts the instances'
- * packets. */
+/* Returns true if the run has a lock store, but the store has no running leader that accepts the
+ * instances' packets. */
 bool state_store_is_unavailable(const struct state *state);

@@ -15,7 +15,8 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/state.h"
 
-#define EVENTS_LAG_US (5 * US_PER_S) /* maximum delay of the events that show a missed limit */
+#define EVENTS_LAG_US (5 * US_PER_S) /* maximum delay of the events that reveal a missed deadline  \
+                                      */
 enum { JOB_TIMEOUTS_MAX = 5 };
 
 static const struct app *app_of(const struct monitor *monitor) {

@@ -1,6 +1,6 @@
 /* Detects injected faults that had no effect and therefore tested nothing, such as a full disk that
- * was never written to, or a cut link that carried no packet.  See
- * systems/subject/trace/impact.h. */
+ * was never written to, or a cut link that carried no packet.  An impact is a measured effect of a
+ * fault; see systems/subject/trace/impact.h. */
 #pragma once
 
 #include <stdbool.h>
@@ -25,10 +25,11 @@ struct ineffective_faults {
     } fault[INEFFECTIVE_FAULTS_MAX]; /* faults without an impact so far, oldest first */
 };
 
-/* Handles the next event of a run that counts impacts.  `before` is the state before the event. */
+/* Updates the tracked faults.  Call only if the run counts impacts.  `before` is the state before
+ * the event. */
 void ineffective_faults_handle_event(struct ineffective_faults *self, const struct state *before,
                                      const struct event *event);
-/* Appends a warning if any fault has had no impact by now_us.  Skips faults so recent that their
- * counts may not have been reported yet. */
+/* Appends a warning if any fault had no impact by now_us.  Skips recent faults, whose impacts may
+ * not have been reported yet. */
 void ineffective_faults_describe(const struct ineffective_faults *self, int64_t now_us,
                                  struct text *out);

@@ -1,5 +1,6 @@
-/* Checks that no job of a service or application is finished twice, lost, or skipped without a
- * fault that explains it. */
+/* Checks the at-most-once and at-least-once properties of the jobs that the user's program reports
+ * (see systems/subject/trace/jobs.h).  No job may be finished twice or lost.  A scheduled job may
+ * be skipped only if a fault explains it. */
 #pragma once
 
 #include <stdbool.h>
@@ -18,11 +19,12 @@ void job_checker_check_repeated(struct monitor *monitor, const struct event *eve
 void job_checker_check_skipped(struct monitor *monitor, const struct event *event,
                                enum property property);
 
-/* Reports the skipped jobs that have not been caught up by now_us. */
+/* Reports a violation for each skipped job that was not run late by now_us. */
 void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
 /* See monitor_pending_until_us(). */
 int64_t job_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
-/* Makes the run inconclusive if no job was finished. */
+/* If no job was finished, marks at-most-once as unchecked in *out, which makes the run
+ * inconclusive. */
 void job_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out);
 /* Appends a description of a violated job property.  Returns false if there is nothing to
  * append. */

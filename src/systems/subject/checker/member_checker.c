@@ -60,7 +60,8 @@ static struct node_set leader_partition(const struct monitor *monitor, int64_t n
     return SET_EMPTY;
 }
 
-/* A member may replicate through any other, so it needs good links with the whole side. */
+/* A member may replicate through any other member, so it needs good links to all nodes in
+ * `side`. */
 static struct node_set members_to_check(const struct monitor *monitor, struct node_set side,
                                         int64_t now_us) {
     const struct member_check *self = &system_monitor(monitor)->members;
@@ -76,8 +77,8 @@ static struct node_set members_to_check(const struct monitor *monitor, struct no
     return found;
 }
 
-/* An action may remove its target or stop a working node.  On a node that is out of service, it
- * counts as a repair. */
+/* An action may remove its target or stop a working node.  An action on a node that is already out
+ * of service counts as a repair. */
 static void on_action(struct member_check *self, const struct state *state,
                       const struct command *command) {
     self->retired = set_union(self->retired, command->target);

@@ -1,5 +1,6 @@
-/* Checks the healthy-members property: at the end of a run, each member that is up and connected
- * becomes healthy.  The command `check-members` starts the check. */
+/* Checks the healthy-members property: at the end of a run, each cluster member that is up and
+ * connected to the leader must become healthy (see systems/subject/trace/health.h).  The scenario
+ * command `check-members` starts the check. */
 #pragma once
 
 #include <stdbool.h>
@@ -23,11 +24,12 @@ struct member_check {
         MEMBER_CHECK_INCONCLUSIVE,
     } stage;
     struct node_set nodes, unhealthy;
-    struct node_set retired;   /* possibly taken out of service by an action */
-    struct node_set left_down; /* server or manager was stopped and not revived */
-    struct node_set bad_disks; /* includes slow disks */
+    struct node_set retired;   /* may have been taken out of service by an action of the adapter */
+    struct node_set left_down; /* the server or its cluster manager was stopped and not revived */
+    struct node_set bad_disks; /* full, failing, hung or slow */
     int64_t requested_us;
-    int64_t from_us, deadline_us; /* the wait begins once there is a leader */
+    /* The wait for healthy members, which begins once there is a leader. */
+    int64_t from_us, deadline_us;
 };
 
 /* Implements `check` of struct property_info. */

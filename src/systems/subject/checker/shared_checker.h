@@ -21,26 +21,28 @@ struct system_monitor {
     struct node_set bad_disks;        /* full or failing */
     struct node_set may_replace_data; /* nodes with a running action */
 
-    struct overlap_sum two_writers; /* time in which two leaders acknowledged writes */
-    int64_t summed_us;              /* part of that total already added to `two_writers` */
+    struct overlap_sum two_writers; /* time in which two leaders both acknowledged writes */
+    int64_t summed_us; /* the run's split-brain time when two_writers was last updated */
     bool has_reported_split;
     uint64_t reported_lost_writes;
-    /* Longest interval over `max-stale` since the last READ, or zero. */
+    /* The longest interval of stale reads that exceeded `max-stale` since the last
+     * SYSTEM_EVENT_READ.  Zeroed if there is none. */
     struct stale_interval worst_stale;
     int64_t reported_stale_us;
 
     uint64_t reported_long_outage, reported_overdue_outage;
     int64_t reported_lost_jobs;
 
-    /* The last reported overlap total of each lock. */
+    /* For each lock, the last struct overlap_sum that was reported as a violation. */
     struct reported_sum {
         uint32_t overlap_number; /* number of the overlap that exceeded the limit; 0: none */
         int64_t fault_us;
     } reported_sum[WORK_LOCKS_MAX];
-    int64_t uncounted_us;     /* split-brain time before the last reported total */
-    bool fails_at_any_length; /* any overlap was a violation, whatever its length */
+    int64_t uncounted_us; /* split-brain time that preceded the last reported sum */
+    /* The last reported overlap was a violation regardless of its length. */
+    bool fails_at_any_length;
     uint32_t reported_token;
-    uint32_t reported_skips; /* see `failure` in struct job_skip */
+    uint32_t reported_skips; /* highest job_skip.failure_number that was reported */
 };
 PRIVATE_DATA_FITS(struct system_monitor, struct monitor);
 #define system_monitor(monitor) PRIVATE_DATA(struct system_monitor, monitor)
@@ -48,9 +50,8 @@ PRIVATE_DATA_FITS(struct system_monitor, struct monitor);
 /* Tracks damaged disks, ineffective faults and failed actions.  Call before the event is applied to
  * the state. */
 void shared_checker_before_event(struct monitor *monitor, const struct event *event);
-/* Appends why no node seems to lead, or else the last warning.  Returns false if there is no
- * hint. */
+/* Appends a hint for a failed run: the unhealthy members, why no node seems to lead, or the last
+ * warning.  Returns false if there is no hint. */
 bool shared_checker_describe_hint(const struct monitor *monitor, struct text *out);
-/* Appends a warning about faults without effect; see ineffective_faults_describe(). */
 void shared_checker_describe_ineffective_faults(const struct monitor *monitor, int64_t now_us,
                                                 struct text *out);

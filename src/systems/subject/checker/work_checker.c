@@ -45,7 +45,7 @@ static bool is_lock_ineffective(const struct monitor *monitor, uint8_t lock) {
            work->lock[lock].split_brain_us > work->lock[lock].busy_us / 2;
 }
 
-/* Returns true if the latest overlap under this lock, or its total, was already reported. */
+/* Returns true if the latest overlap under this lock, or `sum`, was already reported. */
 static bool is_reported(const struct monitor *monitor, uint8_t lock,
                         const struct overlap_sum *sum) {
     const struct reported_sum *last = &system_monitor(monitor)->reported_sum[lock];
@@ -182,7 +182,8 @@ int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t pla
 static struct unchecked find_unchecked(const struct monitor *monitor, int64_t now_us) {
     struct unchecked out = program_checker_unchecked(monitor, now_us);
     if (state_is_ready(&monitor->state))
-        out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NONE; /* work always has a limit */
+        /* Overlapping work is always checked. */
+        out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NONE;
     job_checker_find_unchecked(monitor, &out);
 
     const struct writes *writes = &system_state(&monitor->state)->writes;

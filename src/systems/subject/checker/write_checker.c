@@ -56,8 +56,8 @@ static struct write_metrics metrics_so_far(const struct monitor *monitor) {
     return writes_metrics(&system_state(&monitor->state)->writes, 0, monitor->state.now_us);
 }
 
-/* Given the total time with two writing leaders, returns the part that now counts against
- * --overlap. */
+/* Updates the sum that is compared with --overlap, and returns it.  total_us is the run's total
+ * time in which two leaders acknowledged writes. */
 static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
     struct system_monitor *checker = system_monitor(monitor);
     if (total_us != checker->summed_us)
@@ -87,8 +87,8 @@ static void check_writers(struct monitor *monitor) {
     system_monitor(monitor)->has_reported_split = true;
 }
 
-/* A running action may replace its node's data, as a restore does.  Only `resign` is known not
- * to. */
+/* An action in progress may replace its node's data, as a restore does.  Only the action `resign`
+ * is known to preserve the data. */
 static void exempt_actions(struct monitor *monitor, const struct event *event) {
     struct node_set *replacing = &system_monitor(monitor)->may_replace_data;
     if (event->node >= NODES_MAX || !state_is_ready(&monitor->state))

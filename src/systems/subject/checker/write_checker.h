@@ -1,5 +1,7 @@
-/* The checker of a real system: the checks for programs, plus checks on its clients' writes and
- * reads. */
+/* The checker of a real system, a database or server cluster that is run through an adapter.
+ * Extends the checker of node programs with checks on the clients' writes and reads.  In a
+ * read-back, started by the scenario command `read`, the clients verify that their acknowledged
+ * writes still exist. */
 #pragma once
 
 #include "core/trace/property.h"
@@ -7,7 +9,7 @@
 
 extern const struct subject_checker system_checker_ops;
 
-/* Reports a violation if the number of lost writes exceeds both the limit and the number already
+/* Reports a violation if the number of lost writes exceeds both --max-lost and the number already
  * reported. */
 void write_checker_check_durability(struct monitor *monitor, const struct event *event,
                                     enum property property);
@@ -20,5 +22,4 @@ void write_checker_check_fresh_reads(struct monitor *monitor, const struct event
  */
 int64_t write_checker_read_back_deadline_us(const struct monitor *monitor);
 
-/* Reasons why durability is unchecked. */
 extern const struct custom_unchecked_reason unchecked_not_read_back, unchecked_no_data;

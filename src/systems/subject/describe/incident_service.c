@@ -29,8 +29,8 @@
 
 /* The findings that already have a step. */
 struct reported_work {
-    uint32_t overlap, late_token, wrong_token; /* number of the latest */
-    int64_t outage_us;                         /* start of the latest */
+    uint32_t overlap, late_token, wrong_token; /* `number` of the latest finding of each kind */
+    int64_t outage_us;                         /* start of the latest outage */
 };
 PRIVATE_DATA_FITS(struct reported_work, struct incident);
 #define reported_work(incident) PRIVATE_DATA(struct reported_work, incident)
@@ -128,8 +128,8 @@ static void on_service_exit(struct incident *self, const struct state *before,
     incident_step_set_text(step, event->custom_text);
 }
 
-/* Only the wait of an instance that has worked matters.  The step gets its length when the wait
- * ends. */
+/* Adds a step if an instance that has worked waits for the lock store.  The step gets its length
+ * when the wait ends. */
 static void on_store_wait(struct incident *self, const struct state *before,
                           const struct event *event) {
     struct incident_step *step =

@@ -1,4 +1,5 @@
-/* Adds the incident steps for system-specific faults and for client observations. */
+/* Adds steps to the incident summary for the faults specific to real systems, and for the damage
+ * that clients observe. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,9 +8,11 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Adds the step for a fault, action or other cause.  Also used for services. */
+/* Adds a step if `event` is a fault, an adapter's action or another cause.  Also used for
+ * services. */
 void system_incident_add_cause(struct incident *self, const struct state *before,
                                const struct event *event);
-/* Adds the steps for an event; see struct subject_describe. */
+/* Adds the steps for an event.  Returns true if the generic incident code must not add a step of
+ * its own. */
 bool system_incident_handle_event(struct incident *self, const struct state *before,
                                   const struct event *event);

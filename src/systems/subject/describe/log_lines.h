@@ -15,7 +15,7 @@ enum { LOG_LINES_MAX = 8 };
 struct recent_line {
     int64_t last_us;
     uint32_t count;
-    uint32_t key; /* as in struct line_match; 0: no rule matched */
+    uint32_t key; /* as in struct line_match; 0 if the line matched no log rule */
     char text[MATCHED_TEXT_BYTES];
 };
 
@@ -26,7 +26,8 @@ struct log_lines {
     } node[NODES_MAX];
 };
 
-/* Handles the next event.  A line that matches a rule evicts all unmatched lines. */
+/* Records the line of a log or exit event.  A line that matches a log rule evicts all lines of its
+ * node that matched none. */
 void log_lines_handle_event(struct log_lines *self, const struct event *event);
 
 /* Adds the node's latest log lines to the empty explanation *out. */

@@ -214,7 +214,6 @@ static struct phrase describe_start(const struct state *state) {
                          work->uses_begin_end ? "--begins" : "--works");
 }
 
-/* Describes a period in which some lock has no working instance. */
 static struct phrase describe_no_work(const struct state *state, int64_t now_us,
                                       struct situation *out) {
     const struct node_set instances = state_instances(state);
@@ -239,7 +238,6 @@ static struct phrase describe_no_work(const struct state *state, int64_t now_us,
     return phrase_format("%s%s", nobody.data, first_obstacle(state, instances, now_us).data);
 }
 
-/* Describes a period in which each lock has one working instance. */
 static struct phrase describe_work(const struct state *state, struct node_set workers,
                                    int64_t now_us, struct situation *out) {
     const struct work *work = &system_state(state)->work;

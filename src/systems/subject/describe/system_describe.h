@@ -1,4 +1,5 @@
-/* The text descriptions of real systems and services: narration, incidents and the status line. */
+/* The subject_describe hooks of real systems and services, which produce the event log of a
+ * headless run, the incident summary and the status line. */
 #pragma once
 
 #include "core/describe/subject_describe.h"

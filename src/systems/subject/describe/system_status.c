@@ -25,8 +25,8 @@ static struct phrase name_primaries(struct node_set primaries) {
                          set_count(primaries) == 1 ? "is the only primary" : "are primaries");
 }
 
-/* Returns why the primaries cannot serve, or else which nodes are partitioned, or an empty
- * phrase. */
+/* Returns why the primaries cannot serve.  If they can, returns which nodes are partitioned.
+ * Returns an empty phrase if there is no problem. */
 static struct phrase find_problem(const struct state *state, struct node_set primaries,
                                   int64_t now_us, struct situation *out) {
     const struct node_set running = state_running(state);
@@ -53,7 +53,7 @@ static struct phrase find_problem(const struct state *state, struct node_set pri
                          set_count(unreachable) == 1 ? "is" : "are");
 }
 
-/* Returns the sentence for the status line, and sets the tone and advice in *out if there is a
+/* Returns the sentence for the status line, and sets the severity and advice in *out if there is a
  * problem.  `primaries` must not be empty. */
 static struct phrase summarize_primaries(const struct state *state, struct node_set primaries,
                                          int64_t now_us, struct situation *out) {

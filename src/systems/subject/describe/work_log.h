@@ -1,7 +1,8 @@
-/* A history of work intervals, overlaps and gaps, for the dashboard's bars.
+/* Records when each instance of a service worked, and the overlaps and outages, for the dashboard's
+ * activity bars.
  *
- * systems/subject/trace/work.h computes these but keeps only the latest of each.  Times are cluster
- * time.  Zero-initialize a struct work_log; it can be copied by assignment.
+ * systems/subject/trace/work.h computes these spans but keeps only the latest of each kind.  Times
+ * are cluster time.  Zero-initialize a struct work_log.  It can be copied by assignment.
  */
 #pragma once
 
@@ -17,23 +18,24 @@ enum { WORK_LOG_SPANS_MAX = 512 };
 enum work_span_kind { SPAN_WORK, SPAN_OVERLAP, SPAN_GAP };
 
 struct work_span {
-    int64_t from_us, until_us; /* inclusive; a single line has zero length */
-    uint32_t overlap_number;   /* of an overlap */
-    struct node_set nodes;     /* the working instance, or those in an overlap */
+    /* Both bounds are inclusive.  A single output line has zero length. */
+    int64_t from_us, until_us;
+    uint32_t overlap_number; /* SPAN_OVERLAP only */
+    struct node_set nodes;   /* the working instance, or those in an overlap */
     uint8_t kind, lock;
-    uint8_t slow_holder; /* instance that counts as working throughout an overlap, or NODE_NONE */
+    uint8_t slow_holder; /* the old holder if work_overlap.is_slow is set, else NODE_NONE */
 };
 
 struct work_log {
     int count;
     struct work_span span[WORK_LOG_SPANS_MAX];
     int64_t dropped_until_us; /* spans that ended by then may have been dropped; 0: none */
-    /* Each instance's last matching line, and the stderr tail of its last exit. */
+    /* Each instance's last work line, and the stderr tail of its last exit. */
     char last_line[NODES_MAX][EVENT_TEXT_BYTES], stderr_tail[NODES_MAX][EVENT_TEXT_BYTES];
     uint8_t exit_status[NODES_MAX];
 };
 
-/* Handles the next event.  `before` is the work before the event. */
+/* Records the spans that `event` changes.  `before` is the struct work before the event. */
 void work_log_handle_event(struct work_log *self, const struct work *before,
                            const struct event *event);
 

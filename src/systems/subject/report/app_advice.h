@@ -1,5 +1,5 @@
-/* Describes the state of the application's connections during an outage, and selects the matching
- * advice.  See "Reasons and advice" in assets/manual/applications.md. */
+/* Describes the state of the connections of the user's application (--app) during an outage, and
+ * selects the matching advice.  See "Reasons and advice" in assets/manual/applications.md. */
 #pragma once
 
 #include <stdint.h>
@@ -8,8 +8,9 @@
 #include "core/trace/header.h"
 #include "systems/subject/trace/app_connections.h"
 
-/* Appends full sentences about the main symptom, if there is one.  resumed_us is when the
- * application was served again, or TIME_NEVER if the outage is ongoing. */
+/* Appends full sentences about the main symptom (see app_connections_main_symptom()), if there is
+ * one.  resumed_us is when the application was served again, or TIME_NEVER if the outage is
+ * ongoing. */
 void app_advice_append_observation(const struct app_connection_history *history,
                                    const struct trace_header *header, int64_t resumed_us,
                                    struct text *out);

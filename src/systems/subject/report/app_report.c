@@ -22,7 +22,6 @@
 
 /* ---- the worst outage ---- */
 
-/* Returns true if the worst outage is ongoing. */
 static bool is_worst_outage_ongoing(const struct app *app) {
     return app->has_outage && app->last.from_us == app->worst.from_us;
 }

@@ -1,5 +1,5 @@
-/* Reports the changes made to the user's configuration files, and the servers' effective
- * settings. */
+/* Reports how the user's server configuration files (--config) were changed for the test, and which
+ * settings were in effect on the servers. */
 #pragma once
 
 #include "core/base/text.h"
@@ -9,11 +9,11 @@
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
 
-/* Appends lines on what is known about --config before a run: which node gets each file, how the
- * test cluster differs from the files, and which settings were replaced or omitted. */
+/* Appends what is known about --config before a run: which node gets each file, how the test
+ * cluster differs from the files, and which settings were replaced or omitted. */
 void configuration_describe_plan(const struct trace_header *header, struct text *out);
-/* Implements describe_setup() for real systems and services.  Without --config, appends only
- * unexpected facts, such as settings that differ between nodes. */
+/* Implements describe_setup() of struct subject_report.  Without --config, appends only unexpected
+ * facts, such as settings that differ between nodes. */
 void configuration_describe(const struct finished_run *run, struct text *out);
 /* Adds the tables of versions, files, changes and settings, omitting empty ones. */
 void configuration_add_tables(struct document *document, const struct run_record *record);

@@ -1,5 +1,5 @@
-/* Formats quoted log lines.  An event names only the matching rule, so the advice is looked up
- * here. */
+/* Formats quoted log lines.  An event contains only the name of the matching log rule, so the
+ * rule's advice is looked up here. */
 #include "systems/subject/report/quote_report.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
-/* Formats the log lines and server exits of systems/subject/trace/log_quotes.h for a result. */
+/* Formats the server log lines and server exits that are quoted in the result of a failed run.
+ * systems/subject/trace/log_quotes.h selects them. */
 #pragma once
 
 #include "core/base/text.h"

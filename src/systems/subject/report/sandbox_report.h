@@ -1,4 +1,5 @@
-/* Report sections shared by real systems and services. */
+/* Report sections shared by real systems and services, the two subjects that run in a sandbox of
+ * namespaces. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,9 +13,9 @@
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
 
-/* Sets the report phrases common to both subjects. */
+/* Sets the report phrases that both subjects share. */
 void sandbox_customize_phrases(struct report_phrases *phrases);
-/* Adds the system's version, the run's settings and the servers' settings. */
+/* Adds tables with the system's version, the run's settings and the servers' settings. */
 void sandbox_add_settings(struct document *document, const struct run_record *record);
 /* Implements caption() of struct subject_report. */
 void sandbox_describe_command(const struct command *command, const struct command_context *context,

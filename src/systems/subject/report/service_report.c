@@ -1,4 +1,5 @@
-/* Reports on a service by the work of its instances, because their roles lag behind that work. */
+/* Reports on a service based on the work that its instances print.  Roles are not used, because
+ * they lag behind the work. */
 #include "systems/subject/report/service_report.h"
 
 #include <inttypes.h>
@@ -182,7 +183,6 @@ static void set_lane(struct run_record *record, int lane, int64_t from_us, enum 
     timeline_begin_interval(&record->timeline, lane, (struct lane_interval){ from_us, state, 0 });
 }
 
-/* Returns the lane state of a node that is not working. */
 static enum lane_state state_without_work(const struct run_record *record, uint8_t node,
                                           int64_t now_us) {
     const enum lane_state state = run_record_lane_state(record, node, now_us);

@@ -1,4 +1,4 @@
-/* The report and result sections of a service and its store. */
+/* The report and result sections of a service and its lock store. */
 #pragma once
 
 #include "core/base/text.h"

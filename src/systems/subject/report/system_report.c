@@ -1,4 +1,4 @@
-/* Reports on a real system by its clients' writes and the roles that its nodes report. */
+/* Reports on a real system based on its clients' writes and on the roles that its nodes report. */
 #include "systems/subject/report/system_report.h"
 
 #include <ctype.h>
@@ -142,7 +142,6 @@ static void explain_settings(const struct system_setup *setup, const char *meani
                                    "it any options that the tester gave.";
 }
 
-/* Sets the phrases for a custom system whose nodes print their work. */
 static void set_work_phrases(const struct system_setup *setup, struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
     meaning[SETTING_WORKS] = "A node worked as the leader while it printed such lines.";
@@ -196,7 +195,6 @@ static void customize_phrases(const struct trace_header *header, struct report_p
 
 /* ---- sections ---- */
 
-/* Appends lines that name the measuring client and list its anomalies. */
 static void describe_client_notes(const struct summary *summary, const struct trace_header *header,
                                   struct text *out) {
     if (summary->downtime_us != SUMMARY_UNMEASURED)
@@ -280,8 +278,8 @@ static bool record_event(struct run_record *record, const struct event *event) {
 
 /* ---- the result ---- */
 
-/* Appends the downtime of each client and the stale reads.  Without with_details, the downtime
- * requires an external client, and stale reads appear only if there were any. */
+/* Appends the downtime of each client and the stale reads.  Unless with_details is set, the
+ * downtime appears only if there is an external client, and stale reads only if there were any. */
 static void describe_clients(const struct summary *summary, bool with_details, struct text *out) {
     if (with_details || client_summary(summary)->has_external_client) {
         summary_describe_clients(summary, out);

@@ -123,8 +123,8 @@ static bool prepare_search(const struct condition_query *query, struct condition
     return true;
 }
 
-/* Returns the result of the watch's search.  The result is incomplete if there were no logs to
- * search, or if another search replaced it. */
+/* Returns the result of the watch's log search.  Returns SEARCH_INCOMPLETE if there were no logs to
+ * search, or if another search replaced this one. */
 static enum search_result result_of_search(const struct condition_query *query,
                                            const struct condition_watch *watch) {
     const struct log_search *search = &system_state(query->state)->log_search;

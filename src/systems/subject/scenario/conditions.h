@@ -1,4 +1,5 @@
-/* Scenario conditions specific to real systems and services. */
+/* The scenario conditions (the operands of `expect` and `wait`) that are specific to real systems
+ * and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -34,8 +35,8 @@ static inline bool system_condition_is(const struct condition *condition,
 
 /* Returns true if the condition is about the clients' writes or reads. */
 bool system_condition_needs_clients(const struct condition *condition);
-/* Returns why the run's setup does not support the condition, or NULL.  Does not check for
- * clients. */
+/* Returns why the run's setup does not support the condition, or NULL.  The caller must check
+ * separately that the run has clients; see system_condition_needs_clients(). */
 const char *system_condition_unsupported_reason(const struct condition *condition,
                                                 const struct trace_header *run);
 

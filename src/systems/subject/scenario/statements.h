@@ -1,4 +1,5 @@
-/* Scenario support for real systems and services. */
+/* The subject_scenario hooks of real systems and services, which validate and complete scenario
+ * statements. */
 #pragma once
 
 #include "core/scenario/subject_scenario.h"

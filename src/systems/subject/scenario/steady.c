@@ -59,7 +59,7 @@ static int64_t longest_idle_timeout_us(const struct work *work) {
     return max_us;
 }
 
-/* Returns the latest time at or after which these nodes have worked under every lock. */
+/* Returns the time of the last work of `nodes` under each lock, minimized over all locks. */
 static int64_t last_work_us(const struct work *work, struct node_set nodes, int64_t now_us) {
     int64_t all_us = work->lock_count > 0 ? now_us : TIME_DISTANT_PAST;
 

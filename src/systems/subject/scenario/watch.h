@@ -1,4 +1,5 @@
-/* Private data of a condition watch for real systems and services. */
+/* The private data of a struct condition_watch, which tracks one scenario condition over time, for
+ * real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,12 +11,13 @@
 #include "systems/subject/scenario/steady.h"
 #include "systems/subject/trace/writes.h"
 
-/* What the condition `writes` requires of the clients.  Times refer to the writes, not to their
- * delayed events. */
+/* What the condition `writes` requires of the clients.  Times are those of the writes, not of the
+ * events that later report them. */
 struct write_requirement {
-    /* Each of their clients; empty: the external client, or else any client. */
+    /* The client on each of these nodes must write.  If the set is empty, the external client must
+     * write, or any one client if there is no external client. */
     struct node_set nodes;
-    int64_t from_us;     /* only writes requested since then count */
+    int64_t from_us;     /* only writes requested since this time count */
     int64_t deadline_us; /* for the acknowledgement; TIME_NEVER: none */
     int64_t duration_us; /* how long writes must continue without a gap */
     bool is_met[CLIENTS_MAX];
@@ -26,8 +28,9 @@ struct system_watch {
     uint64_t search_number;               /* of the watch's log search; 0: none */
     struct write_requirement requirement; /* of `writes` and `no writes` */
     uint32_t fence_count[NODES_MAX];      /* earlier fencings of each node, which do not count */
-    struct node_set fence_targets;        /* WHO of a fencing condition, once it matches a node */
-    struct streak streak;                 /* of `served` and `steady` */
+    /* The nodes that a fencing condition selects, once it matches any. */
+    struct node_set fence_targets;
+    struct streak streak; /* of `served` and `steady` */
 };
 PRIVATE_DATA_FITS(struct system_watch, struct condition_watch);
 #define system_watch(watch) PRIVATE_DATA(struct system_watch, watch)

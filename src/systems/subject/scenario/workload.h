@@ -1,5 +1,5 @@
-/* Evaluates conditions on the writes and reads of a real system's clients, or on the work of a
- * service. */
+/* Evaluates scenario conditions on the writes and reads of a real system's clients, or on the work
+ * that a service prints. */
 #pragma once
 
 #include "core/scenario/subject_scenario.h"

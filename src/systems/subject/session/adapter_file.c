@@ -182,8 +182,8 @@ void adapter_file_append_path(const struct adapter_file *file, struct text *out)
 
 /* ---- running verbs ---- */
 
-/* A worker uses the package that its parent has unpacked and compiled, so it also shares the
- * parent's cached results. */
+/* A worker process uses the Python package that its parent unpacked and compiled, so it also shares
+ * the parent's cached results. */
 static const char *package_dir(void) {
     const struct launcher *launcher = &programs_launcher;
     return launcher->parent_dir[0] != '\0' ? launcher->parent_dir : launcher->dir;
@@ -444,8 +444,8 @@ enum err adapter_file_load(struct adapter_file *file, const struct program_confi
 
 /* ---- version and installation ---- */
 
-/* Returns true if this last line of stderr is an exception that a missing package cannot explain.
- * An outdated Python causes these too. */
+/* Returns true if `line`, the last line of stderr, is an exception that a missing package cannot
+ * explain.  An outdated Python also causes these exceptions. */
 static bool is_python_exception(const char *line) {
     static const char *const names[] = { "SyntaxError:", "IndentationError:", "NameError:",
                                          "AttributeError:", "TypeError:" };

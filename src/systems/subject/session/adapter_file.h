@@ -1,8 +1,10 @@
-/* Finds and calls the adapter of a real system or store.  An adapter is a built-in or user-supplied
- * program that is called with a verb.
+/* Finds and calls the adapter of a real system or lock store.  An adapter is a built-in or
+ * user-supplied program that starts and queries one node.  It is called with a verb, such as
+ * `start` or `version`, as its first argument.
  *
- * Its metadata consists of lines such as "# system: etcd".  A script has them at the top; a class
- * of the Python package prints them for the verb `describe`.  See assets/manual/embedded.md.
+ * An adapter describes itself with metadata lines such as "# system: etcd".  A script has these
+ * lines at its top.  An adapter written as a class of the ringleader Python package prints them for
+ * the verb `describe`.  See assets/manual/embedded.md.
  */
 #pragma once
 
@@ -20,15 +22,18 @@
 #include "runtime/program/launcher.h"
 
 struct adapter_file {
-    const char *metadata;    /* never freed; "" if there is no adapter or it is not loaded */
+    /* Never freed.  "" if there is no adapter, or before adapter_file_load(). */
+    const char *metadata;
     bool is_class;           /* implemented as a class of the Python package */
-    bool has_short_timeouts; /* short timeouts are requested */
-    char config_files[CONFIG_FILES_BYTES]; /* the value of CONFIG_FILES */
+    bool has_short_timeouts; /* --timeouts short */
+    /* $CONFIG_FILES: paths of the copied --config files, one per line. */
+    char config_files[CONFIG_FILES_BYTES];
     const struct program_config *programs; /* borrowed by adapter_file_load(); NULL before that */
     uint8_t first_node; /* the system's first node; earlier nodes are service instances */
     const struct builtin *builtin; /* NULL for a user's adapter */
-    char path[PATH_MAX];           /* of a user's adapter */
-    /* Borrowed: the user's command, and its part after the adapter. */
+    char path[PATH_MAX];           /* path of a user's adapter */
+    /* Both point into the caller's command.  `options` is the part that follows the adapter's
+     * name. */
     const char *command, *options;
 };
 
@@ -36,49 +41,51 @@ struct metadata_value {
     char data[700];
 };
 
-/* Finds the adapter that `command` names: a built-in one, the first word, or the second word after
- * an interpreter.  Returns false if none of these has a "# system:" line or imports the Python
- * package. */
+/* Finds the adapter that `command` names.  Tries the built-in adapters, then the first word as a
+ * path, then the second word, in case the first is an interpreter.  A file is an adapter if it has
+ * a "# system:" line or imports the Python package.  Returns false if no adapter is found. */
 bool adapter_file_find(const char *command, struct adapter_file *out);
 /* Initializes *out for a built-in adapter, named by the first word of `command`. */
 void adapter_file_from_builtin(const struct builtin *builtin, const char *command,
                                struct adapter_file *out);
-/* Loads the metadata for the timeouts and --config files of `programs`.  Call after one of the two
- * functions above, and before any below.  Returns ERR_USAGE if the adapter rejects its options or
- * the configuration, or an error of programs_open(). */
+/* Loads the metadata, which depends on the --timeouts and --config settings in `programs`.  Call
+ * after adapter_file_find() or adapter_file_from_builtin(), and before the functions below.
+ * Returns ERR_USAGE if the adapter rejects its options or the configuration, or an error of
+ * programs_open(). */
 enum err adapter_file_load(struct adapter_file *file, const struct program_config *programs,
                            uint8_t first_node, struct err_info *info);
 
 /* Returns the VALUE of the first metadata line "# KEY: VALUE", or "". */
 struct metadata_value adapter_file_value(const struct adapter_file *file, const char *key);
-/* Iterates over a repeated key: appends the next VALUE to `out` and advances *at, which starts at
- * the beginning of the metadata.  Returns false at the end. */
+/* Iterates over a repeated key.  Appends the next VALUE to `out` and advances *at, which must
+ * initially be adapter_file.metadata.  Returns false at the end. */
 bool adapter_file_next_value(const char **at, const char *key, struct text *out);
 /* Warns about metadata lines that look like misspelled keys, once per process. */
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file);
-/* Sets `setting` in *out to the default from the metadata, if there is one.  A line such as
- * `failover` may have two values, for short and default timeouts.  Returns ERR_USAGE for an invalid
- * value. */
+/* Sets `setting` in *out to the default from the metadata, if there is one.  A line such as "#
+ * failover:" may have two values.  The second applies if has_default_timeouts is set, the first to
+ * short timeouts.  Returns ERR_USAGE for an invalid value. */
 enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info);
 
-/* Appends the PATH for the adapter's commands.  If the `install` line names a directory (-p DIR),
- * its bin comes first, so that no environment has to be activated.  The sbin directories come last.
- */
+/* Appends the PATH for the adapter's commands.  If the "# install:" line names a conda environment
+ * (-p DIR), DIR/bin comes first, so that the environment need not be activated.  The sbin
+ * directories come last. */
 void adapter_file_append_path(const struct adapter_file *file, struct text *out);
 /* Formats the shell command "PYTHONPATH=... exec FILE VERB OPTIONS".  programs_launcher must be
  * open.  Returns the errors of programs_extract_file(). */
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
                                      char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
-/* Sets *out (never freed) to the output of a built-in class for the verb `help` or `new`. */
+/* Runs the verb `help` or `new` of a built-in adapter, and sets *out to its output, which is never
+ * freed. */
 enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char *verb,
                                        const char **out, struct err_info *info);
 /* Runs the verb `version` for `nodes`, and fills in `system`, `upgrade_version`, `title`, `changes`
- * and `advice` of the setup in *programs.  Returns ERR_USAGE if the system is not installed or the
- * adapter rejects its options. */
+ * and `advice` of the struct system_setup in *programs.  Returns ERR_USAGE if the system is not
+ * installed or the adapter rejects its options. */
 enum err adapter_file_query_version(const struct adapter_file *file, struct node_set nodes,
                                     struct program_config *programs, struct err_info *info);
-/* Loads the adapter, and appends the system's version (or "not installed") and its install
- * command. */
+/* Loads the adapter.  Appends the system's version, or "not installed", to `version`, and the
+ * command that installs the system to `install`. */
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install);

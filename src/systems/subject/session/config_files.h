@@ -1,16 +1,16 @@
-/* Copies the --config files to a place that the sandboxes can read. */
+/* Copies the user's --config files to a directory that the sandboxed nodes can read. */
 #pragma once
 
 #include "core/base/error.h"
 #include "core/base/text.h"
 
 /* Copies the files into the directory of programs_launcher, which must be open, and appends the
- * path of each copy to `out` as a line.  `paths` has one path per line, each with an optional node
- * scope.  `home` replaces a tilde after a scope, and may be NULL.
+ * path of each copy to `out` as a line.  `paths` has one path per line.  A path may have a node
+ * scope, as in "B:FILE".  `home` replaces a tilde after a scope, and may be NULL.
  *
- * A sandbox may not be allowed to read the original.  Each file is read only once, so all runs of a
- * campaign get the same contents.  Returns ERR_USAGE if a path is not a readable text file,
- * ERR_WRITE or ERR_NO_MEMORY.
+ * A node may not be allowed to read the original.  Each file is read only once, so all runs of a
+ * campaign get the same contents.  Returns ERR_USAGE if a path is not a readable text file.  Other
+ * errors are ERR_WRITE and ERR_NO_MEMORY.
  */
 enum err config_files_copy(const char *paths, const char *home, struct text *out,
                            struct err_info *info);

@@ -33,7 +33,8 @@
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/writes.h"
 
-/* An error that outlasts the cluster's outage by this much gets its own progress line. */
+/* An application error gets its own progress line once it outlasts the cluster's outage by this
+ * much. */
 #define APP_BEHIND_US (3 * US_PER_S)
 
 /* ---- subject matching ---- */
@@ -139,7 +140,6 @@ static void check_machine(const struct run_draft *draft) {
                         info.text);
 }
 
-/* Fills in the settings derived from the scenario and from the defaults of the system or store. */
 static void apply_shared_defaults(struct run_draft *draft) {
     struct system_setup *setup = system_setup(&draft->settings);
     setup->counts_impacts = true;

@@ -283,8 +283,9 @@ static void append_default(enum setting setting, bool is_replaced, struct text *
 
 /* ---- subject tables ---- */
 
-/* Recovers the user's settings from a header: `nodes` counts only the instances, and the header's
- * timers are only scenario units. */
+/* Recovers the user's settings from a trace header.  The header counts the store's nodes, but the
+ * setting `nodes` does not.  The header's timers only define scenario time units, so the lease
+ * comes from the setup. */
 static void restore_service_settings(struct settings *settings) {
     settings->nodes -= system_setup(settings)->store_node_count;
     settings->timers.lease_us = system_setup(settings)->lease_us;

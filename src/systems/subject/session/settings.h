@@ -1,10 +1,11 @@
-/* The settings of real systems and services. */
+/* The command-line and scenario settings that are specific to real systems and services. */
 #pragma once
 
 #include "core/scenario/setting.h"
 #include "core/scenario/subject_settings.h"
 
-/* These numbers are valid only if no earlier subject in main()'s list adds settings. */
+/* These values of enum setting are valid only if no subject that main() registers earlier adds
+ * settings. */
 #define SETTING_STATE (SETTING_CUSTOM + 0)
 #define SETTING_CLIENT (SETTING_CUSTOM + 1)
 #define SETTING_EXTERNAL_CLIENT (SETTING_CUSTOM + 2)

@@ -1,5 +1,5 @@
-/* Configures how a service or application reaches a system: the host name, and the environment
- * variables from the adapter's "# variables:" and "# cluster-variables:" lines. */
+/* Configures how the user's service or application connects to the system: the host name, and the
+ * environment variables from the adapter's "# variables:" and "# cluster-variables:" lines. */
 #pragma once
 
 #include "core/base/error.h"

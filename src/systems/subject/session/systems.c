@@ -143,8 +143,9 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
     return ignores;
 }
 
-/* Returns true if a client will write to the system.  In order of precedence: --client, the "#
- * client:" line, and whether the adapter implements the client verbs. */
+/* Returns true if a client will write to the system.  --client takes precedence over the adapter's
+ * `client` metadata line.  Without either, there is a client if the adapter implements the client
+ * verbs. */
 static bool has_client(const struct adapter_file *file, const struct settings *settings) {
     const char *user_command = system_setup(settings)->client_command;
     const struct metadata_value declared_client = adapter_file_value(file, "client");
@@ -206,7 +207,6 @@ static enum err identify_client(const struct adapter_file *file, struct system_s
     return read_duration(file, "client-timeout", &setup->driver_timeout_us, info);
 }
 
-/* Determines the run's clients, and checks that they support the settings. */
 static enum err choose_clients(const struct adapter_file *file, struct settings *settings,
                                struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
@@ -244,7 +244,6 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
 
 /* ---- settings ---- */
 
-/* Validates the application options, and sets has_app. */
 static enum err choose_app(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     const bool has_request = setup->request_command[0] != '\0';
@@ -286,7 +285,6 @@ static enum err check_job_limits(const struct system_setup *setup, struct err_in
     return ERR_NONE;
 }
 
-/* Validates the options of a custom system whose nodes print their work. */
 static enum err choose_work(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     struct adapter_file file;
@@ -446,7 +444,6 @@ static void apply_defaults(struct program_config *programs, struct program_confi
         programs->overlap_us = SYSTEM_OVERLAP_US;
 }
 
-/* Validates the adapter's options, and queries its version. */
 static enum err check_adapter(const struct adapter_file *file, struct settings *settings,
                               struct err_info *info) {
     const struct trace_header header = header_of(settings);

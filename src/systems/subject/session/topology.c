@@ -1,9 +1,9 @@
 /* Decides how many nodes a real system has, and of which kinds.
  *
- * The metadata line "# kinds: witness D=monitor" lists the kinds that the adapter supports; an
+ * The metadata line "# kinds: witness D=monitor" lists the kinds that the adapter supports.  An
  * entry that names a node is also a default.  "# config-nodes: 5" is the number of nodes that the
- * --config files describe.  "# proxy-file: LETTERS\tNAME" is a haproxy.cfg for those nodes, or else
- * for all proxies.
+ * --config files describe.  "# proxy-file: LETTERS\tNAME" is a haproxy.cfg for the nodes in
+ * LETTERS, or for all proxies if LETTERS is empty.
  */
 #include "systems/subject/session/topology.h"
 
@@ -76,8 +76,8 @@ static enum err check_supported(const struct adapter_file *file, const bool supp
     return ERR_NONE;
 }
 
-/* Returns true if the node count may be raised to fit the kinds: it is unset, or it comes from a
- * scenario while the kinds come from the command line. */
+/* Returns true if the node count may be raised to fit the kinds.  That is allowed if the count is
+ * unset, or if it comes from a scenario while the kinds come from the command line. */
 static bool may_grow(const struct settings *settings) {
     return !settings_have(settings, SETTING_NODES) ||
            (settings_have(settings, SETTING_KINDS) && settings->line[SETTING_NODES] > 0 &&

@@ -16,14 +16,14 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-/* Delay from the cluster's reply to the application's line. */
+/* Maximum delay from the cluster's reply to the application's output line. */
 #define IN_FLIGHT_US (300 * US_PER_MS)
 
 /* The longest gap between reported writes of a cluster that is serving. */
 #define CLUSTER_GAP_US (2 * WRITES_LAG_US)
 
-/* Even an application that stops again afterwards can drain a backlog quickly, so a catch-up window
- * scores less. */
+/* Points that a good window adds toward a recovery.  A window with unusually high throughput scores
+ * less, because an application may drain a backlog and then stop again. */
 enum { NEAR_POINTS = 4, CATCHING_UP_POINTS = 1, RECOVERED_POINTS = APP_WINDOWS * NEAR_POINTS };
 
 static int64_t recovery_limit_us(const struct trace_header *header) {
@@ -54,7 +54,6 @@ void app_init(struct state *state, const struct trace_header *header) {
 
 /* ---- the cluster ---- */
 
-/* Returns the last time at which the cluster is known to have served. */
 static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
     const struct system_state *system = system_state(state);
     if (system->writes.has_external_client)

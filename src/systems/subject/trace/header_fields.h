@@ -1,4 +1,5 @@
-/* Serializes the setup of a real system or service in the trace header. */
+/* Serializes struct system_setup, the configuration of a real system or service, in the trace
+ * header. */
 #pragma once
 
 #include <stdbool.h>

@@ -188,7 +188,6 @@ static int64_t advance_periods(const struct jobs *self, struct job_schedule *sch
     return periods;
 }
 
-/* Marks the jobs due up to until_us as missed. */
 static void miss_until(struct jobs *self, uint8_t lock, int64_t until_us) {
     struct job_schedule *schedule = &self->schedule[lock];
     const struct job_exemption exemption = job_holder_exemption(&schedule->holder, &self->faults);

@@ -54,8 +54,9 @@ static bool is_expected(const struct log_quotes *self, const struct system_event
     return self->had_link_fault || set_has(self->ever_stopped, line->peer);
 }
 
-/* Inserts a quote.  If the table is full, replaces the least relevant quote with a duplicate
- * problem, or else the least relevant of all, unless that ranks higher or belongs to a failure. */
+/* Inserts a quote.  If the table is full, replaces the least relevant quote whose problem appears
+ * twice.  If there is none, replaces the least relevant quote that belongs to no failure, unless
+ * its class is higher than that of `quote`. */
 static void insert(struct log_quotes *self, const struct log_quote *quote) {
     if (self->count < QUOTES_STORED_MAX) {
         self->quote[self->count++] = *quote;

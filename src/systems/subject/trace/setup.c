@@ -70,7 +70,7 @@ bool header_is_scheduled(const struct trace_header *header) {
 }
 
 void timers_from_failover(int64_t failover_us, struct timers *out) {
-    out->vote_timeout_us = failover_us; /* the unit P in scenarios */
+    out->vote_timeout_us = failover_us; /* the time unit `P` of scenarios */
     out->lease_us = failover_us;
     out->heartbeat_us = failover_us / 3;
 }

@@ -111,7 +111,6 @@ static struct node_set nodes_with_component_status(const struct state *state,
     return set_intersect(found, state_live(state));
 }
 
-/* Applies an event to event->node, which must exist. */
 static void on_node(struct state *state, const struct event *event) {
     struct state_node *node = &state->node[event->node];
     struct system_node_state *system_node = &system_state(state)->node[event->node];

@@ -11,7 +11,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/work.h"
 
-/* An instance has taken over once it works alone for this much longer than the idle time. */
+/* An instance has taken over once it works alone for this much longer than the idle timeout. */
 #define TAKEOVER_US US_PER_S
 
 static void record_conflict(struct token_conflict *latest, const struct tokens *self,
@@ -35,7 +35,6 @@ static void record_wrong(struct tokens *self, uint8_t lock_index, uint8_t node, 
     instance->is_wrong = true;
 }
 
-/* Records that the instance works at t_us with the token of its last line. */
 static void on_work(struct tokens *self, const struct work *work, uint8_t lock_index, uint8_t node,
                     int64_t t_us) {
     struct token_lock *lock = &self->lock[lock_index];

@@ -1,13 +1,12 @@
 /* Measures the work of a service's instances from the lines that they print.
  *
- * A line marks only an instant, so all measurements are made after the fact.  An instance counts as
- * working throughout a gap between two of its lines if the gap is within the lock's idle time.  Two
- * instances overlap if one prints during such a gap of the other; this is detected at the line that
- * ends the gap.  So even a very quick handover is no overlap, and a blocked instance does not count
- * as working even if it believes that it holds the lock.
+ * A line marks only an instant, so all measurements are made after the fact.  Two instances overlap
+ * if one prints during a gap of the other that is within the idle timeout.  This is detected at the
+ * line that ends the gap.  So even a very quick handover is not an overlap, and a blocked instance
+ * does not count as working even if it believes that it holds the lock.
  *
- * A fault can slow instances down beyond the idle time.  They still overlap if their lines
- * interleave while each keeps a steady pace.
+ * A fault can make the gaps exceed the idle timeout.  Instances still overlap if their lines
+ * interleave while each keeps a steady cadence.
  */
 #include "systems/subject/trace/work.h"
 
@@ -25,14 +24,15 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
-/* The idle time is twice the longest normal gap plus this margin: 0.6 s at ten lines per second. */
+/* The idle timeout is twice the longest normal gap plus this margin: 0.6 s at ten lines per
+ * second. */
 #define IDLE_MARGIN_US (400 * US_PER_MS)
 #define LEARN_MIN_US (2 * US_PER_S)
 #define FIRST_JOBS_US                                                                              \
     (15 * US_PER_S) /* until then, apparently continuous work may turn out to be jobs */
 enum {
     LEARN_GAPS = 2,
-    SIMILAR_GAP_FACTOR = 3, /* maximum ratio between two gaps of a steady pace */
+    SIMILAR_GAP_FACTOR = 3, /* maximum ratio between two gaps of a steady cadence */
 };
 
 void work_init(struct work *self, const struct trace_header *header) {
@@ -139,7 +139,7 @@ bool work_cadence_is_known(const struct work *self, int64_t now_us) {
 
 /* ---- downtime ---- */
 
-/* Returns the downtime that results if no instance works until until_us.  Its length may be 0. */
+/* Returns the outage that results if no instance works until until_us.  Its length may be 0. */
 static struct work_period outage_until(const struct work *self, const struct work_lock *lock,
                                        int64_t until_us) {
     const int64_t from_us = time_max(lock->last_us, self->ready_us);
@@ -308,7 +308,8 @@ static void track_cadence(const struct work *self, struct work_lock *lock, uint8
     interval->last_gap_us = (uint32_t)gap_us;
 }
 
-/* Returns true if the instance has kept a pace slower than the idle time for at least two gaps. */
+/* Returns true if at least the last two gaps of the instance were similar, and longer than the idle
+ * timeout. */
 static bool has_slow_cadence(const struct work *self, const struct work_lock *lock, uint8_t node) {
     const struct work_interval *interval = &lock->interval[node];
     return interval->last_gap_us > idle_timeout_us(self, lock) &&
@@ -473,7 +474,6 @@ static void reset_overlaps(struct work *self) {
 
 /* ---- events ---- */
 
-/* Records that the instance no longer considers itself the holder. */
 static void release_lock(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     advance_lock(self, lock, t_us);
     open_jobs_abort(&self->open_jobs, (uint8_t)(lock - self->lock), node, t_us);
@@ -481,7 +481,7 @@ static void release_lock(struct work *self, struct work_lock *lock, uint8_t node
     lock->interval[node].is_closed = true;
 }
 
-/* Returns the lock with this name, adding it if necessary, or NULL if there are too many. */
+/* Returns NULL if there are too many locks. */
 static struct work_lock *find_or_add_lock(struct work *self, const char *name, int64_t t_us) {
     const uint8_t lock_index = work_find_lock(self, name);
     if (lock_index == WORK_LOCKS_MAX)

@@ -162,8 +162,6 @@ int64_t writes_current_outage_us(const struct writes *self, int64_t now_us) {
     return stopped_us(self, reference_client(self), now_us);
 }
 
-/* Returns the gaps and the split-brain time between from_us and until_us.  If from_us lies within
- * the evicted spans, the totals cover the whole run. */
 static struct write_metrics compute_client_metrics(const struct writes *self, uint8_t client,
                                                    int64_t from_us, int64_t until_us,
                                                    const struct interval_listener *listener) {
@@ -539,7 +537,6 @@ void writes_describe_missing(uint8_t node, const struct missing_writes *missing,
     writes_describe_times(missing->from_us, missing->until_us, out);
 }
 
-/* Appends the node and the time range of each node's lost writes. */
 static void describe_lost_spans(const struct writes *self, struct text *out) {
     const char *separator = ", written";
     for (uint8_t i = 0; i < CLIENTS_MAX; i++) {

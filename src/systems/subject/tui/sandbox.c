@@ -108,7 +108,7 @@ static void close_exec(void *job) {
     free(process);
 }
 
-/* Starts a shell command in a member, without input. */
+/* Starts a shell command inside a node, with /dev/null as its input. */
 static void *start_exec(uint8_t node, const char *command, struct err_info *info) {
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
 

@@ -1,4 +1,5 @@
-/* Dashboard hooks shared by real systems and services, whose nodes run in sandboxes. */
+/* Dashboard hooks shared by real systems and services, the two subjects whose nodes run in a
+ * sandbox of namespaces. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,7 +11,8 @@
 #include "tui/subject_tui.h"
 
 /* These are members of struct subject_tui. */
-extern const struct builtin sandbox_help[]; /* one row: assets/dashboard-help-systems.txt */
+/* One element: the embedded assets/dashboard-help-systems.txt. */
+extern const struct builtin sandbox_help[];
 extern const struct glyph sandbox_glyphs[];
 extern const struct node_job sandbox_exec_job;
 void sandbox_offer_faults(const struct fault_menu *menu);

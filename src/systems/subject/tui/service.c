@@ -59,7 +59,8 @@ static void describe_title(const struct trace_header *header, int cols, struct r
 
 /* ---- the headline and the status line ---- */
 
-/* Returns how long no instance has worked under `idle_lock`, or under any lock if that is NULL. */
+/* Returns how long no instance has worked under idle_lock, or under any lock if idle_lock is
+ * NULL. */
 static int64_t idle_for_us(const struct view *view, int64_t now_us,
                            const struct work_lock *idle_lock) {
     const struct work *work = &system_state(view->state)->work;
@@ -186,7 +187,6 @@ static void add_fault(struct panel *panel) {
             text_temp("clock %s", short_offset(panel->view->state->clock_offset_us[node]).data));
 }
 
-/* Lists the nodes of `among` that this running node cannot reach. */
 static void add_unreachable(struct panel *panel, struct node_set among) {
     const uint8_t node = panel->node;
     const struct node_set unreachable =
@@ -347,8 +347,9 @@ static bool can_work_resume(const struct state *state) {
                                       !set_is_empty(set_intersect(running, store)));
 }
 
-/* The leader is a working instance.  A partition isolates only that instance, or else the selected
- * or first instance, and never includes the store. */
+/* Chooses the nodes that the dashboard's fault keys affect.  The leader is a working instance.  A
+ * partition isolates only the leader.  Without a leader, it isolates the selected instance, or the
+ * first instance if a store node is selected. */
 static struct key_targets choose_key_targets(const struct state *state, int64_t now_us,
                                              uint8_t selected) {
     const struct node_set instances = state_instances(state);

@@ -1,4 +1,4 @@
-/* The dashboard hooks of a service. */
+/* The dashboard hooks of a service, the user's program whose instances compete for a lock. */
 #pragma once
 
 #include "core/describe/view.h"
@@ -7,5 +7,6 @@
 
 extern const struct subject_tui service_tui;
 
-/* Describes a bar of work for each node.  Also used for custom systems. */
+/* Describes the dashboard's activity bar of each instance.  Also used for a custom system whose
+ * nodes print their work. */
 void service_describe_bars(const struct view *view, struct bars *out);
