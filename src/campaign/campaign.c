@@ -109,7 +109,7 @@ static enum err rerun_to_record(struct campaign_run *run, struct err_info *info)
     free(rerun);
     return is_same ? ERR_NONE
                    : err_describe(info, ERR_WRITE,
-                                  "%s ended differently when it was rerun to record its trace",
+                                  "%s had a different result when rerun to record its trace",
                                   run->name);
 }
 
@@ -120,12 +120,12 @@ enum err campaign_run_ensure_trace(struct campaign_run *run, struct err_info *in
         return err;
     if (run->result.is_trace_too_large)
         return err_describe(info, ERR_WRITE,
-                            "the trace of %s is over %ld MiB (--keep DIR has no limit)", run->name,
+                            "the trace of %s exceeds %ld MiB (--keep DIR has no limit)", run->name,
                             run->spec.scratch_bytes_max >> 20);
 
-    return err_describe(info, ERR_WRITE,
-                        "cannot write a temporary trace of %s (TMPDIR can name another directory)",
-                        run->name);
+    return err_describe(
+        info, ERR_WRITE,
+        "cannot write a temporary trace of %s (set TMPDIR to use another directory)", run->name);
 }
 
 /* ---- ending early ---- */

@@ -114,7 +114,7 @@ void entry_blocks_add_section(struct document *document, const struct results *r
                           time_max(record->timeline.end_us, entry->min_timeline_us));
     sections_add_collapsed_history(document, record);
 
-    document_add(document, BLOCK_FOLD, "How to repeat it, and the settings");
+    document_add(document, BLOCK_FOLD, "Reproduction steps and settings");
     document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).description);
     add_repeat_instructions(document, results, entry);
     sections_add_settings_table(document, record);

@@ -267,12 +267,12 @@ static void describe_incomplete(const struct results *self, struct text *out) {
     static const char *const endings[CAMPAIGN_ENDING_COUNT] = {
         [ENDING_TIME_LIMIT] = "the time limit was reached",
         [ENDING_INTERRUPTED] = "interrupted",
-        [ENDING_START_FAILED] = "no cluster has started",
-        [ENDING_ERROR] = "ended by an error",
+        [ENDING_START_FAILED] = "no cluster started",
+        [ENDING_ERROR] = "stopped after an error",
     };
 
     if (self->missing_shards[0] != '\0')
-        text_appendf(out, "shards that are missing or incomplete: %s; ", self->missing_shards);
+        text_appendf(out, "missing or incomplete shards: %s; ", self->missing_shards);
     else if (self->runs_remaining > 0)
         text_appendf(out, "%s, with %s run%s remaining; ", endings[self->ending],
                      short_count(self->runs_remaining).data, plural(self->runs_remaining));

@@ -531,7 +531,7 @@ enum err results_json_read(const char *object, const struct results_kind *const 
         kinds++;
     results_init(out, *kinds);
     if (*kinds == NULL)
-        return err_describe(info, ERR_USAGE, "these are the results of an unknown command");
+        return err_describe(info, ERR_USAGE, "the results are from an unknown command");
 
     struct results_reader self = { .results = out };
     read_fields(&self, object, head_fields, out);
@@ -544,7 +544,8 @@ enum err results_json_read(const char *object, const struct results_kind *const 
         read_entry(&self, run.value);
 
     if (self.invalid_key != NULL)
-        return err_describe(info, ERR_USAGE, "`%s` is missing, or is not what %s writes",
+        return err_describe(info, ERR_USAGE,
+                            "`%s` is missing, or is not in the format that %s writes",
                             self.invalid_key, program_version);
     return out->is_out_of_memory ? err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY))
                                  : ERR_NONE;

@@ -77,7 +77,7 @@ void run_failure_describe(const struct run_failure *failure, const struct run_sp
 
     if (event->kind == EVENT_EXPECT) {
         if (spec->recording != NULL)
-            text_append(out, "failed in the run: ");
+            text_append(out, "failed in the recorded run: ");
         else
             text_appendf(out, "failed at %s: ", compact_timestamp(event->t_us).data);
 
@@ -242,8 +242,8 @@ static void describe_advice(const struct campaign_run *run, struct text *out) {
 
     run_describe_explanation(run, out);
     if (run->result.verdict.counts.ended_early && run->result.verdict.exit != EXIT_VIOLATED)
-        append_line(out,
-                    "`end` cut the run short: the last fault may not have had its full effect.");
+        append_line(
+            out, "`end` stopped the run early: the last fault may not have had its full effect.");
     append_line(out, verdict_caveat(&run->result.verdict));
     append_line(out, run->result.details.hint);
     append_line(out, run->result.details.ineffective_faults);

@@ -52,7 +52,7 @@ static void list_failed_seeds(const struct entry_group *group, struct text *out)
     }
 
     if (count > 0 && group->entries[0]->seed != group->entries[group->count - 1]->seed)
-        text_appendf(out, "; seed%s that failed: %s%s", plural(count), seeds.data,
+        text_appendf(out, "; failing seed%s: %s%s", plural(count), seeds.data,
                      count > SEEDS_LISTED_MAX ? ", ..." : "");
 }
 

@@ -33,20 +33,21 @@ static enum err check_same_campaign(const struct results *first, const struct re
     if (first->kind != other->kind || first->shard.count != other->shard.count ||
         !text_equal(first->command, other->command))
         return err_describe(info, ERR_USAGE,
-                            "this shard does not belong to the others: it is one of %" PRIu64
-                            " of `%.150s`, and not one of %" PRIu64 " of `%.150s`",
+                            "this shard is from a different campaign: it is one of %" PRIu64
+                            " shards of `%.150s`, but expected one of %" PRIu64 " of `%.150s`",
                             other->shard.count, other->command, first->shard.count, first->command);
     if (!text_equal(first->version, other->version))
         return err_describe(info, ERR_USAGE,
                             "this shard was run by %.100s, but the others by %.100s",
                             other->version, first->version);
     if (!text_equal(first->subject, other->subject))
-        return err_describe(info, ERR_USAGE, "this shard has tested %.150s, but the others %.150s",
+        return err_describe(info, ERR_USAGE,
+                            "this shard tested %.150s, but the others tested %.150s",
                             other->subject, first->subject);
     if (first->scenarios_hash != other->scenarios_hash)
         return err_describe(info, ERR_USAGE,
-                            "this shard ran a different scenario than the others: the text has "
-                            "changed between them; run all shards again");
+                            "this shard ran a different scenario than the others: the scenario "
+                            "text changed; run all shards again");
 
     return ERR_NONE;
 }
@@ -210,7 +211,8 @@ enum err shards_merge(struct shards *self, struct results *out, struct err_info 
         const struct shard_number number = shard->results.shard;
         if (shard->is_duplicate)
             print(stderr,
-                  "ringleader: shard %" PRIu64 "/%" PRIu64 " is repeated, and counts once\n",
+                  "ringleader: shard %" PRIu64 "/%" PRIu64
+                  " appears more than once; counting it once\n",
                   number.index, number.count);
         results_merge(out, &shard->results);
     }

@@ -314,10 +314,10 @@ static void add_rows(struct table_builder *self, const struct entry_group *group
 
 static void add_legend(const struct table_builder *self, struct document *document) {
     if (self->has_medians)
-        document_add(document, BLOCK_NOTE, "The upper row has the medians%s.",
+        document_add(document, BLOCK_NOTE, "The upper row shows the medians%s.",
                      self->has_unmeasured_runs ? ", each over the runs that measured it" : "");
     if (self->has_dash)
-        document_add(document, BLOCK_NOTE, "-: This was not measured.");
+        document_add(document, BLOCK_NOTE, "-: Not measured.");
     if (self->has_none)
         document_add(document, BLOCK_NOTE, "none: No other node had to take over.");
     if (self->has_pending_failover)
@@ -326,10 +326,10 @@ static void add_legend(const struct table_builder *self, struct document *docume
         document_add(document, BLOCK_NOTE, SUMMARY_ONGOING_MARK ": " SUMMARY_ONGOING_LEGEND);
     if (self->has_fault_duration)
         document_add(document, BLOCK_NOTE,
-                     "(T): The length of the fault. A longer one can lose more: --set fault-time.");
+                     "(T): Duration of the fault. A longer fault can lose more: --set fault-time.");
     if (self->has_busy && !document->has_busy_note)
         document_add(document, BLOCK_NOTE,
-                     "%s: The machine was busy, which may have changed this time. Lower --jobs.",
+                     "%s: The machine was busy, which may have affected this time. Lower --jobs.",
                      SUMMARY_BUSY_MARK);
     document->has_busy_note |= self->has_busy;
 }
@@ -396,10 +396,10 @@ static void finish_table(struct table_builder *self, const struct results *resul
 
     if (has_column(self, APP_DOWNTIME_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
         document_add(
-            document, BLOCK_NOTE, "lost writes: Writes of ringleader's own clients%s.",
+            document, BLOCK_NOTE, "lost writes: Counts writes by ringleader's own clients%s.",
             has_column(self, DUPLICATE_JOBS_COLUMN)
                 ? ""
-                : ", not of your application. To count its jobs, pass --begins and --ends");
+                : ", not by your application. To count its jobs, pass --begins and --ends");
 
     add_store_table(self, results, document);
     add_legend(self, document);

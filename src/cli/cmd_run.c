@@ -102,7 +102,7 @@ static int make_spec(const struct options *options, const struct settings *setti
     if (diagnostics.exit_code == EXIT_PASS && row->scenario->count == 0 &&
         row->spec.min_duration_us == 0)
         return setup_usage_error("%.300s: the scenario has only settings; add a line such as "
-                                 "`expect leader`, or give --time",
+                                 "`expect leader`, or use --time",
                                  row->spec.source_name);
 
     return diagnostics_print(&diagnostics);
@@ -254,7 +254,7 @@ static int check_options(const struct options *options) {
                                  "becomes the configuration's name");
     if (is_series(options) && options_is(options, "trace", "-"))
         return setup_usage_error(
-            "--trace: with --seeds or --repeat, give a file; it receives the first failing run");
+            "--trace: with --seeds or --repeat, specify a file; it receives the first failing run");
     if (count_seeds(options) > SERIES_SEEDS_MAX)
         return setup_usage_error("run: --seeds: `%.60s`; at most %d seeds",
                                  options_text(options, "seeds"), SERIES_SEEDS_MAX);

@@ -34,7 +34,7 @@ enum err options_check_duplicate(const struct options *self, const struct option
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE,
-                        "%s takes one value, but is given twice: `%.60s` and `%.60s`",
+                        "%s takes one value, but was given twice: `%.60s` and `%.60s`",
                         as_typed(first).data, first->value, text);
 }
 
@@ -65,7 +65,7 @@ enum err options_check_pairs(const struct options *self, struct err_info *info) 
             row->conflicts_with != NULL ? find_given(self, row->conflicts_with) : NULL;
 
         if (conflicting != NULL)
-            return err_describe(info, ERR_USAGE, "%s and %s: give one of them",
+            return err_describe(info, ERR_USAGE, "%s and %s cannot be used together",
                                 as_typed(conflicting).data, as_typed(given).data);
         if (row->requires_one_of != NULL && check_required_options(self, row, info) != ERR_NONE)
             return ERR_USAGE;

@@ -234,7 +234,7 @@ static enum err store_value(struct options *self, const struct option_row *row, 
             row->min == SETTING_NODES && text_equal(text, "1") && self->program != NULL;
         return err_describe(info, ERR_USAGE, "%s%s: %s%s", option_row_prefix(row), row->name,
                             error.message,
-                            is_single_node ? "; a single application is given with --app" : "");
+                            is_single_node ? "; use --app for a single application" : "");
     }
 
     /* All values of this type go to one list, whatever the option's name. */
@@ -604,7 +604,8 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
     if (stat(word, &file_info) == 0 && S_ISDIR(file_info.st_mode))
         return err_describe(
             info, ERR_USAGE,
-            "%.200s is a directory; name a trace in it, or give it to `ringleader explain`", word);
+            "%.200s is a directory; specify a trace in it, or pass it to `ringleader explain`",
+            word);
 
     const struct line_text hint = suggest_operand(&cmd_dashboard, word);
     struct text message = text_init(info->text, sizeof info->text);
@@ -658,8 +659,8 @@ static enum err check_required(enum property property, const struct subject *sub
     for (enum setting i = 0; i < settings_count(); i++) {
         const struct setting_info *row = setting_info_of(i);
         if (row->property != NULL && text_equal(row->property, name))
-            return err_describe(info, ERR_USAGE, "%s is required by giving %s%s", name,
-                                setting_prefix(i), row->name);
+            return err_describe(info, ERR_USAGE, "to require %s, use %s%s", name, setting_prefix(i),
+                                row->name);
     }
 
     if (property >= PROPERTY_FIRST_CUSTOM && property_is_on_request(property))
@@ -679,7 +680,7 @@ static enum err check_required(enum property property, const struct subject *sub
     return err_describe(info, ERR_USAGE,
                         subject->runs_in_real_time
                             ? "--require %s: that property cannot be checked in real systems"
-                            : "--require %s is about the built-in election, not programs",
+                            : "--require %s applies to the built-in election, not to programs",
                         name);
 }
 
@@ -718,7 +719,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     if (options_has(self, "scenario"))
         return self->operand_count == 0
                    ? ERR_NONE
-                   : err_describe(info, ERR_USAGE, "give either --scenario or `%.100s`",
+                   : err_describe(info, ERR_USAGE, "cannot use both --scenario and `%.100s`",
                                   self->operands[0]);
     if (self->operand_count > operands_max)
         return err_describe(info, ERR_USAGE, "unexpected argument `%.60s`; usage: %s [OPTIONS]%s%s",

@@ -117,10 +117,9 @@ const struct option_row *subcommand_find_option(const struct subcommand *self, c
 /* Prints a hint when a program is slow to answer its first message: the usual cause is buffered
  * output. */
 static void advise_to_flush(void) {
-    print(
-        stderr,
-        "ringleader: still waiting for the program to answer \"init\"; does it flush stdout after "
-        "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
+    print(stderr, "ringleader: still waiting for the program to reply to \"init\"; does it flush "
+                  "stdout after each line?\n"
+                  "(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
 }
 
 static struct waiting_style progress_style(void) {

@@ -60,9 +60,10 @@ static bool matches(const struct settings *settings) {
 
 static void reject_command(struct run_draft *draft) {
     const char *command = draft->settings.programs.command;
-    const char *reason = classify_files(command) == FILES_ADAPTER
-                             ? "needs the full build: run `make`"
-                             : "may need the full build: run `make`, or give a node program's path";
+    const char *reason =
+        classify_files(command) == FILES_ADAPTER
+            ? "needs the full build: run `make`"
+            : "may need the full build: run `make`, or specify a node program's path";
     diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0,
                     text_temp("`%.100s` %s", command, reason));
 }

@@ -112,22 +112,22 @@ static const char *effect_on_nodes(const struct command *command) {
     case COMMAND_RESUME:
         return "continued after a pause";
     case COMMAND_RESIGN:
-        return "received the request to give up the leadership";
+        return "received a request to step down";
     case COMMAND_TELL:
-        return "received this message from the test bench";
+        return "received this message from ringleader";
     case COMMAND_ISOLATE:
         return "could no longer reach any other node";
     case COMMAND_UNPLUG:
         return command->is_ifdown ? "had the network interface taken down"
                                   : "lost the network, as when a cable is pulled";
     case COMMAND_PLUG:
-        return "got the network cable back";
+        return "had the network cable reconnected";
     case COMMAND_DRIFT:
-        return command->drift_ppm == 0  ? "kept the right time again"
-               : command->drift_ppm > 0 ? "got a clock that ran fast by that much"
-                                        : "got a clock that ran slow by that much";
+        return command->drift_ppm == 0  ? "had a clock without drift again"
+               : command->drift_ppm > 0 ? "had a clock that ran fast by this rate"
+                                        : "had a clock that ran slow by this rate";
     case COMMAND_CLOCK:
-        return command->step_us == 0  ? "had the true time of day again"
+        return command->step_us == 0  ? "had the correct time of day again"
                : command->step_us > 0 ? "saw the time of day jump forward by that much"
                                       : "saw the time of day jump back by that much";
     case COMMAND_DISK:
@@ -179,7 +179,7 @@ void caption_describe_command(const struct command *command, const struct comman
     } else if (command->kind == COMMAND_RESUME && is_for_all(command, header)) {
         text_append(out, "Every node that was paused continued");
     } else if (set_is_empty(context->affected) && !set_is_empty(context->partly_affected)) {
-        text_appendf(out, "This was for %s of %s", phrases_of(header).node_part,
+        text_appendf(out, "This applied to %s of %s", phrases_of(header).node_part,
                      short_names(context->partly_affected).data);
     } else if (command->kind == COMMAND_DISK && command->delay_us > 0) {
         const char *effect =

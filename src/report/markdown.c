@@ -15,7 +15,7 @@
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
 
-#define SEE_HTML "The report in HTML has no limit on its size."
+#define SEE_HTML "The HTML report has no size limit."
 
 /* The levels of detail, from the highest.  If even the last does not fit, the output is
  * truncated. */

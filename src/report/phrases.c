@@ -24,17 +24,17 @@ static const struct report_phrases defaults = {
         [SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes could both act as the leader.",
         [SUMMARY_LOST_WRITES] = "Acknowledged writes that are missing later.",
     },
-    .harmless_overlap = "At most one of them could commit, so that is no split brain.",
+    .harmless_overlap = "At most one of them could commit, so this is not a split brain.",
     .setting = {
         [SETTING_NODES] = "The size of the cluster. Its nodes are called A, B and so on.",
-        [SETTING_SEED] = "All random choices of the test bench follow from this number.",
+        [SETTING_SEED] = "The seed for all random choices of the test.",
         [SETTING_HOP] = "The time that a message took from one node to another.",
         [SETTING_HEARTBEAT] = "The time between two heartbeats of the leader.",
         [SETTING_LEASE] = "How long a leader could act without new votes.",
         [SETTING_VOTE_TIMEOUT] = "How long a node that had voted would vote for no other.",
         [SETTING_PRE_VOTE_INTERVAL] = "The time between a node's attempts to become the leader.",
         [SETTING_HOP_TIMEOUT] = "How long a node waited for its neighbour before it skipped it.",
-        [SETTING_DRIFT] = "The error of the clocks that was allowed for, in parts per million.",
+        [SETTING_DRIFT] = "The tolerated clock drift, in parts per million.",
         [SETTING_BREAK] = "These rules of the election were switched off on purpose.",
         [SETTING_RING] = "The order in which messages went round the ring.",
         [SETTING_UNSAFE] = "The timers violated the safety inequalities, on purpose.",
@@ -42,8 +42,7 @@ static const struct report_phrases defaults = {
         [SETTING_NAMES] = "What the program calls node A.",
         [SETTING_LEADER_SENDS] = "A node counted as the leader when it sent such a message.",
         [SETTING_OVERLAP] = ("The test fails if two nodes concurrently lead without durable terms, or acknowledge writes, for longer than this."),
-        [SETTING_RECOVER] = ("The test fails if no node leads this long after the last fault, or "
-                            "if a leader of an older term lingers for longer."),
+        [SETTING_RECOVER] = ("The test fails if no node leads this long after the last fault, or if a leader of an older term remains for longer."),
         [SETTING_STABLE] = "The test fails if a leader that reaches a majority loses leadership.",
         [SETTING_MAX_DOWNTIME] = "The test fails if an outage lasts longer than this.",
     },
@@ -84,7 +83,7 @@ struct report_phrases phrases_of(const struct trace_header *header) {
 
     if (programs_are_multi_primary(&header->programs)) {
         self.definition[SUMMARY_FAILOVER] =
-            "Every node that takes writes is a primary, so none has to take over from another.";
+            "Every node that accepts writes is a primary, so there is no failover.";
         self.definition[SUMMARY_SPLIT_BRAIN] =
             "The total time in which partitioned primaries both acknowledged writes.";
     }

@@ -34,7 +34,7 @@ static const struct lane_style default_styles[LANE_STATE_COUNT] = {
     [LANE_HELD_LINKS] = { "links", "‖", "some links are held", BAR_FULL },
     [LANE_DOWNTIME] = { "downtime", "░", "downtime", BAR_FULL },
     [LANE_SPLIT_BRAIN] = { "split", "#", "split brain", BAR_FULL },
-    [LANE_TWO_CLAIMS] = { "split", "#", "two nodes claim the lead", BAR_FULL },
+    [LANE_TWO_CLAIMS] = { "split", "#", "two nodes claim to lead", BAR_FULL },
     [LANE_SERVED] = { "writes", "━", "application served", BAR_LOW },
     [LANE_UNSERVED] = { "downtime", "░", "application down or degraded", BAR_FULL },
 };

@@ -454,7 +454,7 @@ static void put_legend(FILE *out, const struct legend *legend) {
     if (legend->baseline_per_s > 0) {
         begin_entry(out);
         fputs("<path class=\"baseline\" d=\"M1 10h20\"", out);
-        end_entry(out, text_temp("its baseline, %s a second",
+        end_entry(out, text_temp("its baseline, %s per second",
                                  plot_format_rate(legend->baseline_per_s).data));
     }
 
@@ -488,7 +488,7 @@ void plot_svg_write_figure(FILE *out, struct timeline_window window) {
     plot_init(&plot, window, NAME_COLS_MIN);
     plot_describe_axis(&plot, &caption);
     if (legend.unlabelled > 0)
-        text_append(&caption, " Not every mark has space for its label; point at one to read it.");
+        text_append(&caption, " Some labels do not fit; hover over a mark to read its label.");
 
     fputs("<figcaption>", out);
     put_legend(out, &legend);

@@ -201,7 +201,7 @@ void plot_text_write_block(FILE *out, struct timeline_window window) {
     for (int i = 0; i < series_count; i++)
         append_series_entry(&legend, &series[i]);
     if (highest > 0)
-        append_entry(&legend, text_temp("▁▄█ up to %.0f acknowledged writes a second", highest));
+        append_entry(&legend, text_temp("▁▄█ up to %.0f acknowledged writes per second", highest));
     text_append_char(&text, '\n');
     text_append(&text, legend.data);
     text_append(&text, labels.length > 0 ? "\n\n" : "\n");

@@ -295,7 +295,8 @@ void reproduce_add_note(struct document *document, const struct trace_header *he
 const char *reproduce_unavailable_reason(const struct run_record *record) {
     const struct trace_header *header = &record->header;
     if (header->engine == ENGINE_CHECK)
-        return "The model checker chose the order of these events, which no scenario can do.";
+        return "The model checker chose the order of these events, which a scenario cannot "
+               "reproduce.";
     if (record->from_us > 0 || record->actions.dropped_count > 0)
         return "The run was too long for all of its commands to be recorded.";
     return phrases_of(header).irreproducible_reason;
@@ -413,7 +414,7 @@ void reproduce_add_recorded(struct document *document, const struct run_record *
     if (record->state.ready_us > 0)
         document_add(document, BLOCK_NOTE,
                      "A scenario's time begins when the cluster is ready, which took %s here. Its "
-                     "times are that much smaller than those in the rest of this report.",
+                     "times are earlier by that amount than those in the rest of this report.",
                      compact_timestamp(record->state.ready_us).data);
     reproduce_add_note(document, &record->header);
 }

@@ -79,10 +79,9 @@ void sections_add_verdict(struct document *document, int exit_code, const char *
                            verdict_label(exit_code), reason);
 
     if (exit_code == EXIT_INCONCLUSIVE)
-        document_add(
-            document, BLOCK_PARAGRAPH,
-            "This result is incomplete: no failure is certain, but not everything could be "
-            "checked, so the numbers may be off.");
+        document_add(document, BLOCK_PARAGRAPH,
+                     "This result is incomplete: no failure was confirmed, but not everything "
+                     "could be checked, so the metrics may be inaccurate.");
 }
 
 void sections_add_unchecked(struct document *document, const struct unchecked *unchecked) {
@@ -94,8 +93,8 @@ void sections_add_unchecked(struct document *document, const struct unchecked *u
         /* An unset limit leaves no gap in the result, since all metrics are there. */
         if (reason == UNCHECKED_NEEDS_STABLE)
             document_add(document, BLOCK_NOTE,
-                         "This test did not check that a leader stays while it reaches a majority "
-                         "(--stable does).");
+                         "This test did not check that a leader keeps leadership while it reaches "
+                         "a majority (--stable does).");
         else if (reason != UNCHECKED_NEEDS_RECOVER && reason != UNCHECKED_NEEDS_OVERLAP)
             document_add(document, BLOCK_NOTE, "This test could not check that %s (%s).",
                          property_info(property)->help,
@@ -266,8 +265,8 @@ void sections_add_timeline(struct document *document, const struct run_record *r
                        (struct timeline_window){ &record->timeline, record->from_us, until_us });
     if (record->from_us > 0)
         document_add(document, BLOCK_NOTE,
-                     "The beginning of the run no longer fitted into the memory (--set memory). "
-                     "The metrics include it, but the timeline and the incident summary do not.");
+                     "The beginning of the run exceeded the memory limit (--set memory). The "
+                     "metrics include it, but the timeline and the incident summary do not.");
 }
 
 /* Adds a placeholder row if the list has dropped items just before item `index`. */

@@ -94,7 +94,8 @@ static struct system *system_of(struct network *network) {
 /* has_event_space() checks that this step has capacity for the events of one more frame, line or
  * tick.  A tick emits the most: those of the clients and the comparison, plus at most 8 of its
  * own. */
-_Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX, "a service emits no more");
+_Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX,
+               "SERVICE_EVENTS_MAX must not exceed CLIENTS_EVENTS_MAX");
 static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + NODES_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
@@ -237,7 +238,7 @@ static bool receive_external(struct system *self, uint8_t id) {
         size_t length;
         const enum process_read_result result = process_read_line(process, &line, &length);
         if (result == PROCESS_EXITED)
-            abort_run(self, err_describe(&info, ERR_UNSUPPORTED, "the %s has ended", name), &info);
+            abort_run(self, err_describe(&info, ERR_UNSUPPORTED, "the %s exited", name), &info);
         if (result != PROCESS_LINE)
             return has_frames;
 
@@ -377,7 +378,7 @@ static int64_t do_pending_work(struct system *self) {
     if (self->paused_since_ns != 0 && sys_real_ns() - self->paused_since_ns > 1000 * US_PER_S)
         network_emit_note(
             &self->host.sim.network, NOTE_PLAIN,
-            "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
+            "the nodes' clocks kept running during the pause, so timeouts may have expired");
 
     self->paused_since_ns = 0;
 
@@ -515,7 +516,7 @@ static struct node_set power_off(struct system *self, struct node_set targets, b
         if (!kill_running && set_has(stopping, id))
             network_emit_note(
                 &self->host.sim.network, NOTE_WARNING,
-                text_temp("%s was still shutting down at `revive`, and has lost power",
+                text_temp("%s was still shutting down at `revive`, and was powered off",
                           node_name(id)));
 
         /* members_terminate() ends the process below, without the lock. */
@@ -634,9 +635,9 @@ static void crash(struct system *self, struct node_set targets) {
         packet_fds[id] =
             crashes ? fcntl(virtual_network_socket(&self->network, id), F_DUPFD_CLOEXEC, 0) : -1;
         if (crashes && packet_fds[id] < 0)
-            network_emit_note(
-                &self->host.sim.network, NOTE_WARNING,
-                text_temp("%s's connections are not closed: %s", node_name(id), strerror(errno)));
+            network_emit_note(&self->host.sim.network, NOTE_WARNING,
+                              text_temp("cannot close the connections of %s: %s", node_name(id),
+                                        strerror(errno)));
     }
 
     cluster_end_step(&self->base);

@@ -218,7 +218,8 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     } else if (!input_insert_char(d, code) && is_text(code)) {
         const int node = code - (code >= 'a' ? 'a' : 'A');
         if (keymap_find_on(d, page_current_full(d), KEYS_PAGE_AND_SHARED, code) != NULL)
-            status_message_error(d, "%s does nothing here: Esc first", key_code_name(code).data);
+            status_message_error(d, "%s does nothing here; press Esc first",
+                                 key_code_name(code).data);
         else if (d->overlay_count == 0 && node >= 0 && node < d->view->node_count)
             status_message_error(d, "this key does nothing; %c selects node %s",
                                  key_for_node((uint8_t)node), node_name((uint8_t)node));

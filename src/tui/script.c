@@ -31,7 +31,7 @@
 
 enum { TIMEOUT_S = 20, TEXT_BYTES_MAX = 400, STEPS_PER_ITERATION = 512 };
 
-#define EXCLUSIVE_ADVICE " for itself; name a file, or add --no-terminal"
+#define EXCLUSIVE_ADVICE "; specify a file, or add --no-terminal"
 
 enum { KEY, TYPE, PASTE, CLICK, WAIT, WAIT_NOT, SLEEP, PASS, SCREEN, RESIZE, TIMEOUT, QUIT, KINDS };
 
@@ -234,8 +234,8 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     for (rewind_script(bytes, length); read_step();) {
         if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-"))
             continue;
-        *error =
-            (struct statement_error){ 0, step.column, "the dashboard has stdout" EXCLUSIVE_ADVICE };
+        *error = (struct statement_error){ 0, step.column,
+                                           "the dashboard uses stdout" EXCLUSIVE_ADVICE };
         return script.line;
     }
 
@@ -252,7 +252,7 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
     struct statement_error error;
     size_t length;
     if (from_stdin && has_terminal)
-        return setup_usage_error("--keys -: the dashboard has stdin" EXCLUSIVE_ADVICE);
+        return setup_usage_error("--keys -: the dashboard uses stdin" EXCLUSIVE_ADVICE);
 
     const int code = setup_read_file(path, bytes, SCRIPT_BYTES_MAX, &length);
     if (code != EXIT_PASS) {
@@ -331,7 +331,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         if (real_us < step.timeout_us)
             return false;
         err_info_set(&script.failure, "\"%.300s\" did not %s within %s", step.text,
-                     step.kind == WAIT_NOT ? "go away" : "appear",
+                     step.kind == WAIT_NOT ? "disappear" : "appear",
                      short_duration(step.timeout_us).data);
         return false;
     case SLEEP:
@@ -341,7 +341,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
             return true;
         if ((real_us - step.timeout_us) / 20 < step.us)
             return false; /* allow the cluster to run 20 times slower than real time */
-        err_info_set(&script.failure, "the cluster's clock did not move on by %s (is it stopped?)",
+        err_info_set(&script.failure, "the cluster's clock did not advance by %s (is it stopped?)",
                      short_duration(step.us).data);
         return false;
     case SCREEN:

@@ -111,7 +111,7 @@ static int open_outputs(const struct tui_options *options, struct asciicast *cas
     const char *record = cast->file == NULL ? options->record_path : NULL;
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
-        return setup_usage_error("the dashboard has stdout for itself; name a file instead of -");
+        return setup_usage_error("the dashboard uses stdout; specify a file instead of -");
     if (record != NULL && screenshot_format_from_path(record, &(enum screenshot_format){ 0 }))
         return setup_usage_error("--record writes an asciicast; name it NAME.cast");
     if ((trace != NULL && output_check_overwrite(tui_options_overwrite_policy(options), trace,

@@ -345,7 +345,7 @@ static void describe_node(const struct dashboard *d, uint8_t node, struct text *
     }
 
     if (!set_is_empty(unreached))
-        text_appendf(out, ", does not reach %s", short_set(unreached).data);
+        text_appendf(out, ", cannot reach %s", short_set(unreached).data);
     text_append(out, ". ");
 }
 

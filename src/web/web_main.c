@@ -44,7 +44,7 @@ int main(int argc, char **argv) {
 
     const struct subcommand *command = subcommand_find(options.command);
     if (options_has(&options, "help") || options_has(&options, "version"))
-        return setup_usage_error("this is %s; ? shows its help", program_version);
+        return setup_usage_error("this is %s; press ? for help", program_version);
 
     if (!settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;

@@ -37,7 +37,7 @@ const int example_program_count = 1 + HIDDEN_EXAMPLE_PROGRAMS;
 struct launcher programs_launcher;
 
 enum err programs_open(struct err_info *info) {
-    return err_describe(info, ERR_WRITE, "a page has no temporary directory");
+    return err_describe(info, ERR_WRITE, "the browser version has no temporary directory");
 }
 
 void programs_set_determinism_seed(uint64_t seed) {}
@@ -45,8 +45,8 @@ void programs_set_determinism_seed(uint64_t seed) {}
 enum err programs_check_command(const char *command, struct err_info *info) {
     if (programs_is_on_path(command))
         return ERR_NONE;
-    return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " NATIVE_BUILD_ADVICE,
-                        command);
+    return err_describe(info, ERR_USAGE,
+                        "the browser version cannot run `%.60s`; " NATIVE_BUILD_ADVICE, command);
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {

@@ -8,8 +8,8 @@
     X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
     X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was checked")                  \
     X(EXIT_INCONCLUSIVE, 3,                                                                        \
-      "the result is incomplete: a limit was reached, a trace is truncated, or a property of "     \
-      "--require was not checked")                                                                 \
+      "the result is incomplete: a limit was reached, a trace is truncated, or a property listed " \
+      "in --require was not checked")                                                              \
     X(EXIT_ENVIRONMENT, 4, "a system error: terminal, descriptors, threads, memory, disk")
 
 enum exit_code {
@@ -23,7 +23,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* exit code after signal n: 128 + n */
     X(ERR_NONE, EXIT_PASS, "no error")                                                             \
     X(ERR_USAGE, EXIT_USAGE, "bad usage")                                                          \
     X(ERR_TRACE, EXIT_USAGE, "bad trace")                                                          \
-    X(ERR_START_FAILED, EXIT_USAGE, "the nodes have not started")                                  \
+    X(ERR_START_FAILED, EXIT_USAGE, "the nodes did not start")                                     \
     X(ERR_TRUNCATED, EXIT_INCONCLUSIVE, "the trace is truncated")                                  \
     X(ERR_BUDGET, EXIT_INCONCLUSIVE, "budget exhausted")                                           \
     X(ERR_BUSY, EXIT_INCONCLUSIVE, "the machine is too busy")                                      \

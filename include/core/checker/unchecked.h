@@ -13,24 +13,24 @@
     X(NO_TERMS, "no node reports a term")                                                          \
     X(NO_DURABLE_TERMS, "the system has no durable terms")                                         \
     X(NO_LEASES, "no node reports a lease")                                                        \
-    X(NO_LEADER_REPORTS, "no node reports whom it follows")                                        \
-    X(NEEDS_RECOVER, "give --recover")                                                             \
-    X(NEEDS_STABLE, "give --stable")                                                               \
+    X(NO_LEADER_REPORTS, "no node reports its leader")                                             \
+    X(NEEDS_RECOVER, "requires --recover")                                                         \
+    X(NEEDS_STABLE, "requires --stable")                                                           \
     X(UNSETTLED, "no leader had an undisturbed majority")                                          \
-    X(NEEDS_RUNS, "needs runs, not the model checker")                                             \
+    X(NEEDS_RUNS, "not supported by the model checker")                                            \
     X(NOT_SELECTED, "not selected by --set property")                                              \
-    X(NEEDS_LIVENESS, "give --set liveness")                                                       \
+    X(NEEDS_LIVENESS, "requires --set liveness")                                                   \
     X(STOPPED, "the search was stopped")                                                           \
     X(DEPENDS_ON_SEED, "the responses depend on `seed`, whose values are not explored")            \
     X(TOO_MANY_SUCCESSORS, "some states have too many successors to try them all")                 \
-    X(TIME_BOUND, "the search with a clock ends at a fixed time")                                  \
+    X(TIME_BOUND, "the timed search ends at a fixed time")                                         \
     X(BOUNDS, "no node leads within the bounds of the search")                                     \
-    X(NONDETERMINISTIC, "the same input gets different responses, as with the program's own "      \
-                        "clock or random numbers (use `now_ms` and `seed`)")                       \
+    X(NONDETERMINISTIC, "the same input gets different responses, e.g. because the program uses "  \
+                        "its own clock or random numbers (use `now_ms` and `seed`)")               \
     X(NO_QUORUM, "the quorum is `none`")                                                           \
     X(TIMERS, "the timers are inconsistent")                                                       \
     X(PERSISTENT_FAULT, "a fault lasts to the end of the run")                                     \
-    X(NEEDS_OVERLAP, "give --overlap")                                                             \
+    X(NEEDS_OVERLAP, "requires --overlap")                                                         \
     X(NOT_STARTED, "the cluster has not started")
 
 enum unchecked_reason {

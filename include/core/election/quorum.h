@@ -10,7 +10,7 @@
 #define QUORUM_POLICIES(X)                                                                         \
     X(ACTIVE, "active", "more than half of the nodes that have not been killed")                   \
     X(MAJORITY, "majority", "more than half of the configured nodes")                              \
-    X(NONE, "none", "nobody counts votes: the textbook ring")
+    X(NONE, "none", "votes are not counted: the textbook ring")
 
 enum quorum_policy {
 #define X(symbol, name, help) QUORUM_##symbol,

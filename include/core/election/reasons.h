@@ -64,23 +64,24 @@ static inline bool reason_rejects_vote(enum reason reason) {
 #define DROP_REASONS(X)                                                                            \
     X(PARTITION, "partition", false, "the link is cut")                                            \
     X(DOWN, "down", false, "the receiver is down")                                                 \
-    X(LOSS, "loss", false, "the link lost it")                                                     \
+    X(LOSS, "loss", false, "it was lost on the link")                                              \
     X(FULL, "full", false, "the receiver's channel is full")                                       \
-    X(SUPERSEDED, "superseded", true, "a newer one of the same kind and origin replaced it")       \
-    X(UNANSWERED, "unanswered", true, "nobody up to its origin answered")                          \
+    X(SUPERSEDED, "superseded", true, "a newer message of the same kind and origin replaced it")   \
+    X(UNANSWERED, "unanswered", true, "no remaining node on the ring acknowledged it")             \
     X(VOTE_STILL_VALID, "not-free", true, "the receiver's vote for another node is still valid")   \
-    X(LOWER_PRIORITY, "worse", true, "the receiver is the better candidate")                       \
+    X(LOWER_PRIORITY, "worse", true, "the receiver has higher priority")                           \
     X(NOT_FOLLOWER, "not-follower", true,                                                          \
-      "it returned when its node was a candidate or leader already")                               \
+      "it returned when its origin was already a candidate or leader")                             \
     X(VOTED_MEANWHILE, "voted-meanwhile", true,                                                    \
-      "it returned after its node had voted for another")                                          \
-    X(YIELDED, "gave-way", true, "it returned after its node had given way to a better candidate") \
+      "it returned after its origin had voted for another node")                                   \
+    X(YIELDED, "gave-way", true,                                                                   \
+      "it returned after its origin had yielded to a higher-priority candidate")                   \
     X(NO_QUORUM, "no-quorum", true, "it returned without a quorum")                                \
-    X(NOT_LEADING, "not-leading", true, "it returned after its node had stepped down")             \
-    X(OTHER_TERM, "other-term", true, "it returned when its node was in another term")             \
+    X(NOT_LEADING, "not-leading", true, "it returned after its origin had stepped down")           \
+    X(OTHER_TERM, "other-term", true, "it returned when its origin was in another term")           \
     X(SPENT_TERM, "spent-term", true, "another node was granted its term, or a later one")         \
     X(TOO_LATE, "too-late", true, "it returned after the lease would have expired")                \
-    X(OVERTAKEN, "overtaken", true, "a newer heartbeat has renewed the lease already")
+    X(OVERTAKEN, "overtaken", true, "a newer heartbeat already renewed the lease")
 
 enum drop_reason {
 #define X(symbol, name, arrived, description) DROP_##symbol,

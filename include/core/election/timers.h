@@ -22,7 +22,7 @@
     X(HOP_TIMEOUT, hop_timeout_us, "hop-timeout",                                                  \
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(HEARTBEAT, heartbeat_us, "heartbeat", "time between heartbeats, H")                          \
-    X(LEASE, lease_us, "lease", "a leader's lease from the sending of its heartbeat, L")           \
+    X(LEASE, lease_us, "lease", "lease duration, from when the heartbeat was sent, L")             \
     X(VOTE_TIMEOUT, vote_timeout_us, "vote-timeout", "how long a vote stays valid, P")             \
     X(PRE_VOTE_INTERVAL, pre_vote_interval_us, "pre-vote-interval",                                \
       "time between two pre-votes of a node, E")

@@ -55,7 +55,7 @@ enum condition_flag {
       "some node (of WHO; among WHO...) leads: holds an unexpired lease, or claims to lead")       \
     X(NO_LEADER, "no leader", GROUP, 0, " [in WHO...]", "nobody (among WHO...) leads")             \
     X(SINGLE, "single leader", NOTHING, NEEDS_LEADER, "",                                          \
-      "exactly one awake node claims to lead; multiple primaries are not partitioned")             \
+      "exactly one running node claims to lead; multiple primaries are not partitioned")           \
     X(AGREEMENT, "agreement", GROUP, NEEDS_LEADER, " [in WHO...]",                                 \
       "all nodes (among WHO...) that are not down or paused follow one leader that reaches them")  \
     X(READY, "ready", NODES, 0, " [WHO]",                                                          \
@@ -72,7 +72,7 @@ enum condition_flag {
     X(WRITE_REFUSED, "write refused", NOTHING, 0, "",                                              \
       "a write is refused for its fencing token, after the previous line was executed")            \
     X(OUTAGE, "outage below", DURATION, EXPECT_ONLY | WAITS_AFTER_EXIT, " D",                      \
-      "every outage was shorter than D, since the last such line or the start")                    \
+      "every outage since the last such line, or the start, was shorter than D")                   \
     X(NEVER, "never leader", GROUP, EXPECT_ONLY | IS_INVARIANT, " [in WHO...]",                    \
       "nobody (of WHO...) leads until the run ends, or `for D`; later lines run meanwhile")        \
     X(NO_SPLIT_BRAIN, "no split brain", NOTHING, EXPECT_ONLY | CHECKS_HISTORY, "",                 \

@@ -35,7 +35,7 @@
     X(HOP_TIMEOUT, AT(timers.hop_timeout_us), TIMER, "hop-timeout", 0, "DUR",                      \
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(DRIFT, AT(timers.drift_ppm), OTHER, "drift", 0, "PPM",                                       \
-      "how far clock rates may be off, in parts per million, rho")                                 \
+      "maximum clock drift in parts per million, rho")                                             \
     X(BREAK, AT(broken_rules), OTHER, "break", 0, "RULE",                                          \
       "break a rule of the election (ringleader list rules)")                                      \
     X(ENGINE, AT(engine), CHOICE, "engine", 0, "ENGINE", "threads, or sim, the simulator")         \

@@ -48,23 +48,23 @@ enum command_trait {
 #define COMMANDS(X)                                                                                \
     X(KILL, "kill", SHAPE_NODES, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                      \
       "the node stops immediately, as in a power loss; with mid-answer, a program is killed "      \
-      "between two lines of a response: not always the next response, never a one-line response, " \
-      "usually one that stores")                                                                   \
+      "between two lines of a multi-line response, usually one that stores (not always the next "  \
+      "response)")                                                                                 \
     X(CRASH, "crash", SHAPE_NODES, NEEDS_LIVE_NODE, "crash WHO...",                                \
       "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
       "nodes it is `kill`")                                                                        \
     X(WIPE, "wipe", SHAPE_NODES, 0, "wipe WHO...",                                                 \
-      "the node's next start finds an empty disk; a running node continues until it is stopped")   \
+      "the node's disk is empty at its next start; a running node continues until it is stopped")  \
     X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
-      "the node starts again with what it had stored, unless that was wiped")                      \
+      "the node restarts with its stored state, unless that was wiped")                            \
     X(PAUSE, "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                 \
       "the node does nothing until it resumes; with before-write, it pauses between its next "     \
       "check of the lease and its write")                                                          \
     X(RESUME, "resume", SHAPE_NODES, ENDS_FAULT, "resume WHO...", "a paused node continues")       \
     X(RESIGN, "resign", SHAPE_NODES, HAS_TARGET | NEEDS_LIVE_NODE, "resign WHO... [to WHO]",       \
-      "the leader gives up its role; a program is asked to, a real system does a switchover")      \
+      "the leader steps down; a program is asked to, and a real system does a switchover")         \
     X(TELL, "tell", SHAPE_MESSAGE, NEEDS_LIVE_NODE, "tell WHO... {\"type\": ...}",                 \
-      "send a program a message from ringleader; what it does then is up to it")                   \
+      "send a program a message from ringleader; the program decides how to handle it")            \
     X(PARTITION, "partition", SHAPE_GROUPS, CUTS_LINKS, "partition WHO... | WHO... [| ...]",       \
       "only nodes in the same group reach each other; nodes not named form one more group")        \
     X(ISOLATE, "isolate", SHAPE_NODES, CUTS_LINKS, "isolate WHO...",                               \
@@ -73,7 +73,7 @@ enum command_trait {
       "a real system's network interface loses its carrier, or with ifdown its addresses, "        \
       "too; other nodes are just isolated")                                                        \
     X(PLUG, "plug", SHAPE_NODES, ENDS_FAULT, "plug WHO...",                                        \
-      "ends `unplug`, but no partition or cut")                                                    \
+      "ends `unplug`; partitions and cuts remain")                                                 \
     X(HEAL, "heal", SHAPE_HEAL, ENDS_FAULT, "heal [WHO [>] WHO]",                                  \
       "all links work again, or those between two nodes")                                          \
     X(CUT, "cut", SHAPE_CUT, CUTS_LINKS, "cut WHO WHO | cut WHO > WHO",                            \
@@ -82,20 +82,20 @@ enum command_trait {
       "a link between programs queues its messages, including those in flight, and delivers them " \
       "when it is healed; a link that is already cut or held is unchanged")                        \
     X(DELAY, "delay", SHAPE_DURATION, 0, "delay DUR [WHO > WHO]",                                  \
-      "each message takes this much longer")                                                       \
+      "each message is delayed by DUR")                                                            \
     X(LOSS, "loss", SHAPE_PERCENT, 0, "loss PERCENT [WHO > WHO]",                                  \
-      "this share of the messages is lost")                                                        \
+      "this percentage of messages is lost")                                                       \
     X(DUPLICATE, "duplicate", SHAPE_PERCENT, 0, "duplicate PERCENT [WHO > WHO]",                   \
-      "this share arrives twice")                                                                  \
+      "this percentage of messages arrives twice")                                                 \
     X(REORDER, "reorder", SHAPE_PERCENT, 0, "reorder PERCENT [WHO > WHO]",                         \
-      "this share of the messages is held back, so that later ones overtake them")                 \
+      "this percentage of messages is delayed, so that later ones overtake them")                  \
     X(DRIFT, "drift", SHAPE_DRIFT, 0, "drift WHO N%",                                              \
-      "the node's clock runs this much too fast (negative: too slow)")                             \
+      "the node's clock runs N% too fast (negative: too slow)")                                    \
     X(CLOCK, "clock", SHAPE_CLOCK, 0, "clock WHO... +DUR|-DUR|resync",                             \
-      "the node's wall clock jumps by so much (+90s, -1h, +2d), or back to the true time")         \
+      "the node's wall clock is stepped by DUR (+90s, -1h, +2d), or reset to the true time")       \
     X(DISK, "disk", SHAPE_DISK, 0, "disk WHO... slow DUR|fails|full|hangs|works",                  \
-      "a node's disk is slow (a program waits this long for each `store`), fails, is full (with "  \
-      "full \"TEXT\" only for such paths), hangs, or works again")                                 \
+      "a node's disk is slow (each `store` of a program takes DUR), fails, is full (with full "    \
+      "\"TEXT\", only for paths that contain TEXT), hangs, or works again")                        \
     X(SHUTDOWN, "shutdown", SHAPE_NODES, NEEDS_LIVE_NODE, "shutdown WHO...",                       \
       "graceful shutdown of a node of a real system, with SIGTERM")                                \
     X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a note to the trace")
@@ -241,18 +241,18 @@ bool command_warn_on_drift(const struct command *command, uint32_t bound_ppm, st
 /* Selectors: keywords that stand for nodes.  Columns: symbol, keyword, help. */
 #define SELECTORS(X)                                                                               \
     X(LEADER, "leader", "the current leader")                                                      \
-    X(FOLLOWER, "follower", "the first node after the leader that runs and reaches it now")        \
+    X(FOLLOWER, "follower", "the first node after the leader that is running and can reach it")    \
     X(NEXT, "next", "the node after the leader")                                                   \
     X(OTHERS, "others", "all but the leader")                                                      \
     X(OLD_LEADER, "old-leader",                                                                    \
-      "the node that `others` leaves out: the leader at the last fault on a leader")               \
+      "the node that `others` excludes: the leader at the last fault that targeted a leader")      \
     X(MINORITY, "minority",                                                                        \
       "the leader and the nodes after it, as many as possible while fewer than half")              \
     X(MAJORITY, "majority", "the rest")                                                            \
-    X(STORE, "store", "the nodes whose role is `store`; the words above never mean them")          \
+    X(STORE, "store", "the nodes whose role is `store`; the selectors above exclude them")         \
     X(STORE_LEADER, "store leader", "the node that leads the store, or its only node")             \
     X(WITNESS, "witness",                                                                          \
-      "the nodes that `kinds` makes a witness; the words above never mean them")                   \
+      "the nodes that `kinds` declares as witnesses; the selectors above exclude them")            \
     X(MONITOR, "monitor", "likewise, the monitors")                                                \
     X(ARBITER, "arbiter", "likewise, the arbiters")                                                \
     X(PROXY, "proxy", "likewise, the proxies")                                                     \

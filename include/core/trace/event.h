@@ -24,7 +24,7 @@ enum event_trait {
 /* Columns: symbol, JSON name, traits, help. */
 #define EVENTS(X)                                                                                  \
     X(START, "start", 0, "the node started, or was revived")                                       \
-    X(STOP, "stop", 0, "the node was killed or has ended")                                         \
+    X(STOP, "stop", 0, "the node was killed or exited")                                            \
     X(PAUSE, "pause", 0, "the node was paused")                                                    \
     X(RESUME, "resume", 0, "the paused node resumed")                                              \
     X(PRE_VOTE, "pre_vote", IS_STEP_OUTPUT, "the node started a pre-vote (rule 1)")                \
@@ -33,30 +33,31 @@ enum event_trait {
       "the node voted; the vote is valid until it expires")                                        \
     X(LEASE, "lease", IS_STEP_OUTPUT | IS_ROUTINE,                                                 \
       "the node was granted or renewed a lease (rule 4)")                                          \
-    X(FOLLOW, "follow", IS_STEP_OUTPUT, "the node acknowledges a leader")                          \
+    X(FOLLOW, "follow", IS_STEP_OUTPUT, "the node follows a leader")                               \
     X(RELEASE, "release", IS_STEP_OUTPUT,                                                          \
-      "the node's vote expired early: its leader has resigned (rule 9)")                           \
+      "the node's vote expired early because its leader resigned (rule 9)")                        \
     X(LEADER_WRITE, "leader_write", IS_ROUTINE,                                                    \
       "the leader sent a write while its lease was valid")                                         \
-    X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
-    X(SEND, "send", IS_STEP_OUTPUT | IS_ROUTINE, "a message left")                                 \
+    X(WRITE, "write", 0, "the shared resource accepted or rejected a leader's write")              \
+    X(SEND, "send", IS_STEP_OUTPUT | IS_ROUTINE, "a message was sent")                             \
     X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
     X(DROP, "drop", IS_STEP_OUTPUT, "a message was lost, or had no effect")                        \
-    X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
+    X(SKIP, "skip", 0, "a node did not respond and was skipped (rule 7)")                          \
     X(MEMBERSHIP, "membership", IS_CLUSTER_WIDE,                                                   \
-      "the membership changed, or a node waits to join or leave")                                  \
+      "the membership changed, or a node is waiting to join or leave")                             \
     X(COMMAND, "command", 0, "a statement was executed")                                           \
     X(EXPECT, "expect", IS_CLUSTER_WIDE, "an expectation was met or failed")                       \
-    X(VIOLATION, "violation", IS_CLUSTER_WIDE, "a property does not hold")                         \
-    X(CLOCK, "clock", IS_CLUSTER_WIDE, "time in which the process did not run was skipped")        \
+    X(VIOLATION, "violation", IS_CLUSTER_WIDE, "a property was violated")                          \
+    X(CLOCK, "clock", IS_CLUSTER_WIDE,                                                             \
+      "the clock skipped time in which the process was not running")                               \
     X(ALARM, "alarm", IS_ROUTINE, "a timer of a node's program fired")                             \
     X(STORE, "store", IS_STEP_OUTPUT, "a node's program wrote to its stable storage")              \
     X(HANG, "hang", IS_STEP_OUTPUT,                                                                \
-      "a node's program waits for a disk that hangs, until its next `store`")                      \
-    X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
+      "a node's program is blocked on a hung disk, until its next `store`")                        \
+    X(ERROR, "error", 0, "a node's program exited unexpectedly, or violated the protocol")         \
     X(READY, "ready", IS_CLUSTER_WIDE,                                                             \
       "the cluster has started: scenarios and measurements begin")                                 \
-    X(VOTERS, "voters", IS_STEP_OUTPUT, "a node reports who the voters are, as it sees them")      \
+    X(VOTERS, "voters", IS_STEP_OUTPUT, "a node reported its view of the voters")                  \
     X(BUSY, "busy", IS_CLUSTER_WIDE | IS_ROUTINE, "a process of the run waited for a CPU")
 
 enum event_kind {

@@ -15,8 +15,9 @@
 #include "core/trace/subject.h"
 
 enum { NAME_BYTES = 64, PROGRAM_BYTES = 1024, TYPES_MAX = 24, TRACE_LINE_BYTES = 16384 };
-#define LIMIT_ZERO_US 1 /* A limit of zero is stored as 1 us, because a stored 0 means no limit.   \
-                         */
+#define LIMIT_ZERO_US                                                                              \
+    1 /* A limit of zero is stored as 1 us, because a stored 0 means no limit.                     \
+       */
 #define OVERLAP_FORBIDDEN_US LIMIT_ZERO_US
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
 

@@ -28,7 +28,7 @@ enum {
     X(SINGLE_LEADER, "S2", "single-leader", "single leader", "split brain",                        \
       "two nodes never lead (hold a valid lease) at the same time", IS_SAFETY | IS_MODEL_CHECKED)  \
     X(VOTE_AND_TERM, "S3", "vote-and-term", "vote and term", "wrong vote or term",                 \
-      "a node votes for one leader per term; its term never falls; granted terms rise",            \
+      "a node votes for one leader per term; its term never decreases; granted terms increase",    \
       IS_SAFETY | IS_MODEL_CHECKED | NEEDS_TERMS)                                                  \
     X(QUORUM_CERTIFICATE, "S4", "quorum-certificate", "quorum certificate", "too few votes",       \
       "every lease is backed by a quorum of votes from its term",                                  \
@@ -39,23 +39,25 @@ enum {
     X(KNOWN_LEADER, "S6", "known-leader", "known leader", "follows non-leader",                    \
       "a node only follows a leader that has sent it a heartbeat", IS_SAFETY | IS_MODEL_CHECKED)   \
     X(CHANNEL, "S7", "channel", "channel", "impossible message",                                   \
-      "what arrives was sent, in order, and not across a partition or at a node that is down",     \
+      "messages arrive only if sent, in order, never across a partition or at a node that is "     \
+      "down",                                                                                      \
       IS_SAFETY)                                                                                   \
     X(FENCING, "S8", "fencing", "fencing", "fencing failed",                                       \
-      "a write carries its lease's term; accepted terms never fall, and each has one leader",      \
+      "a write carries its lease's term; accepted terms never decrease, and each has one leader",  \
       IS_SAFETY | IS_MODEL_CHECKED)                                                                \
     X(RECOVERY, "L1", "recovery", "recovery", "recovery too slow",                                 \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
       IS_LIVENESS | NEEDS_QUORUM)                                                                  \
     X(FIRST_ELECTION, "L2", "first-election", "first election", "first leader late",               \
-      "all start at once: a leader after two rounds of the ring", IS_LIVENESS | NEEDS_QUORUM)      \
+      "if all nodes start together, there is a leader within two rounds of the ring",              \
+      IS_LIVENESS | NEEDS_QUORUM)                                                                  \
     X(STABILITY, "L3", "stability", "stability", "leader disturbed",                               \
       "a rejoining node or a killed follower does not disturb a leader",                           \
       IS_LIVENESS | NEEDS_QUORUM)                                                                  \
     X(NODE_PROTOCOL, "N1", "node-protocol", "node protocol", "a program fails",                    \
       "a node's program follows the protocol and does not exit", 0)                                \
     X(DOWNTIME_LIMIT, "O1", "downtime-limit", "downtime limit", "outage is too long",              \
-      "with `max-downtime`: no outage is longer than that", ON_REQUEST)
+      "no outage is longer than `max-downtime`, if that is set", ON_REQUEST)
 
 enum property {
 #define X(symbol, ...) PROPERTY_##symbol,

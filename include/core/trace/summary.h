@@ -41,7 +41,7 @@
 #define SUMMARY_PENDING_LEGEND                                                                     \
     "A lower bound: no failover had succeeded when the fault or the run ended."
 /* Text, cell mark and legend for downtime or split brain that has not ended. */
-#define SUMMARY_ONGOING "still going on when the run ended"
+#define SUMMARY_ONGOING "ongoing when the run ended"
 #define SUMMARY_ONGOING_MARK "+"
 #define SUMMARY_ONGOING_LEGEND "It was " SUMMARY_ONGOING "."
 

@@ -21,7 +21,7 @@
       "nodes that pause, even a leader between checking its lease and writing")                    \
     X(LOSSES, "losses", 0, "messages or acknowledgements that are lost")                           \
     X(DUPLICATES, "duplicates", 0, "messages that are delivered twice")                            \
-    X(LATE, "late", 0, "messages that are delayed for any time and overtaken")                     \
+    X(LATE, "late", 0, "messages that are delayed indefinitely and reordered")                     \
     X(PARTITIONS, "partitions", 0, "network partitions into two groups")                           \
     X(CUTS, "cuts", 0, "links that are cut in one direction")                                      \
     X(RESIGNS, "resigns", 0, "leaders that resign")

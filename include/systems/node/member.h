@@ -15,8 +15,8 @@
 
 #define MEMBER_ARGUMENT "--member"
 #define MEMBER_NEEDS_LINUX                                                                         \
-    "real systems need Linux, which gives each node a network of its own: on macOS run "           \
-    "ringleader in a Linux virtual machine"
+    "real systems require Linux network namespaces; on macOS, run ringleader in a Linux virtual "  \
+    "machine"
 
 /* The shell commands that a member runs.  member.c describes each. */
 enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_LOOKUP, JOB_REPLICA, JOB_COUNT };

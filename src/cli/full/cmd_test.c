@@ -174,7 +174,7 @@ static int check_messages(const struct test_request *request) {
         struct reader reader;
         char body[NOTE_BYTES];
         if (strchr(text, '\n') != NULL)
-            return setup_usage_error("--tell: the message has to be on one line");
+            return setup_usage_error("--tell: the message must be on one line");
 
         reader_init(&reader, text, strlen(text), NODES_MAX);
         if (!reader_json_message(&reader, body, sizeof body) && !reader_fail(&reader))

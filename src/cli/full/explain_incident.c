@@ -18,8 +18,8 @@ static void append_step(const struct incident_step *step, struct text *out) {
 }
 
 static void append_omitted_note(uint64_t count, const char *advice, struct text *out) {
-    text_appendf(out, "%12s(%s step%s left out: %s)\n", "", short_count(count).data,
-                 count == 1 ? " is" : "s are", advice);
+    text_appendf(out, "%12s(%s step%s omitted: %s)\n", "", short_count(count).data,
+                 count == 1 ? "" : "s", advice);
 }
 
 void explain_incident_append_all(const struct run_record *record, struct text *out) {

@@ -54,7 +54,7 @@ static bool has_extension(const char *path, const char *extension) {
 static enum err reject_mixed_input(const char *path, const char *description,
                                    struct err_info *info) {
     return err_describe(info, ERR_USAGE,
-                        "explain takes either traces, or logs, or results; %.200s is %s", path,
+                        "explain cannot mix traces, logs and results; %.200s is %s", path,
                         description);
 }
 

@@ -108,8 +108,8 @@ enum err explain_query_execute(const struct history *history, int64_t end_us,
                              : query->at_us != TIME_NEVER ? "--at"
                                                           : "--node";
         return err_describe(info, ERR_USAGE,
-                            "%s: the trace of a real system does not record why its nodes act; "
-                            "give `explain` their logs instead",
+                            "%s: the trace of a real system does not record the reasons for its "
+                            "nodes' actions; run `explain` on their logs instead",
                             option);
     }
 

@@ -103,9 +103,8 @@ static struct search_limits read_limits(const struct options *options) {
 static int read_for_programs(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
     if ((options_choice_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
-        return setup_usage_error(
-            "test: --set property: programs have election-safety, single-leader, "
-            "vote-and-term, known-leader and recovery");
+        return setup_usage_error("test: --set property: programs support only election-safety, "
+                                 "single-leader, vote-and-term, known-leader and recovery");
 
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
     out->has_atomic_responses = options_has(options, "whole-answers");
@@ -147,7 +146,7 @@ int model_options_read(const struct options *options, const struct test_request 
                        struct model_request *out) {
     const struct number_range nodes = search_model_cluster_sizes(test);
     if (nodes.last > EXPLORE_NODES_MAX)
-        return setup_usage_error("test: the model checker takes at most %d nodes",
+        return setup_usage_error("test: the model checker supports at most %d nodes",
                                  EXPLORE_NODES_MAX);
 
     *out = (struct model_request){

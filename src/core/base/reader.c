@@ -138,7 +138,7 @@ static void diagnose_node_names(struct reader *self) {
         text_appendf(&separated, "%s%c", i > 0 ? " " : "", word[i]);
     }
 
-    (void)reader_failf(self, "separate the names: `%s`", separated.data);
+    (void)reader_failf(self, "separate the node names with spaces: `%s`", separated.data);
 }
 
 bool reader_fail(struct reader *self) {
@@ -153,7 +153,7 @@ bool reader_fail(struct reader *self) {
                 word = text_local(STATEMENT_MESSAGE_BYTES);
     reader_describe_expected(self, &expected);
     if (!reader_has_word(self))
-        return reader_failf(self, "the line ends here, but expected %s", expected.data);
+        return reader_failf(self, "unexpected end of line: expected %s", expected.data);
 
     append_quoted_input(self, self->word_end, &word);
     if (self->expected_count == 1 && is_expected(self, EXPECTED_END))
@@ -229,7 +229,7 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
                                (unsigned char)text[self->word_start]);
         /* C0 controls except tab, DEL, and C1 controls. */
         else if ((code < 0x20 && code != '\t') || (code >= 0x7F && code < 0xA0))
-            (void)reader_failf(self, "a control character: \\u%04x", code);
+            (void)reader_failf(self, "invalid control character: \\u%04x", code);
         else
             self->word_start += bytes;
     }
@@ -310,7 +310,7 @@ bool reader_node(struct reader *self, uint8_t *out) {
                record_expected(self, EXPECTED_NODE, "a node");
     const uint8_t node = (uint8_t)(name - 'A');
     if (set_has(self->used_nodes, node))
-        return reader_failf(self, "`%c` is named twice", name);
+        return reader_failf(self, "`%c` is listed twice", name);
 
     self->used_nodes = set_with(self->used_nodes, node);
     /* Keep the first column even if the caller clears `used_nodes` for a second list. */
@@ -368,15 +368,15 @@ bool reader_offset(struct reader *self, int64_t *out_us) {
     if (self->failed ||
         !text_parse_offset(self->text + self->word_start, self->word_end - self->word_start, &us)) {
         if (!self->failed && reader_starts_with_any(self, "+-.0123456789"))
-            return reader_fail_with(self, "a step has a sign, a number and a unit (us, ms, s, m, "
-                                          "h or d), such as +1h or -90s");
+            return reader_fail_with(self, "a clock step needs a sign, a number and a unit (us, ms, "
+                                          "s, m, h or d), such as +1h or -90s");
         return record_expected(self, EXPECTED_VALUE, "a step such as +1h or -90s");
     }
 
     if (us == 0)
         return reader_fail_with(self, "a step of 0 does nothing; `resync` restores the true time");
     if (us > max_us || us < -max_us)
-        return reader_fail_with(self, "too far: expected at most 10000d");
+        return reader_fail_with(self, "step too large: expected at most 10000d");
 
     *out_us = us;
     return advance(self);
@@ -438,7 +438,7 @@ bool reader_rest_of_line(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->word_start;
     const size_t length = self->length - self->word_start;
     if (self->failed || length == 0)
-        return record_expected(self, EXPECTED_VALUE, "a text");
+        return record_expected(self, EXPECTED_VALUE, "text");
     if (length >= bytes)
         return reader_failf(self, "the text is too long: expected at most %zu bytes, not %zu",
                             bytes - 1, length);
@@ -460,9 +460,9 @@ bool reader_json_message(struct reader *self, char *out, size_t bytes) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
         self->word_start += error_offset;
         if (!reader_has_word(self))
-            return reader_failf(self, "this is not JSON: it ends too early");
+            return reader_failf(self, "invalid JSON: unexpected end of line");
         append_quoted_input(self, self->length, &rest);
-        return reader_failf(self, "this is not JSON: unexpected %s", rest.data);
+        return reader_failf(self, "invalid JSON: unexpected %s", rest.data);
     }
 
     const char *type = json_find(text, "type");
@@ -474,7 +474,7 @@ bool reader_json_message(struct reader *self, char *out, size_t bytes) {
 
 bool reader_quoted(struct reader *self, char *out, size_t bytes) {
     if (self->failed || !reader_starts_with_any(self, "\""))
-        return record_expected(self, EXPECTED_VALUE, "a text in \"...\"");
+        return record_expected(self, EXPECTED_VALUE, "text in \"...\"");
 
     const size_t end = closing_quote(self->text, self->length, self->word_start);
     if (end == self->length)

@@ -56,7 +56,7 @@ static void compact_slots(struct channel_checker *self) {
 static void check_send(struct monitor *monitor, const struct event *event) {
     struct channel_checker *self = &monitor->channel;
     if (event->id <= self->last_id) {
-        report_message(monitor, event, "has an id that is not above all earlier ones");
+        report_message(monitor, event, "has an ID that is not greater than all earlier IDs");
         return;
     }
 
@@ -99,10 +99,11 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
 
     struct in_flight_message *message = &self->in_flight[low];
     if (low == end || message->id != event->id || message->ended) {
-        report_message(monitor, event,
-                       delivered
-                           ? "was delivered, but is not in flight: never sent, or already ended"
-                           : "was dropped, but is not in flight: never sent, or already ended");
+        report_message(
+            monitor, event,
+            delivered
+                ? "was delivered, but is not in flight: never sent, or already delivered or dropped"
+                : "was dropped, but is not in flight: never sent, or already delivered or dropped");
         return;
     }
 
@@ -117,10 +118,10 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
             report_message(monitor, event, "was delivered across a partition");
         else if (monitor->state.cuts.generation[from][to] != message->generation)
             report_message(monitor, event,
-                           "was delivered although its link was cut since it was sent");
+                           "was delivered although its link was cut after it was sent");
         /* Messages held back by `reorder` are exempt from the order check. */
         if (!message->reordered && event->id < *last)
-            report_message(monitor, event, "was overtaken on its link");
+            report_message(monitor, event, "was delivered out of order");
         else if (!message->reordered)
             *last = event->id;
     }

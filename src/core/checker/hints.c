@@ -10,8 +10,10 @@
 bool hint_misnamed_role(const struct monitor *monitor, struct text *out) {
     if (monitor->state.elections > 0 || monitor->programs.misnamed_role[0] == '\0')
         return false;
-    text_appendf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
-                 monitor->programs.misnamed_role);
+    text_appendf(
+        out,
+        "a node reports the role \"%s\", but only the role \"leader\" is recognized as leadership",
+        monitor->programs.misnamed_role);
     return true;
 }
 
@@ -33,8 +35,8 @@ static bool hint_overlap(const struct monitor *monitor, struct text *out) {
     if (!monitor->programs.overlap_was_partitioned || !monitor->programs.elects_without_majority)
         return false;
 
-    text_append(out, "an election without a quorum has two leaders while they cannot reach each "
-                     "other; --overlap DUR allows that for so long");
+    text_append(out, "an election without a quorum has two leaders during a partition; use "
+                     "--overlap DUR to allow this for up to DUR");
     return true;
 }
 
@@ -68,7 +70,7 @@ bool hint_for_program(const struct monitor *monitor, struct text *out) {
         return false;
 
     if (has_option)
-        text_appendf(out, "nobody sends `%s`, but ", type);
+        text_appendf(out, "no node sends `%s`; the types sent are ", type);
     else
         text_append(out, "no node reports its role; a Maelstrom node needs --set leader-sends=");
 
@@ -78,6 +80,6 @@ bool hint_for_program(const struct monitor *monitor, struct text *out) {
     }
 
     if (has_option)
-        text_append(out, ": is `leader-sends` right?");
+        text_append(out, ": check `leader-sends`");
     return true;
 }

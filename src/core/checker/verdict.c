@@ -114,12 +114,12 @@ static const char *default_violation_text(enum property property) {
         [PROPERTY_VOTE_AND_TERM] = "a node voted twice, or a term went backwards",
         [PROPERTY_QUORUM_CERTIFICATE] = "a node led without the votes of a quorum",
         [PROPERTY_LEASE_WITHIN_VOTES] = "a lease outlasted the votes for it",
-        [PROPERTY_KNOWN_LEADER] = "a node followed one that was not the leader",
-        [PROPERTY_CHANNEL] = "a message did what the network does not allow",
+        [PROPERTY_KNOWN_LEADER] = "a node followed a node that was not the leader",
+        [PROPERTY_CHANNEL] = "a message violated the network's delivery guarantees",
         [PROPERTY_FENCING] = "fencing did not stop a stale write",
         [PROPERTY_RECOVERY] = "the cluster did not recover in time",
         [PROPERTY_FIRST_ELECTION] = "the first election took too long",
-        [PROPERTY_STABILITY] = "a healthy leader was disturbed",
+        [PROPERTY_STABILITY] = "a healthy leader was deposed",
         [PROPERTY_NODE_PROTOCOL] = "a node's program failed",
         [PROPERTY_DOWNTIME_LIMIT] = "an outage was longer than the limit",
     };
@@ -147,7 +147,7 @@ static void describe_expectation(const struct verdict *self, const char *file, s
     if (line == 0)
         text_append(out, "an expectation");
     else if (file == NULL)
-        text_appendf(out, "the expectation in line %u", line);
+        text_appendf(out, "the expectation on line %u", line);
     else
         text_appendf(out, "the expectation at %.100s:%u", file, line);
 
@@ -186,13 +186,13 @@ static void describe_failure(const struct verdict *self, const char *file, struc
         text_appendf(out, "split brain of %s", short_names(summary->split_brain_nodes).data);
     else if (property == PROPERTY_NODE_PROTOCOL && failure->node != NODE_NONE &&
              self->cause == CAUSE_BUSY_MACHINE)
-        text_appendf(out, "the program of node %s did not answer in time",
+        text_appendf(out, "the program of node %s did not respond in time",
                      node_name(failure->node));
     else if (property == PROPERTY_NODE_PROTOCOL && failure->node != NODE_NONE)
         text_appendf(out, "the program of node %s %s", node_name(failure->node),
-                     failure->has_exited ? "crashed or exited" : "broke the protocol");
+                     failure->has_exited ? "crashed or exited" : "violated the protocol");
     else if (property == PROPERTY_NODE_PROTOCOL && !self->has_started)
-        text_appendf(out, "the nodes have not settled on one leader within %s",
+        text_appendf(out, "the nodes did not agree on a leader within %s",
                      summary_time(self->error_us).data);
     else if (property == PROPERTY_DOWNTIME_LIMIT)
         describe_outage(self, out);
@@ -218,7 +218,7 @@ static void describe_success(const struct verdict *self, struct text *out) {
         text_append(out, "no violation");
     else
         text_append(out, self->has_expected_violation ? "no unexpected violation"
-                                                      : "no violation of safety");
+                                                      : "no safety violation");
 
     /* Without this note, a pass that ends in an outage would be surprising. */
     if (met == 0 && summary->is_ongoing[SUMMARY_DOWNTIME])
@@ -268,19 +268,19 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
         break;
     case CAUSE_BUSY_MACHINE:
         describe_failure(self, file, out);
-        text_append(out, ", but waiting for a CPU can explain that");
+        text_append(out, ", but CPU contention may be the cause");
         break;
     case CAUSE_GAVE_UP:
         text_appendf(out, "%s", self->gave_up);
         break;
     case CAUSE_UNEXECUTABLE:
-        text_append(out, "a fault found no node to target");
+        text_append(out, "a fault matched no node");
         break;
     case CAUSE_NOT_CHECKED:
         describe_unchecked(&self->unchecked, self->required, out);
         break;
     case CAUSE_NO_LEADER:
-        text_append(out, "no node ever led, and no expectations were given");
+        text_append(out, "no leader was ever elected, and no expectations were given");
         break;
     case CAUSE_ENDED_EARLY:
         text_append(out, "the run ended early");
@@ -316,12 +316,12 @@ const char *verdict_caveat(const struct verdict *self) {
     const bool is_decided = self->exit == EXIT_PASS || self->exit == EXIT_VIOLATED;
 
     if (self->cause == CAUSE_GAVE_UP)
-        return "The run gave up waiting. To wait longer, give --set wait-timeout=DUR.";
+        return "The run timed out while waiting. To wait longer, use --set wait-timeout=DUR.";
     if (is_decided && unchecked->custom != NULL && unchecked->custom->caveat != NULL)
         return unchecked->custom->caveat;
     if (self->cause == CAUSE_PASSED &&
         unchecked->reason[PROPERTY_RECOVERY] == UNCHECKED_NEEDS_RECOVER &&
         self->summary.leadership == LEADERSHIP_VACANT)
-        return "The run ends without a leader. To require one, give --recover.";
+        return "The run ended without a leader. To require one, use --recover.";
     return "";
 }

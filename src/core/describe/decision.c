@@ -108,7 +108,7 @@ static const struct rule_description by_reason[REASON_COUNT] = {
     [REASON_HIGHER_PRIORITY] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
     [REASON_VOTE_EXPIRING] = {{{YES, IS_FREE_SOON}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
     [REASON_VOTE_RENEWED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
-        .what_if = "had it voted for another in a later term, it would have refused this one"},
+        .what_if = "had it voted for another node in a later term, it would have denied this vote"},
     [REASON_NEW_VOTE] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}},
         .what_ifs = IF_STILL_BOUND},
     [REASON_ANY_TERM] = {{{FROM_STATE, HAS_VOTED}, {FROM_STATE, IS_FREE}, {NO, TERM_HIGHER}},
@@ -122,11 +122,9 @@ static const struct rule_description by_reason[REASON_COUNT] = {
     [REASON_QUORUM_VOTED] = {{LEADS_IN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
         .what_ifs = IF_LATE | IF_QUORUM},
     [REASON_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
-        .what_if = "had nobody asked, it would stay in its term, and that node could never vote "
-                   "for it (--break higher-term)"},
+        .what_if = "without that request it would stay in its term, and that node could never vote for it (--break higher-term)"},
     [REASON_TERM_TAKEN] = {{{YES, TERM_TAKEN}},
-        .what_if = "had it led in that term, the resource would take its writes for another "
-                   "leader's, or refuse them all (--break granted-term)"},
+        .what_if = "had it led in that term, the resource would confuse its writes with another leader's, or refuse them all (--break granted-term)"},
     [REASON_HEARTBEAT] = {{{YES, HEARTBEAT_DUE}},
         .what_if = "a follower sends no heartbeat of its own"},
     [REASON_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
@@ -149,8 +147,7 @@ static const struct rule_description by_reason[REASON_COUNT] = {
 static const struct rule_description by_drop[DROP_COUNT][2] = {
     [DROP_VOTE_STILL_VALID][0] = {{{NO, IS_FREE}, {FROM_STATE, IS_BETTER}}, .what_ifs = IF_FREE},
     [DROP_LOWER_PRIORITY][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
-        .what_if = "without this node the pre-vote would go on: a better candidate that is "
-                   "free to vote starts its own"},
+        .what_if = "without this node the pre-vote would continue: a better candidate that is free to vote starts its own"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {FROM_STATE, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would request votes now"},
     [DROP_VOTED_MEANWHILE][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {FROM_STATE, HAS_QUORUM}},
@@ -349,10 +346,9 @@ static struct phrase describe_voting_guard(const struct decision *decision, enum
             "free to vote soon: %s's vote expires in %s, and a pre-vote binds nobody",
             decision->name, short_time(time_minus(decider->vote_until_us, decision->t_us)).data);
     case IS_CANDIDATE:
-        return phrase_format(
-            "a candidate: %s has voted, or given way to a better candidate, since it "
-            "started the pre-vote",
-            decision->name);
+        return phrase_format("a candidate: %s has voted, or yielded to a better candidate, since "
+                             "it started the pre-vote",
+                             decision->name);
     case IS_BETTER:
         return phrase_format("a better candidate: %s comes %s %s in the alphabet, and the earlier "
                              "name is the better candidate",
@@ -377,10 +373,9 @@ static struct phrase describe_voting_guard(const struct decision *decision, enum
             "its turn: nodes take turns by name, so it has waited %s longer than A would",
             short_time(decision->node * turn_us).data);
     case RING_ELECTED:
-        return phrase_format(
-            "elected on the ring: there has been a pre-vote since %s last voted, and "
-            "it has brought no leader",
-            decision->name);
+        return phrase_format("elected on the ring: there has been a pre-vote since %s last voted, "
+                             "and it elected no leader",
+                             decision->name);
     case HAS_VOTED:
         if (decider->voted_for == NODE_NONE)
             return phrase_format("voted for %s: %s has never voted", origin, decision->name);
@@ -438,10 +433,9 @@ static struct phrase describe_leader_guard(const struct decision *decision, enum
             "its heartbeat is due: as a leader or candidate, %s sends a heartbeat every %s",
             decision->name, short_time(decision->timers->heartbeat_us).data);
     case HEARTBEAT_RETURNED:
-        return phrase_format(
-            "a quorum voted on the ring: the last heartbeat of %s did not bring the "
-            "votes of a quorum",
-            decision->name);
+        return phrase_format("a quorum voted on the ring: the last heartbeat of %s did not collect "
+                             "the votes of a quorum",
+                             decision->name);
     case LEASE_HAS_EXPIRED:
         if (decider->lease_until_us == TIME_DISTANT_PAST)
             return phrase_format("its lease has expired: it had no lease");
@@ -455,7 +449,7 @@ static struct phrase describe_leader_guard(const struct decision *decision, enum
             compact_ago(time_minus(decision->t_us, decider->lease_granted_us)).data);
     case TIMED_OUT:
         return phrase_format(
-            "its time is up: it first requested votes %s, and a candidate gives up after %s",
+            "timed out: it first requested votes %s, and a candidate gives up after %s",
             compact_ago(time_minus(decision->t_us, decider->changed_us)).data, lease.data);
     case VOTE_COVERED:
         return phrase_format(
@@ -558,9 +552,10 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
         if (decision->message.origin > decision->node)
             outcome = "still stop it, being the better candidate";
         if (heartbeat && decision->message.term <= decider->term)
-            explanation_add_what_if(
-                out, "it would take both: a term above %u, and %s free to vote, which it is in %s",
-                decider->term, decision->name, left.data);
+            explanation_add_what_if(out,
+                                    "a vote needs both a term above %u and %s being free to vote, "
+                                    "which it will be in %s",
+                                    decider->term, decision->name, left.data);
         else
             explanation_add_what_if(out, "%s later %s would be free to vote, and would %s",
                                     left.data, decision->name,
@@ -748,12 +743,12 @@ static void describe_after_send(const struct decision *decision, const struct ev
                                node_name(event->origin), event->term);
     } else if (is_own && event->direct) {
         explanation_add_effect(out,
-                               "it asks all the others directly, and those that can answer do");
+                               "it asks all other nodes directly, and the reachable ones reply");
     } else if (is_own && event->message == MESSAGE_PRE_VOTE) {
         describe_after_pre_vote(decision, out);
     } else if (is_own) {
         explanation_add_effect(
-            out, "if it returns before %s with %u of %u votes, it gives a lease until then",
+            out, "if it returns before %s with %u of %u votes, it grants a lease until then",
             compact_timestamp(time_plus(event->sent_us, decision->timers->lease_us)).data,
             state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
@@ -821,8 +816,8 @@ static void describe_consequences(const struct decision *decision, const struct 
                                short_time(time_minus(event->lease_until_us, event->t_us)).data);
         if (!explanation_add_if_broken(decision->state, RULE_LEASE_FROM_SEND, out))
             explanation_add_what_if(
-                out, "counted from the heartbeat's return and not from its sending, the lease "
-                     "would outlast the votes that it rests on (--break lease-from-send)");
+                out, "if it were counted from the heartbeat's return instead of its send time, the "
+                     "lease would outlast the votes that it rests on (--break lease-from-send)");
         (void)explanation_add_if_broken(decision->state, RULE_GRANTED_TERM, out);
         break;
     case EVENT_DROP:

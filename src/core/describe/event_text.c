@@ -89,9 +89,9 @@ static void describe_reason(enum reason reason, struct rule_set broken, struct t
         if (term)
             text_append(out, quorum ? " in its term" : ", in its term");
         if (!quorum)
-            text_append(out, "; nobody counts its votes (--break reply-quorum)");
+            text_append(out, "; its votes are not counted (--break reply-quorum)");
         if (!term)
-            text_append(out, "; any term will do (--break reply-term)");
+            text_append(out, "; any term is accepted (--break reply-term)");
         if (!in_time)
             text_append(out, "; the lease counts from its arrival (--break lease-from-send)");
     } else {

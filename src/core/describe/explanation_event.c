@@ -57,17 +57,17 @@ static const char *const effects[COMMAND_COUNT] = {
 static const struct fixed_lines by_command[COMMAND_COUNT] = {
     [COMMAND_KILL] = { .what_if = "a paused node would have kept its memory, and under quorum "
                                   "active its place in the membership" },
-    [COMMAND_REVIVE] = { .what_if = "left down, it would be skipped" },
+    [COMMAND_REVIVE] = { .what_if = "if it stayed down, it would be skipped" },
     [COMMAND_PAUSE] = { .consequence =
                             "its clock keeps running, and messages wait for it until its queue "
                             "is full",
                         .what_if = "a killed node would also forget its lease, and when its vote "
                                    "expires" },
-    [COMMAND_RESUME] = { .what_if = "left paused, it would be skipped" },
+    [COMMAND_RESUME] = { .what_if = "if it stayed paused, it would be skipped" },
     [COMMAND_RESIGN] = { .what_if = "had it been killed instead, the others would have to wait "
                                     "until their votes expire" },
     [COMMAND_CLOCK] = { .consequence =
-                            "only the time of day jumps; a monotonic clock goes on as before" },
+                            "only the time of day jumps; a monotonic clock is not affected" },
     [COMMAND_CUT] = { .consequence =
                           "messages or their acknowledgements are lost, so the two nodes skip "
                           "each other" },
@@ -167,8 +167,8 @@ static void explain_loss(const struct state *state, const struct explanation_que
         explanation_add_what_if(out, "`revive %s` (the key r) starts it from stable storage", to);
         break;
     case DROP_FULL:
-        explanation_add_guard(out, false, "the message fits into the queue: that of %s is full",
-                              to);
+        explanation_add_guard(out, false,
+                              "the message fits into the queue: the queue of %s is full", to);
         explanation_add_what_if(out, "a receiver that is not paused empties its queue");
         break;
     /* Any other loss is due to the fault `loss`. */
@@ -184,7 +184,7 @@ static void explain_loss(const struct state *state, const struct explanation_que
      * acknowledgement. */
     if (!ack && query->sent != NULL && query->sent->direct)
         explanation_add_effect(
-            out, "nobody waits for this message, because all nodes were asked at once");
+            out, "no node waits for this message, because it was sent to all nodes in parallel");
     else
         explanation_add_effect(out, "without an answer %s skips %s after %s", ack ? to : from,
                                ack ? from : to,
@@ -208,7 +208,8 @@ static void explain_skip(const struct state *state, const struct explanation_que
                           short_time(timeout_us).data);
     /* A node doubles its timeout when acknowledgements come late. */
     if (waited_us >= 2 * timeout_us)
-        explanation_add_effect(out, "it even waited %s, because other answers had come late",
+        explanation_add_effect(out,
+                               "it extended the wait to %s, because other answers had been late",
                                short_time(waited_us).data);
     if (next >= state->elect.nodes)
         return; /* the event names no node of this ring */
@@ -263,20 +264,21 @@ static void explain_message(const struct state *state, const struct explanation_
         explain_loss(state, query, out);
     } else if (drops && event->drop_reason == DROP_SUPERSEDED) {
         explanation_add_rule(PROTOCOL_HOP, out);
-        explanation_add_guard(out, true, "a newer one: another %s of %s is to be sent from here",
-                              message_names[event->message], node_name(event->origin));
+        explanation_add_guard(
+            out, true, "a newer message: another %s of %s is about to be sent from this node",
+            message_names[event->message], node_name(event->origin));
         explanation_add_effect(out,
-                               "the older message, which has not been acknowledged, is given up");
-        explanation_add_what_if(out,
-                                "had its acknowledgement come first, both would have travelled on");
+                               "the older message, which has not been acknowledged, is discarded");
+        explanation_add_what_if(
+            out, "had its acknowledgement come first, both would have been forwarded");
     } else if (drops && (event->drop_reason == DROP_UNANSWERED ||
                          event->message == MESSAGE_ACKNOWLEDGEMENT)) {
         explanation_add_rule(PROTOCOL_HOP, out);
-        explanation_add_guard(
-            out, false,
-            "somebody answered: no node between %s and the message's origin %s answered",
-            node_name(event->node), node_name(event->origin));
-        explanation_add_what_if(out, "one answer within %s would have carried it on", timeout.data);
+        explanation_add_guard(out, false,
+                              "answered: no node between %s and the message's origin %s answered",
+                              node_name(event->node), node_name(event->origin));
+        explanation_add_what_if(
+            out, "with one answer within %s, the message would have been forwarded", timeout.data);
     } else if (sends && event->duplicate_of != 0) {
         describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_ACKNOWLEDGEMENT) {
@@ -288,7 +290,7 @@ static void explain_message(const struct state *state, const struct explanation_
     } else if (sends && (event->reason == REASON_HOP_TIMEOUT || skipped)) {
         /* A retry after a skip.  The SEND has that as its reason, but only the SKIP, if known,
          * names the silent node. */
-        const char *silent = skipped ? node_name(query->cause->skipped) : "the node before";
+        const char *silent = skipped ? node_name(query->cause->skipped) : "the skipped node";
         explanation_add_rule(PROTOCOL_HOP, out);
         explanation_add_guard(
             out, false,
@@ -318,7 +320,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_RESUME] = { "no rule applies: `resume` lets the node continue where it stopped",
                        "if it was the leader and its lease has expired, it steps down before it "
                        "reads any message",
-                       "were a message read first, it could renew an expired lease while another "
+                       "if it read a message first, it could renew an expired lease while another "
                        "node leads",
                        "ringleader list statements: resume" },
     [EVENT_LEADER_WRITE] = { "a leader sends a write only if its lease is valid at that instant",
@@ -338,8 +340,8 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_MEMBERSHIP] = { "under quorum active, a quorum is a majority of the membership. A "
                            "killed node leaves it, and a revived one joins it",
                            NULL,
-                           "were it always to change immediately, a quorum of the old membership "
-                           "and one of the new could have no node in common (--break "
+                           "if it always changed immediately, a quorum of the old membership and a "
+                           "quorum of the new one could have no node in common (--break "
                            "membership-delay)",
                            "ringleader help protocol; src/core/election/membership.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario",
@@ -350,16 +352,17 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                           .reference =
                               "ringleader list properties; tests/oracles/model_checker/README.md" },
     [EVENT_CLOCK] = { "no rule applies: the whole process was suspended",
-                      "that time is left out of the cluster's clock, so that no lease expires "
+                      "that time is excluded from the cluster's clock, so that no lease expires "
                       "because of it",
-                      "by the wall clock every lease and vote would have expired at once",
+                      "by the wall clock, all leases and votes would have expired together",
                       "src/DECISIONS.md" },
     [EVENT_BUSY] = { "no rule applies: threads were ready to run, and no core was free",
-                     "the times of the run can be too long by that much, or by an election that it "
-                     "disrupted",
-                     "a time limit that is missed meanwhile would be blamed on the nodes",
+                     "measured times can be too long by that much, or by an election that the "
+                     "delay disrupted",
+                     "a time limit missed during the delay would be wrongly attributed to the "
+                     "nodes",
                      "ringleader help results" },
-    [EVENT_CUSTOM] = { "no rule applies: this event is no part of the election",
+    [EVENT_CUSTOM] = { "no rule applies: this event is not part of the election",
                        .reference = "ringleader list events" },
 };
 
@@ -395,9 +398,9 @@ static void explain_start(const struct state *state, const struct event *event,
             "vote timeout, %s",
             short_time(time_minus(event->vote_until_us, event->t_us)).data);
 
-    explanation_add_what_if(
-        out, "without the wait it could vote for another while a leader still leads by its old "
-             "vote (--break wait-after-revive shows it)");
+    explanation_add_what_if(out,
+                            "without the wait it could vote for another node while a leader still "
+                            "relies on its old vote (--break wait-after-revive shows it)");
 }
 
 static void explain_membership(const struct state *state, const struct event *event,
@@ -481,7 +484,7 @@ static void explain_election(const struct state *state, const struct explanation
     const struct event *event = query->event;
     if (!has_valid_nodes(state, event)) {
         explanation_add(out, EXPLANATION_RULE,
-                        "the trace names a node that this ring does not have, or none");
+                        "the event names no node, or a node that is not in this ring");
         explanation_add_reference(out, "ringleader list events");
         return;
     }
@@ -562,9 +565,8 @@ static void explain_election(const struct state *state, const struct explanation
         }
         explanation_add(out, EXPLANATION_RULE,
                         "no rule applies: the rate of its clock has changed");
-        explanation_add_effect(
-            out,
-            "its vote or lease lasts as long on its own clock, but expires at another real time");
+        explanation_add_effect(out, "its vote or lease has the same duration on its own clock, but "
+                                    "expires at a different real time");
         explanation_add_what_if(
             out, "beyond a drift of %d ppm, a lease may outlast the votes that it rests on",
             (int)state->elect.timers.drift_ppm);
@@ -622,8 +624,7 @@ static void explain_recovery(const struct state *state, struct explanation *out)
     for (uint8_t i = 0; i < state->elect.nodes; i++)
         describe_node_status(state, i, out);
 
-    explanation_add_effect(out,
-                           "they had the time of --recover to settle on one leader, and did not");
+    explanation_add_effect(out, "they did not agree on one leader within the --recover limit");
 }
 
 /* Returns true if the command heals a link that holds messages back. */
@@ -670,9 +671,8 @@ static void explain_from_reports(const struct state *state, const struct explana
                                     "it, and no majority of the old list still uses the old one");
 
     if (event->kind == EVENT_HANG)
-        explanation_add_effect(
-            out, "it neither receives nor sends until its disk is freed. If it is killed first, "
-                 "the value is lost");
+        explanation_add_effect(out, "it neither receives nor sends until its disk responds again. "
+                                    "If it is killed first, the value is lost");
     if (event->kind != EVENT_COMMAND)
         return;
 

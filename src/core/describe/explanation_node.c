@@ -31,7 +31,7 @@ static void add_reachability_guard(const struct state *state, uint8_t node,
     if (state->elect.policy == QUORUM_NONE)
         return;
     explanation_add_guard(out, state_reaches_quorum(state, node),
-                          "a quorum in reach: it can reach %s nodes (%s), and a quorum is %u",
+                          "a reachable quorum: it can reach %s nodes (%s), and a quorum is %u",
                           compact_votes(state, reach).data, compact_node_names(reach).data,
                           state_quorum_size(state));
 }
@@ -50,7 +50,8 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
     explanation_add_guard(out, false, "running: %s %s", name,
                           node_state->started ? "is down" : "has not started");
     if (!node_state->started) {
-        explanation_add_summary(out, "%s does not lead: it waits for the common start", name);
+        explanation_add_summary(out, "%s does not lead: it waits for the other nodes to start",
+                                name);
         explanation_add_what_if(out, "all nodes start together as soon as all are ready");
         return;
     }
@@ -110,9 +111,8 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
         explanation_add_guard(out, false, "a valid lease: its lease expired at %s",
                               compact_timestamp(node_state->lease_until_us).data);
         add_reachability_guard(state, node, out);
-        explanation_add_effect(
-            out, "it still calls itself leader, but it cannot write, for each write checks the "
-                 "lease first. It will step down next");
+        explanation_add_effect(out, "it still has the leader role, but it cannot write, because "
+                                    "each write checks the lease first. It will step down next");
         explanation_add_what_if(
             out, "a heartbeat that returned with a quorum before %s would have renewed the lease",
             compact_timestamp(node_state->lease_until_us).data);
@@ -144,7 +144,7 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
     /* Between its role event and its first lease, a new leader still counts as a candidate. */
     if (state_lease_pending(state, node)) {
-        explanation_add_summary(out, "%s does not lead yet: its lease comes with this very step",
+        explanation_add_summary(out, "%s does not lead yet: it gets its lease later in this step",
                                 node_name(node));
         return;
     }
@@ -361,7 +361,7 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
     if (leader != NODE_NONE && (node_state->live || node_state->heartbeat_us != TIME_DISTANT_PAST))
         explanation_add_fact(out, "heard", "%s",
                              node_state->heartbeat_us == TIME_DISTANT_PAST
-                                 ? "never; another node told it"
+                                 ? "never; it learned of the leader from another node"
                                  : compact_ago(time_minus(now_us, node_state->heartbeat_us)).data);
     /* TIME_NEVER: the program reports no lease. */
     if (node_state->live && node_state->role == ROLE_LEADER &&

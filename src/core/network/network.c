@@ -266,7 +266,7 @@ static void step_clock(struct network *self, uint8_t node, const struct command 
 
     struct event event;
     const struct command note =
-        command_note(NOTE_WARNING, text_temp("%s's clock goes no further than %s", node_name(node),
+        command_note(NOTE_WARNING, text_temp("%s's clock offset is limited to %s", node_name(node),
                                              short_offset(after_us).data));
     make_event_command(&event, self->now_us, &note);
     network_emit(self, &event);

@@ -75,7 +75,7 @@ static const struct fault_template common[] = {
       .menu_command = "duplicate 10" },
     { "reorder", "reorder 30 {target} > all", "reorder 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_TARGET_NOT_ALL, .stage_weight = { 1, 1 },
-      .description = "all links: 10% are overtaken", .menu_command = "reorder 10" },
+      .description = "all links: 10% are reordered", .menu_command = "reorder 10" },
     { "duplicate-all", "duplicate 100", "duplicate 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET, .companion_weight = { 24, 2 } },
     { "loss-inbound", "loss 70 all > {target}", "loss 0", .family = FAMILY_NETWORK,
@@ -94,7 +94,7 @@ static const struct fault_template common[] = {
 
     { "hung-disk", "disk {target} hangs", "disk all works", .family = FAMILY_DISK,
       .stage_weight = { 1, 1 }, .companion_weight = { 2, 2 },
-      .description = "each sync to its disk waits" },
+      .description = "each sync to its disk hangs" },
     { "slow-disk", "disk {target} slow 1s", "disk all works", .family = FAMILY_DISK,
       .description = "each sync to its disk takes a second" },
     { "full-disk", "disk {target} full", "disk all works\nrevive all", .family = FAMILY_DISK,

@@ -22,7 +22,7 @@ static const char *follower_unready_reason(const struct state *state, uint8_t no
     if (!set_has(state_running_leaders(state, now_us), leader))
         return "without a leader";
     if (!set_has(agreement_reachable_from(state, leader), node))
-        return "out of the leader's reach";
+        return "unreachable from the leader";
     if (is_silent && now_us < agreement_rejoined_us(state, node))
         return "only just revived, and names no leader";
     return NULL;

@@ -352,7 +352,7 @@ void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
     if (was_watched)
         return;
 
-    add_reason(out, "the run ended as soon as this line began: add `for` and a time");
+    add_reason(out, "the run ended as soon as this line began: add `for` and a duration");
     out->interval = (struct condition_interval){ .needs_leader = false }; /* not timing-related */
 }
 
@@ -517,7 +517,7 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
         const struct node_set targets = out->commands[0].nodes;
         (void)report_result(self, false, now_us, now_us, out);
         add_reason(out,
-                   text_temp("it affects no node: %s %s down already", short_names(targets).data,
+                   text_temp("it affects no node: %s %s already down", short_names(targets).data,
                              set_count(targets) == 1 ? "is" : "are"));
         return true;
     }

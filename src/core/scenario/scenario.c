@@ -124,7 +124,7 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     }
 
     if (out->comparison_line > 0 && reader_word_equals(in, "beside"))
-        return reader_fail_with(in, "`beside` is given twice");
+        return reader_fail_with(in, "`beside` is specified twice");
     if (!consume_word(in, "beside"))
         return settings_read(header, in, line);
 
@@ -194,8 +194,8 @@ static void substitute_loop_variable(const char *text, size_t size, uint8_t node
 }
 
 static bool read_loop_line(struct reader *in, uint32_t line, uint8_t node, struct scenario *out) {
-    static const char message[] = "up to its `done`, a loop takes commands, `expect` and "
-                                  "`wait`, with no time or one such as +1s";
+    static const char message[] = "a loop body may contain only commands, `expect` and `wait`, "
+                                  "with no time or a relative one such as +1s";
     const struct reader before = *in;
     if (!is_timed(in, out) || (begins_with_time(in) && !reader_starts_with_any(in, "+")))
         return reader_fail_with(in, message);
@@ -255,7 +255,7 @@ static bool read_for_each(struct reader *in, struct source *source, struct scena
     for (uint8_t node = 0; node < NODES_MAX && errors->count == errors_before; node++) {
         *source = first;
         if (!read_loop_body(source, node, out, errors))
-            add_error(errors, first.line, 1, "`for each X` needs a line `done` below it");
+            add_error(errors, first.line, 1, "`for each X` has no matching `done`");
     }
 
     return true;
@@ -273,7 +273,7 @@ static bool read_repeat(struct reader *in, struct source *source, struct scenari
     for (; times > 0 && errors->count == errors_before; times--) {
         *source = first;
         if (!read_loop_body(source, NODE_NONE, out, errors))
-            add_error(errors, first.line, 1, "`repeat` needs a line `done` below it");
+            add_error(errors, first.line, 1, "`repeat` has no matching `done`");
     }
 
     return true;

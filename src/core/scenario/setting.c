@@ -290,7 +290,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     for (enum setting i = 0; i < settings_count(); i++) {
         const bool is_repeated = settings_have(self, i);
         if (is_repeated && i != SETTING_BREAK && reader_word_equals(in, setting_name(i)))
-            return reader_failf(in, "`%s` is given twice; first on line %u", setting_name(i),
+            return reader_failf(in, "`%s` is specified twice; first on line %u", setting_name(i),
                                 self->line[i]);
         if (!reader_word(in, setting_name(i)))
             continue;
@@ -372,7 +372,7 @@ static bool add_pattern(struct settings *self, enum setting setting, const char 
         text_appendf(&joined, "(?:%s)|", stored);
     text_append(&joined, pattern);
     if (joined.length >= info->bytes)
-        return statement_fail(error, 1, "the patterns, joined into one, have more than %d bytes",
+        return statement_fail(error, 1, "the combined patterns exceed %d bytes",
                               (int)info->bytes - 1);
 
     text_copy(stored, info->bytes, joined.data);
@@ -392,9 +392,8 @@ static bool add_path(struct settings *self, enum setting setting, const char *pa
     text_append(&rest, used > 0 ? "\n" : "");
     text_append(&rest, path);
     self->specified_mask |= UINT64_C(1) << setting;
-    return !rest.truncated ||
-           statement_fail(error, 1, "the names of the files have more than %d bytes in all",
-                          (int)info->bytes - 1);
+    return !rest.truncated || statement_fail(error, 1, "the combined file names exceed %d bytes",
+                                             (int)info->bytes - 1);
 }
 
 enum { LINE_BYTES = 600 }; /* enough to name all rules */

@@ -48,15 +48,15 @@ const char *const statement_help[][2] = {
     { "expect outage below D",
       "fails if an outage lasted D or longer; during an outage, it waits for the result" },
     { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter" },
-    { "ask COMMAND", "the reader does this; `run` does it by itself" },
+    { "ask COMMAND", "asks the reader to issue this command; `run` issues it automatically" },
     { "wait CONDITION [for D]",
       "waits until the condition is true, or has been for D; never fails, but notes a timeout" },
     { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it" },
     { "choice TEXT",
       "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number" },
-    { "answer N", "the N-th choice of the last question was right" },
+    { "answer N", "the N-th choice of the last question is the correct one" },
     { "riddle CONDITION",
-      "the reader tries to make this true; the solution follows, up to an `expect` of the same" },
+      "the reader tries to make this true; the solution follows, up to an `expect` of the same condition" },
     { "stop-clock", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
     { "end", "stop here, without waiting for the effect of the last fault" },
@@ -167,7 +167,7 @@ bool statement_read(struct reader *in, struct statement *out) {
     }
 
     if (!is_ok && reader_word_equals(in, "until"))
-        return reader_fail_with(in, "`until` stops the dashboard's clock; a scenario has `wait`");
+        return reader_fail_with(in, "`until` is a dashboard command; use `wait` in a scenario");
 
     memcpy(out->name_column, in->node_column, sizeof out->name_column);
     return is_ok ? reader_end(in) : reader_fail(in);

@@ -593,7 +593,7 @@ static void read_list(struct json_parser *parser, const char *list, void *record
     *(uint8_t *)at = parser->nodes;
 
     if (parser->nodes < NODES_MIN || !set_equal(set, set_all(parser->nodes)))
-        fail(parser, "`%s` must name 2 to 10 nodes from A on", field->name);
+        fail(parser, "`%s` must list 2 to 10 consecutive nodes, starting with A", field->name);
 }
 
 /* Reads the verdict's counts of programs' messages by type, such as {"ask":12,"vote":9}. */
@@ -643,7 +643,7 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
                 return i;
         }
         if (field->when != WHEN_SET) /* a newer version may add values to an optional field */
-            fail(parser, "field `%s` is `%.80s`, which is unknown", field->name,
+            fail(parser, "field `%s` has the unknown value `%.80s`", field->name,
                  read_string(parser, value));
         return 0;
     default:
@@ -816,9 +816,9 @@ static void read_header(struct json_parser *parser, const char *object, struct t
     if (!set_equal(parser->ring, set_all(parser->nodes)))
         fail(parser, "`ring` must name each node once");
     if (!set_is_empty(set_minus(out->programs.voters, set_all(parser->nodes))))
-        fail(parser, "`voters` must be among the nodes");
+        fail(parser, "`voters` names an unknown node");
     if (!kinds_are_valid(&out->programs.kinds, parser->nodes))
-        fail(parser, "`kinds` must be among the nodes, and name each at most once");
+        fail(parser, "`kinds` names an unknown node, or names a node twice");
     if (parser->failed)
         return;
 

@@ -79,16 +79,17 @@ static bool is_repeated(const char *names, uint8_t node) {
 const char *node_names_validate(const char *names) {
     const int listed = node_names_list_length(names);
     if (listed == 0 && !has_incrementable_suffix(names))
-        return "expected the name of the first node, such as n0 or node1, or all names with commas";
+        return "expected the name of the first node, such as n0 or node1, or a comma-separated "
+               "list of all names";
     if (listed > NODES_MAX)
-        return "there are more names than a cluster can have nodes";
+        return "more names than the maximum number of nodes";
 
     for (uint8_t i = 0; i == 0 || i < listed; i++) {
         if (!is_host_name(node_names_at(names, i).data))
-            return "a name begins with a letter, and has at most " STRINGIFY(
+            return "a name must begin with a letter and have at most " STRINGIFY(
                 NODE_NAME_LENGTH_MAX) " letters, digits, `-`, `_` and `.`";
         if (is_repeated(names, i))
-            return "two nodes would have the same name";
+            return "duplicate node name";
     }
 
     return NULL;

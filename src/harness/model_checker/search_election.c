@@ -211,15 +211,15 @@ static bool check_liveness(struct search *search, struct explore_result *out) {
     path->loop_start = livelock.loop_start < path->length ? livelock.loop_start : -1;
     path->has_unbounded_terms = livelock.kind == LIVENESS_UNBOUNDED_TERMS;
     if (livelock.kind == LIVENESS_SLOW) {
-        text_appendf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
+        text_appendf(&text, "stable agreement on a leader can take %d ticks; the bound is %d",
                      out->liveness.longest_recovery_ticks, out->liveness.bound_ticks);
     } else if (path->has_unbounded_terms) {
-        text_append(&text, "a term rises without bound");
+        text_append(&text, "a term increases without bound");
     } else {
         text_appendf(&text, "the last %d steps can repeat %s",
                      (int)livelock.path.length - livelock.loop_start,
                      livelock.kind == LIVENESS_LEADERLESS
-                         ? "for ever, and agreement on a leader never lasts"
+                         ? "forever, without stable agreement on a leader"
                          : "any number of times, and agreement can still be lost");
     }
 

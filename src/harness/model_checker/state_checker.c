@@ -174,7 +174,7 @@ bool state_checker_check_move(struct safety_checker *checker, struct explore_sta
     if (log->has_forged_heartbeat) {
         found.now_us = state->now_us;
         violations_add(&found, PROPERTY_KNOWN_LEADER,
-                       "a node forwards a heartbeat that its leader has not sent");
+                       "a node forwards a heartbeat that its leader never sent");
     }
 
     save_history(checker, state);

@@ -192,7 +192,7 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool i
             cache_set_with(self, cache_set_with(self, old.rest, value, true), old.max_value, true);
     } else {
         if (self->set_count == CACHE_IDS_MAX)
-            return cache_set_error(self, ERR_BUDGET, "too many sets");
+            return cache_set_error(self, ERR_BUDGET, "too many message sets");
         with = (uint16_t)++self->set_count;
         self->set[with] = (struct value_set){ value, set };
     }
@@ -527,7 +527,7 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
 
 /* Aborts the search so that it restarts with self->required_method. */
 static void restart_with_required_method(struct cache *self) {
-    cache_set_error(self, ERR_BUDGET, "these programs need another kind of search");
+    cache_set_error(self, ERR_BUDGET, "these programs require a different search method");
 }
 
 /* Sends the query of the newest step, a restart, to a process that was already initialized.  Timed
@@ -581,7 +581,7 @@ static void reject_missing_response(struct cache *self, const struct cached_step
         return;
 
     cache_set_error(self, ERR_USAGE,
-                    text_temp("%s does not respond to %s: every response must end with a `state`, "
+                    text_temp("%s did not respond to %s: every response must end with a `state`, "
                               "including the response to a --send message",
                               node_name(self->local[step->local].node),
                               input_body(self, step->input)));

@@ -139,7 +139,7 @@ static void print_step(struct path_writer *self, const struct explore_step *step
     }
 
     if (step->number == self->path.loop_start)
-        text_append(&self->steps, "----- what follows can repeat for ever -----\n");
+        text_append(&self->steps, "----- what follows can repeat forever -----\n");
 }
 
 /* Callback for each replayed step of the built-in election: passes its events to the monitor and
@@ -163,11 +163,11 @@ static void on_election_step(void *context, const struct explore_step *step) {
     struct event event;
     if (path->loop_start >= 0) {
         text_format(note.note, sizeof note.note,
-                    "from here on the next %d steps can repeat for ever",
+                    "from here on the next %d steps can repeat forever",
                     path->length - path->loop_start);
     } else {
         text_format(note.note, sizeof note.note, "from here on no further fault%s",
-                    path->has_unbounded_terms ? ", and yet terms keep rising" : "");
+                    path->has_unbounded_terms ? ", but terms keep increasing" : "");
     }
 
     make_event_command(&event, step->now_us, &note);
@@ -298,7 +298,7 @@ static void on_checked_event(struct event_sink *sink, const struct event *event)
 }
 
 enum err counterexample_replay(struct model_check *check, struct err_info *info) {
-    static const char truncation_note[] = "...\nthe trace has the other steps\n";
+    static const char truncation_note[] = "...\nthe remaining steps are in the trace\n";
     struct path_writer *self = calloc(1, sizeof *self);
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");

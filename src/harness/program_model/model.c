@@ -863,7 +863,7 @@ bool model_init(struct explorer *self, struct transition *out) {
 
         if (exceeds_term_bound(self, step->term, config->highest_term)) {
             return cache_set_error(cache, ERR_USAGE,
-                                   text_temp("%s begins in term %u: raise --set terms",
+                                   text_temp("%s starts in term %u: raise --set terms",
                                              node_name(action->node), term_number(step->term)));
         }
 
@@ -1194,7 +1194,7 @@ static enum expand_result expand(void *context, const uint8_t *state, size_t byt
     /* With exclusive access, a miss means that message sets grew too large or hit an invalid
      * response, or that the cache has failed.  program_check_run() then retries without sets. */
     if (self.has_cache_miss)
-        cache_set_error(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
+        cache_set_error(&scope->explorer->cache, ERR_BUDGET, "the search with message sets failed");
 
     scope->explorer->memory_bytes =
         scope->explorer->cache.memory_bytes + scope->explorer->quiescent_states.end;

@@ -102,7 +102,7 @@ static void describe_reason(const struct model_check *self, struct text *out) {
         break;
     case MODEL_CHECK_INCONCLUSIVE:
         text_append(out, self->program.inconclusive_reason == UNCHECKED_DEPENDS_ON_SEED
-                             ? "no node has led, but "
+                             ? "no node became leader, but "
                              : "");
         text_append(out, unchecked_reason_text(self->program.inconclusive_reason));
         if (self->program.inconclusive_reason == UNCHECKED_NONDETERMINISTIC)
@@ -115,11 +115,11 @@ static void describe_reason(const struct model_check *self, struct text *out) {
         text_appendf(out, "%s", self->violation.detail);
         break;
     case MODEL_CHECK_MEMORY_GAP:
-        text_appendf(out, "the `memory` of %s leaves out something that changes its answer to %s",
+        text_appendf(out, "the `memory` of %s omits state that affects its response to %s",
                      node_name(self->program.gap.node), self->program.gap.input);
         break;
     case MODEL_CHECK_NO_LEADER:
-        text_append(out, "no node ever leads, in any order of events");
+        text_append(out, "no node becomes leader in any order of events");
         break;
     }
 }
@@ -161,8 +161,8 @@ static void append_limit(const struct model_check *self, struct text *out) {
     text_append_char(out, '\n');
 
     if (self->program.response_count > MANY_RESPONSES && !self->program.method.is_timed)
-        text_append(
-            out, "the nodes had very many `memory` values: remove clocks and counters from them\n");
+        text_append(out, "the nodes had too many distinct `memory` values: remove clocks and "
+                         "counters from them\n");
 }
 
 static void describe_notes(const struct model_check *self, struct text *out) {

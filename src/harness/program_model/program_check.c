@@ -641,8 +641,8 @@ static uint8_t derive_term_bound(struct cache *cache, uint8_t nodes, uint8_t spe
         return (uint8_t)highest;
 
     return (uint8_t)cache_set_error(cache, ERR_USAGE,
-                                    text_temp("the nodes reach term %u, but the limit is %d: let "
-                                              "terms start lower and rise in smaller steps",
+                                    text_temp("the nodes reach term %u, but the limit is %d: start "
+                                              "with a lower term and increase it in smaller steps",
                                               highest, EXPLORE_TERMS_MAX));
 }
 
@@ -1115,17 +1115,16 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         if (stuck && i == self->stuck_step)
             network_emit_note(network, NOTE_PLAIN, "from here on no node can become leader");
         if (self->loop_length > 0 && i == check->step_count - self->loop_length)
-            network_emit_note(
-                network, NOTE_PLAIN,
-                text_temp("the next %u steps can repeat for ever", self->loop_length));
+            network_emit_note(network, NOTE_PLAIN,
+                              text_temp("the next %u steps can repeat forever", self->loop_length));
     }
 
     /* Advance time until the recovery deadline has passed. */
-    const char *end = "deadlock: no message is in flight and no node waits for a wake";
+    const char *end = "deadlock: no message is in flight and no timer is pending";
     if (self->loop_length > 0)
-        end = "and so on for ever";
+        end = "and so on forever";
     if (self->has_unbounded_terms)
-        end = "and so on, in higher and higher terms";
+        end = "and so on, with increasing terms";
 
     network->now_us += RECOVERY_TIMEOUT_US + 1;
     if (stuck)

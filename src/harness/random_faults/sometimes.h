@@ -23,16 +23,16 @@ enum {
     X(NODE_DOWN, POLICIES_ALL, "a leader was elected with a node down")                            \
     X(MINORITY, POLICIES_WITH_QUORUM, "the lease of a leader in a minority partition expired")     \
     X(HALF_CONNECTED, POLICIES_WITH_QUORUM,                                                        \
-      "a leader was kept although some links worked one way only")                                 \
+      "a leader stayed in place although some links worked one way only")                          \
     X(TWO_CANDIDATES, POLICIES_WITH_QUORUM, "two nodes were candidates at the same time")          \
     X(TWO_ROLES, POLICIES_WITH_QUORUM,                                                             \
       "a node got a lease before the old leader noticed that its own had expired")                 \
     X(RETURNED_UNUSED, POLICIES_WITH_QUORUM, "a message returned to its sender and had no effect") \
-    X(EXTINCT, POLICIES_ALL, "a better node discarded a worse candidate")                          \
+    X(EXTINCT, POLICIES_ALL, "a higher-priority node discarded a lower-priority candidate")        \
     X(NEVER_LED, POLICIES_WITH_QUORUM, "a candidate gave up without a quorum")                     \
     X(TERM_NEEDED, POLICIES_WITH_QUORUM, "a node that was free to vote asked for a higher term")   \
     X(BARE_QUORUM, POLICIES_WITH_QUORUM, "a lease was granted by a bare quorum")                   \
-    X(LIST_QUEUED, POLICIES_ACTIVE, "a change of the membership had to wait")                      \
+    X(LIST_QUEUED, POLICIES_ACTIVE, "a membership change had to wait")                             \
     X(LIST_EMPTY, POLICIES_ACTIVE, "the membership was empty")                                     \
     X(LIST_JOIN, POLICIES_ACTIVE, "a revived node rejoined the membership")                        \
     X(ALL_DOWN, POLICIES_WITH_QUORUM, "all nodes were down at the same time")                      \
@@ -47,7 +47,7 @@ enum {
     X(LOST, POLICIES_WITH_QUORUM, "a link lost a message")                                         \
     X(LOST_ON_CUT, POLICIES_WITH_QUORUM, "a message was lost to a partition or a cut link")        \
     X(SKIPPED_LIVE, POLICIES_WITH_QUORUM, "a running node was skipped because it did not reply")   \
-    X(SUPERSEDED, POLICIES_WITH_QUORUM, "a newer message replaced one still waiting")              \
+    X(SUPERSEDED, POLICIES_WITH_QUORUM, "a newer message replaced a pending one")                  \
     X(FAST_AND_SLOW, POLICIES_ALL, "a lease was granted while one clock ran fast and another slow")
 
 enum sometimes_kind {

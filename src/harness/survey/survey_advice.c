@@ -178,11 +178,10 @@ static void explain_no_failover(const struct survey_row *row, struct advice *out
         add_recommendation(out, "release the lock on SIGTERM, and exit");
     else if (phase->successor == NODE_NONE && phase->problem == PROBLEM_NOT_SERVED &&
              targets_holder(row))
-        add_recommendation(
-            out,
-            row->service.fault_command == COMMAND_KILL
-                ? "give the lock a lease, or let the store end silent connections (TCP keepalive)"
-                : LEASE_ADVICE);
+        add_recommendation(out, row->service.fault_command == COMMAND_KILL
+                                    ? "give the lock a lease, or let the store close unresponsive "
+                                      "connections (TCP keepalive)"
+                                    : LEASE_ADVICE);
 }
 
 static void explain_no_recovery(const struct survey_row *row, struct advice *out) {
@@ -201,7 +200,7 @@ static void explain_no_recovery(const struct survey_row *row, struct advice *out
     if (row->service.exit_count >= EXITS_NOTABLE)
         text_appendf(&out->notes, "the instances exited %u times after the repair%s%s\n",
                      (unsigned)row->service.exit_count,
-                     row->service.last_output[0] != '\0' ? ", last with: " : "",
+                     row->service.last_output[0] != '\0' ? ", the last time with: " : "",
                      row->service.last_output);
 }
 
@@ -233,7 +232,7 @@ static void describe_long_outage(const struct survey_row *row, int64_t max_downt
     text_appendf(&out->reason, "no instance worked for %s%s, and --max-downtime is %s",
                  summary_time(row->service.longest_outage.length_us).data,
                  row->service.longest_outage.from_us == row->service.store_down_us
-                     ? " after the store was back"
+                     ? " after the store recovered"
                      : "",
                  summary_time(max_downtime_us).data);
 
@@ -257,7 +256,8 @@ static void add_slow_recovery(const struct survey_row *row, struct work_period o
     text_appendf(&out->notes, "the downtime outlasted the fault by %s\n",
                  summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
     add_wait(wait, out);
-    add_recommendation(out, "give the client a timeout, since TCP retransmits less and less often");
+    add_recommendation(
+        out, "give the client a timeout, since TCP retransmissions back off exponentially");
 }
 
 /* Returns true if the handover after SIGTERM caused downtime comparable to that of a crash. */
@@ -298,9 +298,9 @@ static void describe_store(const struct survey_row *row, const struct system_sta
                            struct advice *out) {
     const bool has_lost_writes = final_state->writes.lost > 0;
     if (row->service.is_store_wiped)
-        text_append(&out->notes, "the store had lost all its data\n");
+        text_append(&out->notes, "the store lost all its data\n");
     else if (row->service.has_store_failed_over)
-        text_append(&out->notes, "the store had changed its leader\n");
+        text_append(&out->notes, "the store changed its leader\n");
 
     if (final_state->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
         add_recommendation(

@@ -161,7 +161,7 @@ static void describe_side_effects(const struct campaign_run *run, struct text *o
     else if (row->election_count > ELECTIONS_EXPECTED && !row->is_rolling)
         text_appendf(out, "a leader was elected %d times", (int)row->election_count);
     else if (summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
-        text_appendf(out, "there were several outages, the longest of %s",
+        text_appendf(out, "there were several outages; the longest lasted %s",
                      short_seconds(summary->longest_outage.length_us).data);
 }
 
@@ -210,7 +210,7 @@ static void describe_service(const struct campaign_run *run, const struct entry 
     if (entry->exit_code != EXIT_PASS)
         describe_jobs(run, &advice->notes);
     if (entry->cause == CAUSE_BUSY_MACHINE && advice->reason.length > 0)
-        text_append(&advice->reason, ", but CPU contention can explain that");
+        text_append(&advice->reason, ", but CPU contention may be the cause");
 }
 
 /* ---- both ---- */

@@ -64,7 +64,7 @@ static void describe_passed(const struct survey_row *row, enum survey_phase whic
         return;
     }
 
-    text_appendf(out, "%s for %s in a row", survey_row_tests_service(row) ? "worked" : "served",
+    text_appendf(out, "%s continuously for %s", survey_row_tests_service(row) ? "worked" : "served",
                  summary_time(served_us(phase)).data);
     if (checks_health(which))
         describe_node_health(row, phase, out);
@@ -107,9 +107,9 @@ static void describe_not_passed(const struct survey_row *row, enum survey_phase 
         text_appendf(out, "the fault was too short to be detected, since a takeover took %s",
                      summary_time(survey_row_final_takeover_us(row)).data);
     else if (phase->problem == PROBLEM_NO_TAKEOVER)
-        text_appendf(out, "the leadership did not move within %s", waited.data);
+        text_appendf(out, "leadership did not move within %s", waited.data);
     else if (which == PHASE_BASELINE)
-        text_appendf(out, "there was no steady state within %s: %s", waited.data,
+        text_appendf(out, "no steady state was reached within %s: %s", waited.data,
                      phase->problem_text);
     else if (which == PHASE_RECOVERY)
         text_appendf(out, "the steady state did not return within %s%s: %s", waited.data,
@@ -128,13 +128,13 @@ static void describe_not_passed(const struct survey_row *row, enum survey_phase 
                      phase->problem_text);
 
     if (phase->was_overloaded)
-        text_append(out, ", but CPU contention can explain that");
+        text_append(out, ", but CPU contention may be the cause");
 }
 
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out) {
     switch (row->phase[phase].result) {
     case PHASE_NOT_REACHED:
-        text_append(out, "the row ended first");
+        text_append(out, "the run ended before this phase");
         break;
     case PHASE_SKIPPED:
         describe_skipped(row, phase, out);

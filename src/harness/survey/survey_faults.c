@@ -109,8 +109,8 @@ const char *survey_fault_unsupported_reason(const char *name, const struct trace
     }
 
     if (!is_service)
-        return "is a fault of a service with a lock (--store), and not of a real system";
-    return "is a fault of a real system, and not of a service with a lock";
+        return "applies only to a service with a lock (--store), not to a real system";
+    return "applies only to a real system, not to a service with a lock";
 }
 
 void survey_statements_append(const char *statements, int64_t after_us, struct text *out) {

@@ -90,7 +90,7 @@ static void describe_downtime(const struct entry *entry, const char *fault, stru
         text_appendf(out, ", %s", summary_cell(&entry->summary, SUMMARY_DOWNTIME).data);
 
     if (has_several_outages(entry))
-        text_appendf(out, ", a sum of outages of up to %s",
+        text_appendf(out, ", in several outages of up to %s",
                      summary_time(entry->metrics[SURVEY_OUTAGE_US]).data);
 }
 
@@ -435,7 +435,7 @@ static void describe_results(const struct results *results, enum audience audien
 
     struct text setup = text_local(ROW_BYTES);
     describe_setup(results, &setup);
-    sections_add_title(out, text_temp("What faults cost %s", results->subject),
+    sections_add_title(out, text_temp("The impact of faults on %s", results->subject),
                        text_temp("Each run had a fresh cluster: %s.", setup.data));
     sections_add_verdict(out, results->exit_code, results->reason);
     table_add(out, results,

@@ -294,7 +294,7 @@ static const char *describe_wait(const struct row_step *self, const struct phase
         return "another leader";
     if (phase->served_streak.first_us == TIME_NEVER)
         return "service to resume";
-    return phase->has_served ? "late effects" : "steady service";
+    return phase->has_served ? "delayed effects" : "steady service";
 }
 
 /* Waits for the application after the cluster has recovered, and ends the phase.  The fault is held
@@ -795,7 +795,7 @@ static bool repeat_for_next_node(const struct row_step *self) {
 static bool end_upgrades(const struct row_step *self) {
     struct survey_row *row = self->row;
     if (row->leader == NODE_NONE || !set_has(pending_nodes(self), row->leader))
-        return abort_upgrade(self, "the leadership has already moved to an upgraded node");
+        return abort_upgrade(self, "leadership has already moved to an upgraded node");
 
     row->is_rolling = false;
     row->fault_us = row->repair_us = TIME_NEVER;

@@ -57,7 +57,7 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     const int part = (int)self->campaign_run->order.part;
     const int index = part > 0 && part == self->shared->link_count ? to_last : part;
     if (index < 0 || index >= links.count) {
-        end_as_inconclusive(self, run, "its cluster has different roles than the first one");
+        end_as_inconclusive(self, run, "this cluster has different roles than the first one");
         return;
     }
 

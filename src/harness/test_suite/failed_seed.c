@@ -188,7 +188,7 @@ static void report_rerun(const struct failed_seed *self, const struct rerun *rer
 
 static void report_shrunk(const struct failed_seed *self, const struct rerun *original) {
     if (!self->request->limits.hides_progress)
-        waiting_set_headline("a run has failed; shrinking it", TIME_NEVER, "");
+        waiting_set_headline("shrinking a failed run", TIME_NEVER, "");
 
     struct rerun shrunk = shrink_and_confirm(self);
     waiting_clear_headline();
@@ -207,9 +207,9 @@ static void report_unreproducible(const struct failed_seed *self, const struct r
         return;
 
     entry->reason =
-        "the program is not deterministic: it failed, but not again with the same input";
-    entry->advice = "Does it use its own clock or random numbers? With --seed, two instances are "
-                    "compared, and a field that differs is named.\n";
+        "the program is not deterministic: it failed once, but passed with the same input";
+    entry->advice = "Check whether it uses its own clock or random numbers. With --seed, two "
+                    "instances are compared, and the field that differs is reported.\n";
 }
 
 bool failed_seed_report(const struct failed_seed *self) {

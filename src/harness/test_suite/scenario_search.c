@@ -191,7 +191,8 @@ void scenario_search_end(const struct scenario_search *self) {
     /* With unlimited seeds, the number of random runs decides whether the time was sufficient. */
     if (campaign.runs_remaining > 0 && !self->request->has_seeds &&
         test_has_search(self->request, SEARCH_RANDOM)) {
-        results_add_lines(results, &results->notes, "some scenarios: the test ended before them");
+        results_add_lines(results, &results->notes,
+                          "some scenarios: the test ended before they ran");
         campaign.runs_remaining = 0;
     }
 

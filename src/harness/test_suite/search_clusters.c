@@ -191,7 +191,7 @@ static void describe_finding(const struct cluster_search *self, struct text *out
     const bool is_shrunk = shrinker_is_done(&self->shrinker) && !self->has_inconclusive_subset;
 
     if (schedule->count == 0)
-        text_append(out, "it needs none of the random faults");
+        text_append(out, "the failure needs none of the random faults");
     else
         text_appendf(out, "found with %d random fault%s", found_count,
                      plural((uint64_t)found_count));
@@ -252,7 +252,7 @@ static void handle_failure(struct cluster_search *self, struct campaign_run *run
     results->totals[TOTAL_CLUSTERS_FAILED]++;
     if (self->first_failure != NULL) {
         results_add_lines(results, &self->other_failures,
-                          text_temp("%s failed, too: %s", run->name, reason_of(results, run)));
+                          text_temp("%s also failed: %s", run->name, reason_of(results, run)));
         return;
     }
 
@@ -471,7 +471,7 @@ void search_clusters_describe(const struct results *results, struct text *out) {
     append_count(total[TOTAL_STORES_WITH_SPLIT_BRAIN], "had a split brain in the store", out);
     append_count(total[TOTAL_APPS_WITH_EXITS], "had to restart your application", out);
     append_count(total[TOTAL_CLUSTERS_UNEXECUTABLE], "had a fault without a target node", out);
-    append_count(total[TOTAL_CLUSTERS_OVERLOADED], "missed a limit on a busy machine", out);
+    append_count(total[TOTAL_CLUSTERS_OVERLOADED], "exceeded a limit on a busy machine", out);
     append_count(total[TOTAL_CLUSTERS_INCONCLUSIVE], "had no verdict", out);
 
     if (total[TOTAL_APP_OUTAGE_US] > 0)
@@ -486,7 +486,7 @@ int search_clusters_conclude(const struct results *results, struct text *reason)
         return EXIT_PASS;
 
     if (total[TOTAL_CLUSTERS_OVERLOADED] > 0)
-        text_append(reason, "a run has missed a limit, but a busy machine can explain that");
+        text_append(reason, "a run exceeded a limit, but CPU contention may be the cause");
     else if (passed == 0)
         text_append(reason, "no run reached a verdict");
     else if (passed < total[TOTAL_CLUSTERS_NEEDED] || passed <= total[TOTAL_CLUSTERS_INCONCLUSIVE])

@@ -59,7 +59,7 @@ static void describe_simulated(const int64_t *total, struct text *out) {
     append_count(out, total[TOTAL_FAULTS], "fault");
 
     if (total[TOTAL_PERMANENT_FAULT_RUNS] > 0)
-        text_appendf(out, "; in %s of the runs some were never repaired",
+        text_appendf(out, "; %s of the runs had faults that were never repaired",
                      short_count((uint64_t)total[TOTAL_PERMANENT_FAULT_RUNS]).data);
     if (total[TOTAL_WORST_SPLIT_BRAIN] > 0)
         text_appendf(out, "; one had a split brain of %s, which no checked property forbids",
@@ -139,7 +139,7 @@ static bool has_too_few_runs(const struct results *results, struct text *reason)
     if (runs >= required)
         return false;
 
-    text_append(reason, "the time was up after ");
+    text_append(reason, "the time limit was reached after ");
     append_count(reason, runs, "random run");
     text_appendf(reason, ", and a pass requires %d; use a longer --time", (int)required);
     return true;
@@ -151,7 +151,7 @@ static bool cannot_detect_two_leaders(const struct results *results, struct text
         return false;
 
     text_appendf(reason, "no search could check for two leaders%s",
-                 results->has_checked ? "" : ", because none has run");
+                 results->has_checked ? "" : ", because none ran");
     return true;
 }
 

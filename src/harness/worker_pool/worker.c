@@ -225,9 +225,9 @@ void worker_describe_exit(const struct worker *self, struct text *out) {
     if (!WIFSIGNALED(self->status))
         text_appendf(out, "its process exited with code %d", WEXITSTATUS(self->status));
     else if (WTERMSIG(self->status) == SIGKILL)
-        text_append(out, "its process was killed, perhaps for lack of memory");
+        text_append(out, "its process was killed, possibly because the machine ran out of memory");
     else
-        text_appendf(out, "its process ended with signal %d", WTERMSIG(self->status));
+        text_appendf(out, "its process was terminated by signal %d", WTERMSIG(self->status));
 }
 
 void worker_transfer_result(struct worker *self, struct job *job) {

@@ -180,7 +180,7 @@ static void check_resources(struct cluster_pool *self) {
                          (int)(strrchr(dir, '/') - dir), dir, amount);
     else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills)
         self->err =
-            err_describe(&self->info, ERR_NO_MEMORY, "there is too little memory %s", amount);
+            err_describe(&self->info, ERR_NO_MEMORY, "there is not enough memory %s", amount);
 
     if (self->err != ERR_NONE)
         stop_workers(self);

@@ -142,9 +142,10 @@ static enum err choose(struct analysis *self, group_list *groups, const char *re
     list_sort(groups, by_priority);
     const char *chosen = requested != NULL ? find_requested(groups, requested) : groups->data->name;
     if (chosen == NULL)
-        return err_describe(info, ERR_TRACE,
-                            "--group: no election has `%.40s` in its name; one is %.100s",
-                            requested, groups->data->name);
+        return err_describe(
+            info, ERR_TRACE,
+            "--group: no election has `%.40s` in its name; an example of a name is %.100s",
+            requested, groups->data->name);
 
     self->group = chosen;
     LIST_EACH (const struct group, group, groups) {

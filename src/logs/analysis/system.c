@@ -108,13 +108,14 @@ static enum err choose(struct analysis *self, const score_list *scores, const ch
     const struct score *best = find_best(scores, requested, NULL);
     const struct score *second = find_best(scores, NULL, best);
     if (best == NULL && second != NULL)
-        return err_describe(info, ERR_TRACE,
-                            "no line is about an election of `%.40s`, but some are from %s",
-                            requested, second->system->name);
+        return err_describe(
+            info, ERR_TRACE,
+            "no log line matches the election rules for `%.40s`, but some lines are from %s",
+            requested, second->system->name);
     if (best == NULL)
         return err_describe(info, ERR_TRACE,
-                            "no line (of %lu) is about an election of a known system; for custom "
-                            "rules see ringleader help log-rules",
+                            "no log line (of %lu) matches the election rules of a known system; "
+                            "for custom rules see ringleader help log-rules",
                             (unsigned long)self->facts->lines);
 
     self->system = best->system;

@@ -37,7 +37,7 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
 
     LIST_EACH (struct log_cause *const, earlier, &file->causes) {
         if (text_equal((*earlier)->name, self->value))
-            return reject(self, "a block above has this name");
+            return reject(self, "an earlier block has the same name");
     }
 
     struct log_cause *cause = list_grow(&file->causes, 1) ? malloc(sizeof *cause) : NULL;
@@ -229,7 +229,7 @@ enum err cause_rules_parse_line(struct rule_file *file, struct slice line, int l
 
     *error_at = self.value;
     if (self.value[0] == '\0')
-        return reject(&self, "expected a text after this word");
+        return reject(&self, "expected a value after this keyword");
     if (strlen(self.value) > SENTENCE_BYTES_MAX)
         return reject(&self, "this text is too long");
     if (keyword == NULL)
@@ -238,5 +238,5 @@ enum err cause_rules_parse_line(struct rule_file *file, struct slice line, int l
         return keyword->parse(&self);
 
     *error_at = word.data;
-    return reject(&self, "expected the beginning of a block above this line: `cause slow-disk`");
+    return reject(&self, "expected a block header such as `cause slow-disk` above this line");
 }

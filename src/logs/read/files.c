@@ -33,7 +33,7 @@
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
 /* Completes the message "waiting for ..." when a source is slow. */
-#define WAITING_FOR "more of a log, or its end"
+#define WAITING_FOR "more log data or end of input"
 
 enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, DIR_DEPTH_MAX = 16 };
 
@@ -96,15 +96,15 @@ static enum err reject(struct log_input *input, const char *reason, struct err_i
 }
 
 static enum err reject_large_window(struct log_input *input, struct err_info *info) {
-    const char *reason = text_temp("needs more than %d MiB of memory to be unpacked: "
-                                   "if you trust it, unpack it first",
+    const char *reason = text_temp("needs more than %d MiB of memory to decompress; if you trust "
+                                   "the file, decompress it first",
                                    WINDOW_MIB_MAX);
     return reject(input, reason, info);
 }
 
 /* Returns the rejection message if `head` is the start of a multi-file archive, otherwise NULL. */
 static const char *archive_rejection(struct slice head) {
-#define UNPACK_IT " archive: unpack it and name the directory"
+#define UNPACK_IT " archive: extract it and pass the directory"
     static const struct {
         size_t offset;
         const char *magic, *rejection;
@@ -231,7 +231,7 @@ static int spawn(const char *program, int socket, int errors, pid_t *out) {
 }
 
 static enum err cannot_decompress(const char *path, struct err_info *info) {
-    return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
+    return err_describe(info, ERR_NO_FD, "cannot decompress %s: %s", path, strerror(errno));
 }
 
 /* Pipes the source through a decompressor, alternating writes and reads so that neither blocks. */

@@ -408,17 +408,17 @@ static enum err check_limits(const struct log_input *self, struct err_info *info
     if (self->reader->pool.name_bytes > (size_t)NAMES_MIB_MAX << 20)
         return err_describe(
             info, ERR_BUDGET,
-            "with %s, the names in the logs take more than %d MiB: pass logs of a shorter period",
-            self->path, NAMES_MIB_MAX);
+            "at %s, the names in the logs exceed %d MiB: pass logs of a shorter period", self->path,
+            NAMES_MIB_MAX);
     if (self->reader->origin_count > ALL_ORIGINS_MAX)
         return err_describe(
             info, ERR_BUDGET,
-            "with %s, the logs have more than %d writers: pass only the logs of one cluster",
-            self->path, ALL_ORIGINS_MAX);
+            "at %s, the logs exceed %d log sources: pass only the logs of one cluster", self->path,
+            ALL_ORIGINS_MAX);
     if (self->reader->fact_count > FACTS_MAX)
         return err_describe(info, ERR_BUDGET,
-                            "with %s, the logs have more than %d distinct lines about elections: "
-                            "pass logs of a shorter period",
+                            "at %s, the logs exceed %d distinct lines about elections: pass logs "
+                            "of a shorter period",
                             self->path, FACTS_MAX);
 
     return ERR_NONE;

@@ -105,7 +105,8 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
 
     const size_t used = strlen(self->writer_keys);
     if (used + strlen(file->system.writer_keys) >= sizeof self->writer_keys)
-        return err_describe(info, ERR_USAGE, "the rules have too many keys in `= writer in`");
+        return err_describe(info, ERR_USAGE,
+                            "too many keys in the `= writer in` settings of the rule files");
     if (!list_grow(&self->sets, 1))
         return logs_no_memory(info);
 

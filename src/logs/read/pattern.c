@@ -167,7 +167,7 @@ bool pattern_parse(struct pattern *self, struct slice text, size_t *error_offset
     *self = (struct pattern){ 0 };
     *error_offset = 0;
     if (text.length > PATTERN_BYTES_MAX) {
-        text_appendf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
+        text_appendf(message, "pattern is longer than %d bytes", PATTERN_BYTES_MAX);
         return false;
     }
 
@@ -187,7 +187,7 @@ bool pattern_parse(struct pattern *self, struct slice text, size_t *error_offset
                 text_closest_match(word.data, field_names, PATTERN_FIELD_COUNT);
 
             if (suggestion != NULL && strlen(suggestion) >= 3 && suggestion[0] == word.data[0]) {
-                text_appendf(message, "there is no field {%s}; did you mean {%s}?", word.data,
+                text_appendf(message, "unknown field {%s}; did you mean {%s}?", word.data,
                              suggestion);
                 return false;
             }
@@ -196,7 +196,7 @@ bool pattern_parse(struct pattern *self, struct slice text, size_t *error_offset
         if (bytes == 0)
             token = (struct pattern_token){ SHAPE_TEXT, .text = plain_text_at(text, at) };
         if (!add_token(self, token)) {
-            text_appendf(message, "a pattern has at most %d parts", PATTERN_TOKENS_MAX);
+            text_appendf(message, "pattern has more than %d parts", PATTERN_TOKENS_MAX);
             return false;
         }
 

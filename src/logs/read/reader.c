@@ -95,7 +95,7 @@ enum err log_reader_check_has_logs(const struct log_reader *self, struct err_inf
     }
 
     if (count == 0)
-        return err_describe(info, ERR_TRACE, "there is no log");
+        return err_describe(info, ERR_TRACE, "no logs found");
 
     return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.data[0]->path,
                         rejection_reason(self->inputs.data[0]),

@@ -31,7 +31,7 @@ struct regex {
 
 /* ---- translating ----------------------------------------------------------------------------- */
 
-_Static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below count up to it");
+_Static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below hard-code this limit");
 
 /* A host name, an address, or a URL, in which stars may have replaced a password. */
 #define NAME "(?!\\*)[\\w.:@/*-]{0,254}\\w"

@@ -123,7 +123,7 @@ static bool read_message(struct reader *tokens, char out[LOG_WORD_BYTES]) {
            (is_word_char(word[length]) || word[length] == '-'))
         length++;
     if (out[0] != '\0')
-        return reader_fail_with(tokens, "a rule has one `>` and one `<` at most");
+        return reader_fail_with(tokens, "a rule can have at most one `>` and one `<`");
     /* `length` includes the sign, so it is also the size of the name with its NUL. */
     if (length < 2 || length > LOG_WORD_BYTES)
         return reader_fail_with(tokens, "expected a short name for the message, as in `>ask`");
@@ -160,7 +160,7 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
 
     if (gap == end)
         return fail_at(tokens, line, end,
-                       "expected two blanks between the meaning and its pattern");
+                       "expected two spaces between the meaning and its pattern");
 
     /* Read only what is before the gap. */
     reader_init(tokens, line.data, (size_t)(gap - line.data), NODES_MAX);
@@ -302,8 +302,9 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     }
 
     if (self->rules.count == 0)
-        return err_describe(info, ERR_USAGE,
-                            "%s:1:1: there is no rule, such as `leader  I lead now`", name);
+        return err_describe(
+            info, ERR_USAGE,
+            "%s:1:1: the file contains no rules; a rule looks like `leader  I lead now`", name);
 
     for (size_t i = 0; i < self->causes.count; i++) {
         const struct log_cause *cause = self->causes.data[i];

@@ -69,7 +69,7 @@ static void add_log_caveats(struct caveats *self, const struct log *log) {
     const struct time_jump *jump = &log->largest_jump;
     const char *path = log_format_path(self->formatter, log->path);
     if (log->follows_gap)
-        add_caveat(self, "The rotated part before %s is missing.", path);
+        add_caveat(self, "The rotated log file before %s is missing.", path);
     if (log->backward_jumps > 0)
         add_caveat(self, "The timestamps jump backwards by %s from %s:%llu to line %llu%s.",
                    log_format_duration(time_jump_us(jump)).data, path,
@@ -89,15 +89,14 @@ static void add_clock_caveats(struct caveats *self, const struct log_clock *cloc
     const struct log_phrase sent = log_format_location(formatter, &clock->evidence.sent);
     const struct log_phrase received = log_format_location(formatter, &clock->evidence.received);
     if (clock->offset_us != 0)
-        add_caveat(self, "Times of %s are moved %s by %s, because %s must come before %s.",
+        add_caveat(self, "Timestamps of %s were shifted %s by %s, because %s must come before %s.",
                    node.data, clock->offset_us > 0 ? "back" : "forward",
                    log_format_duration(llabs(clock->offset_us)).data, sent.data, received.data);
     if (clock->is_inconsistent)
-        add_caveat(
-            self,
-            "No single offset of the clock of %s fits all messages, such as that from %s to %s. "
-            "Its lines may be out of order with the others.",
-            node.data, sent.data, received.data);
+        add_caveat(self,
+                   "No single clock offset for %s is consistent with all messages, such as the one "
+                   "from %s to %s. Its lines may be out of order with those of other nodes.",
+                   node.data, sent.data, received.data);
 }
 
 struct node_pairs {
@@ -124,7 +123,7 @@ static struct log_phrase more_pairs(const struct node_pairs *pairs) {
     const int more = pairs->count - 1;
     struct log_phrase sentence = { "" };
     if (more > 0)
-        text_format(sentence.data, sizeof sentence.data, " The same holds for %d more pair%s.",
+        text_format(sentence.data, sizeof sentence.data, " The same applies to %d more pair%s.",
                     more, plural(more));
     return sentence;
 }
@@ -147,17 +146,16 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
     }
 
     if (mixed.length > 0)
-        document_add(
-            out, BLOCK_ITEM,
-            "Lines of several nodes are mixed in %s, with no prefix that names the writer. They "
-            "are not used to find leaders. Use a separate file for each node.",
-            mixed.data);
+        document_add(out, BLOCK_ITEM,
+                     "Lines of several nodes are mixed in %s, with no prefix that names the node. "
+                     "They are not used to find leaders. Use a separate file for each node.",
+                     mixed.data);
 
     const struct node_pairs pairs = find_pairs(formatter, clocks_order_is_unknown);
     if (pairs.count > 0)
         document_add(out, BLOCK_ITEM,
-                     "The logs of %s and %s do not overlap in time, and their clocks were not "
-                     "compared, so their order is unknown.%s Lines are listed by their timestamps.",
+                     "The logs of %s and %s do not overlap in time, and their clock offset is "
+                     "unknown, so their order is unknown.%s Lines are listed by their timestamps.",
                      pairs.first.data, pairs.second.data, more_pairs(&pairs).data);
 }
 
@@ -168,12 +166,12 @@ static void add_node_caveats(struct caveats *self) {
 
     struct node_pairs pairs = find_pairs(self->formatter, share_name);
     if (pairs.count > 0)
-        add_caveat(self, "%s and %s state the same name, and may be one node.%s", pairs.first.data,
-                   pairs.second.data, more_pairs(&pairs).data);
+        add_caveat(self, "%s and %s report the same name, and may be the same node.%s",
+                   pairs.first.data, pairs.second.data, more_pairs(&pairs).data);
 
     pairs = find_pairs(self->formatter, has_unknown_offset);
     if (pairs.count > 0)
-        add_caveat(self, "The clocks of %s and %s were not compared.%s", pairs.first.data,
+        add_caveat(self, "The clock offset between %s and %s is unknown.%s", pairs.first.data,
                    pairs.second.data, more_pairs(&pairs).data);
 }
 
@@ -200,7 +198,7 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
         add_caveat(&self, "%s is damaged, and was read only to line %llu%s.",
                    log_format_path(formatter, facts->broken_path),
                    (unsigned long long)facts->broken_line_no,
-                   facts->broken_count > 1 ? "; so are other archives" : "");
+                   facts->broken_count > 1 ? "; other archives are damaged too" : "");
 
     add_node_caveats(&self);
     add_selection_caveats(&self);
@@ -210,10 +208,11 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
         add_log_caveats(&self, &facts->logs[i]);
 
     if (facts->skipped_count > 0)
-        add_caveat(&self, "%s %s, and was left out%s.",
+        add_caveat(&self, "%s %s, and was skipped%s.",
                    log_format_path(formatter, facts->skipped_paths[0]), facts->skip_reason,
-                   facts->skipped_count > 1 ? text_temp(" with %zu more", facts->skipped_count - 1)
-                                            : "");
+                   facts->skipped_count > 1
+                       ? text_temp(" along with %zu more", facts->skipped_count - 1)
+                       : "");
     if (facts->damaged_lines > 0)
         add_caveat(&self, "Of %llu lines, %llu %s truncated or damaged.",
                    (unsigned long long)facts->lines, (unsigned long long)facts->damaged_lines,

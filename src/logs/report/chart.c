@@ -114,5 +114,5 @@ void chart_add(struct document *out, const struct log_formatter *formatter,
     document_add(
         out, BLOCK_NOTE,
         "Each bar spans two log lines. Where a lane is empty, the logs have no information.%s",
-        self.is_out_of_lanes ? " Only the first leaders have a lane." : "");
+        self.is_out_of_lanes ? " Only the first leaders are shown." : "");
 }

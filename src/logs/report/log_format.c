@@ -195,15 +195,15 @@ static const struct action_phrase {
     const char *with_peer;    /* precedes the other node's name; may be NULL */
     const char *multi_leader; /* with LEADS_TOGETHER, precedes the group's name; may be NULL */
 } action_phrases[] = {
-    { MEANS(STOP), "began to shut down", NULL, NULL },
+    { MEANS(STOP), "started shutting down", NULL, NULL },
     { MEANS(CRASHED), "logged a crash", NULL, NULL },
     { MEANS(LEADER), "became the leader", NULL, "joined" },
     { MEANS(RIVAL), "saw another node claim leadership", "saw a leadership claim from", NULL },
     { MEANS(LEADS), "was the leader", NULL, "was in" },
-    { MEANS(STEPS_DOWN), "had to step down", NULL, "left" },
+    { MEANS(STEPS_DOWN), "was forced to step down", NULL, "left" },
     { MEANS(RESIGNS), "stepped down", NULL, "left" },
     { MEANS(START), "logged that a process started", NULL, NULL },
-    { MEANS(CANDIDATE), "began an election", NULL, NULL },
+    { MEANS(CANDIDATE), "started an election", NULL, NULL },
     { MEANS(FOLLOWS), "followed a leader", "followed", NULL },
     { MEANS(NAMES), "had a leader", "reported that the leader was", NULL },
     { MEANS(LOST), "lost its leader", "lost its leader", NULL },

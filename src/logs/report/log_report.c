@@ -27,7 +27,7 @@ static size_t excess(size_t count, size_t limit) {
 
 static void add_omitted_note(const struct log_report *self, size_t count, const char *noun) {
     if (count > 0)
-        document_add(self->out, BLOCK_NOTE, "-v adds %zu earlier %s%s.", count, noun,
+        document_add(self->out, BLOCK_NOTE, "Use -v to show %zu earlier %s%s.", count, noun,
                      plural(count));
 }
 
@@ -51,7 +51,7 @@ static void append_ending(const struct log_report *self, const struct leadership
     if (leadership->is_ended)
         text_appendf(out, "; it %s", log_format_action(formatter, leadership->last).data);
     else if (superseded_by == NULL)
-        text_appendf(out, "; no known line ends it, and its log ends at %s",
+        text_appendf(out, "; no end was logged, and its log ends at %s",
                      log_format_time_seconds(
                          formatter, self->analysis->nodes[leadership->node].time_range.to_us)
                          .data);
@@ -103,7 +103,7 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
     const struct log_system *system = analysis->system;
     const char *verb = system->leadership_model == LEADS_TOGETHER ? "was in " : "led";
     document_add(self->out, BLOCK_HEADING, "Who %s%s%s", verb, system->together_in,
-                 analysis->leaderships.count > 0 ? " (? it may have begun earlier, or ended later)"
+                 analysis->leaderships.count > 0 ? " (? = may have started earlier or ended later)"
                                                  : "");
     if (analysis->leaderships.count == 0) {
         document_add(self->out, BLOCK_NOTE, "No node's own log shows that it was the leader.");
@@ -131,7 +131,7 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
 static void append_repetitions(const struct log_report *self, uint64_t count,
                                const struct log_entry *first, const struct log_entry *last,
                                struct text *out) {
-    text_appendf(out, "%llu such lines", (unsigned long long)count);
+    text_appendf(out, "%llu similar lines", (unsigned long long)count);
     if (last->fact->has_time && last->at_us - first->at_us >= US_PER_S)
         text_appendf(out, " until %s", log_format_time(&self->formatter, last).data);
 }
@@ -141,13 +141,13 @@ static void add_timeline(const struct log_report *self) {
     const struct log_formatter *formatter = &self->formatter;
     document_add(self->out, BLOCK_HEADING, "Timeline");
     if (analysis->changes.count == 0) {
-        document_add(self->out, BLOCK_NOTE, "No known line shows a role, a start or a stop.");
+        document_add(self->out, BLOCK_NOTE, "No recognized line shows a role, a start or a stop.");
         return;
     }
 
     const size_t skipped = excess(analysis->changes.count, self->limits.changes);
     add_omitted_note(self, skipped, "event");
-    document_add(self->out, BLOCK_LOG, "time\tline\twhat it says");
+    document_add(self->out, BLOCK_LOG, "time\tline\tevent");
     for (size_t i = skipped; i < analysis->changes.count; i++) {
         const struct role_change *change = &analysis->changes.data[i];
         struct text description = text_local(SENTENCE_BYTES);
@@ -219,7 +219,8 @@ static void add_problems(const struct log_report *self) {
     const size_t count = self->analysis->problems.count;
     document_add(self->out, BLOCK_HEADING, "Known problems");
     if (count == 0)
-        document_add(self->out, BLOCK_NOTE, "None. That does not mean that all was well.");
+        document_add(self->out, BLOCK_NOTE,
+                     "None found. The logs may still contain problems that no rule matches.");
 
     for (size_t first = 0, end = 0; first < count; first = end) {
         while (end < count && problem_cause(&all[end]) == problem_cause(&all[first]))
@@ -251,7 +252,7 @@ void log_report_add(struct document *out, const struct analysis *analysis,
     const size_t omitted =
         excess(caveats_add(out, &self.formatter, self.limits.notes), self.limits.notes);
     if (omitted > 0)
-        document_add(out, BLOCK_ITEM, "-v adds %zu note%s.", omitted, plural(omitted));
+        document_add(out, BLOCK_ITEM, "Use -v to show %zu more note%s.", omitted, plural(omitted));
 }
 
 const char *log_report_title(const struct analysis *analysis) {

@@ -21,10 +21,10 @@ static const struct {
     const char *name, *signature;
 } kinds[] = {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
-    [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
+    [OUTPUT_RECORDING] = { "screen recording", "{\"version\": 2, " },
     [OUTPUT_SAVED_SCENARIO] = { "saved scenario", OUTPUT_SAVED_SCENARIO_BEGIN },
-    [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
-    [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
+    [OUTPUT_HTML] = { "ringleader report", OUTPUT_HTML_BEGIN },
+    [OUTPUT_MARKDOWN] = { "ringleader report", OUTPUT_MARKDOWN_BEGIN },
 };
 
 enum err output_error(const char *path, enum err err, const char *reason, struct err_info *info) {
@@ -53,7 +53,8 @@ enum err output_check_overwrite(struct overwrite_policy policy, const char *path
     for (int i = 0; i < policy.input_count; i++)
         in_use |= is_same_file(policy.inputs[i], &status);
     if (in_use)
-        return output_error(path, ERR_USAGE, "this command uses it for something else, too", info);
+        return output_error(path, ERR_USAGE, "this command also uses the file for another purpose",
+                            info);
     if (status.st_size == 0 || policy.force)
         return ERR_NONE;
 
@@ -167,12 +168,12 @@ static bool is_below_working_directory(const char *path) {
 
 FILE *output_create(const char *path, bool is_confined, struct err_info *info) {
     const char *reason =
-        "a script writes only below the directory it was started in, and through no links";
+        "a script can write only below its working directory, and not through symbolic links";
     if (!is_confined || is_below_working_directory(path)) {
         FILE *file = fopen(path, "wxe"); /* x: fail if the path exists, even as a symlink */
         if (file != NULL)
             return file;
-        reason = errno == EEXIST ? "it exists already" : strerror(errno);
+        reason = errno == EEXIST ? "it already exists" : strerror(errno);
     }
 
     output_error(path, ERR_WRITE, reason, info);

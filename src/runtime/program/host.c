@@ -40,8 +40,9 @@
 #include "runtime/threads/sys.h"
 
 #define SEED_BOUND 0x80000000u
-#define RELAY_DELAY_MAX_US (500 * US_PER_MS) /* a message sent on later than this is not a relay   \
-                                              */
+#define RELAY_DELAY_MAX_US                                                                         \
+    (500 * US_PER_MS) /* a message sent on later than this is not a relay                          \
+                       */
 /* Offset between the nodes' random streams, so that adjacent seeds are unrelated.  Recorded runs
  * depend on this value. */
 enum { SEED_STRIDE = 1054 };
@@ -110,24 +111,24 @@ void host_report_response_error(struct host *self, uint8_t node, enum response_s
     } else if (status == RESPONSE_EXTRA_OUTPUT) {
         host_report_protocol_error(
             self, node, PROTOCOL_ERROR_EXTRA_OUTPUT,
-            " writes more after its \"state\": each answer ends with exactly one");
+            " wrote more output after its \"state\": each response must end with exactly one");
     } else if (status == RESPONSE_LINE_DROPPED) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_LENGTH,
-                                   " wrote a line of more than %d KB: it is ignored",
+                                   " wrote a line of more than %d KB, which was ignored",
                                    PROGRAM_LINE_BYTES / 1024);
     } else if ((self->protocol_errors >> PROTOCOL_ERROR_NO_RESPONSE & 1) !=
                0) { /* report each further failure briefly */
         host_report_error(self, node,
-                          text_temp("%s does not answer \"%s\", either",
+                          text_temp("%s did not respond to \"%s\" either",
                                     program_peer_name(&self->header, node).data,
                                     program->request_type));
     } else if (status == RESPONSE_TOO_LONG && program->process.is_skipping_line) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
-                                   " writes a line that does not end: %d MB so far",
+                                   " wrote %d MB without ending the line",
                                    RESPONSE_BYTES_MAX >> 20);
     } else if (status == RESPONSE_TOO_LONG) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
-                                   " answers \"%s\" with %d lines and still no \"state\"",
+                                   " responded to \"%s\" with %d lines but no \"state\"",
                                    program->request_type, PROGRAM_LINES_MAX);
     } else if (status == RESPONSE_STDIN_UNREAD) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
@@ -136,23 +137,23 @@ void host_report_response_error(struct host *self, uint8_t node, enum response_s
          * nothing was written since `init`. */
     } else if (program->process.stdout_fd < 0 && program->process.pid != 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
-                                   " has closed its stdout, but is still running");
+                                   " closed its stdout, but is still running");
     } else if (buffer_bytes(&program->process.output) > 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " did not end its line with a newline within %d s", seconds);
     } else if (status == RESPONSE_NO_INIT_OK ||
                (text_equal(program->request_type, "init") && program->output_line_count == 0)) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
-                                   " did not answer \"init\" with \"init_ok\" within %d s",
+                                   " did not respond to \"init\" with \"init_ok\" within %d s",
                                    seconds);
     } else {
         host_report_protocol_error(
             self, node, PROTOCOL_ERROR_NO_RESPONSE,
-            " did not end its answer to \"%s\" with a \"state\" within %d s%s",
+            " did not end its response to \"%s\" with a \"state\" within %d s%s",
             program->request_type, seconds,
             program->has_reported_state
-                ? ": it hangs, does not flush, or forgot to end with one"
-                : " (a program with a clock of its own needs --engine threads)");
+                ? ": it hangs, does not flush, or omits the \"state\""
+                : " (a program that uses its own clock needs --engine threads)");
     }
 }
 
@@ -173,8 +174,9 @@ static bool parse_output_line(struct host *self, uint8_t node, const char *line,
     else if (error.length > 0)
         host_report_protocol_error(self, node, PROTOCOL_ERROR_RECEIVER, " %s", error.data);
     else if (out->kind == PARSED_UNKNOWN_DEST)
-        host_report_protocol_error(self, node, PROTOCOL_NOTE_SERVICE,
-                                   " calls an unsupported Maelstrom service, and gets an error");
+        host_report_protocol_error(
+            self, node, PROTOCOL_NOTE_SERVICE,
+            " called an unsupported Maelstrom service and received an error");
 
     return is_valid;
 }
@@ -523,8 +525,8 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
     case PARSED_STORE:
         if (program->disk_fails) {
             reply_error(self, node, parsed.msg_id, 11,
-                        program->disk_is_full ? "the disk is full: the value is not stored"
-                                              : "the disk fails: the value is not stored");
+                        program->disk_is_full ? "the disk is full: the value was not stored"
+                                              : "disk error: the value was not stored");
             break;
         }
         store_json_copy(self, &program->pending_value, parsed.stored_value);
@@ -621,7 +623,7 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
         self->is_out_of_memory |= program->process.is_out_of_memory;
         if (!self->is_out_of_memory)
             host_report_protocol_error(self, node, PROTOCOL_ERROR_BACKLOG,
-                                       " does not read its stdin: %d MB are unread",
+                                       " is not reading its stdin: %d MB are queued",
                                        PROCESS_BACKLOG_BYTES >> 20);
     }
 
@@ -709,9 +711,8 @@ static void on_command(struct network *network, uint8_t node, const struct comma
         if (!network_is_running(network, node))
             break;
         if (program_is_for_maelstrom(&self->header))
-            host_report_protocol_error(
-                self, node, PROTOCOL_NOTE_RESIGN,
-                " is not asked to resign: Maelstrom has no message for that");
+            host_report_protocol_error(self, node, PROTOCOL_NOTE_RESIGN,
+                                       " was not asked to resign: Maelstrom has no such message");
         else
             write_command(self, node, "{\"type\":\"resign\"}");
         break;
@@ -750,10 +751,9 @@ static void on_idle(struct network *network) {
         return;
 
     self->is_deadlock_reported = true;
-    host_report_error(
-        self, NODE_NONE,
-        "nobody leads, and nothing can happen any more: no message is under way and nobody "
-        "waits for a \"wake\"; set \"wake_in_ms\" again after each");
+    host_report_error(self, NODE_NONE,
+                      "deadlock: there is no leader, no message is in flight and no node is "
+                      "waiting for a \"wake\"; set \"wake_in_ms\" again after each \"wake\"");
 }
 
 /* ---- incarnations ---- */
@@ -837,8 +837,8 @@ void host_handle_exit(struct host *self, uint8_t node, const char *exit_status) 
         exit_status = described.data;
     }
 
-    text_appendf(&text, "%s ended by itself with %s", header_node_name(&self->header, node).data,
-                 exit_status);
+    text_appendf(&text, "%s exited unexpectedly with %s",
+                 header_node_name(&self->header, node).data, exit_status);
     emit_error(self, node, PROGRAM_EXITED, text.data);
     host_kill(self, node);
 }

@@ -46,7 +46,7 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
     const int length = snprintf(self->dir, sizeof self->dir, "%s/ringleader-XXXXXX", parent);
     if ((size_t)length >= sizeof self->dir || mkdtemp(self->dir) == NULL) {
         self->dir[0] = '\0';
-        return err_describe(info, ERR_WRITE, "cannot make a directory for the nodes in %s: %s",
+        return err_describe(info, ERR_WRITE, "cannot create a directory for the nodes in %s: %s",
                             parent, strerror(errno));
     }
 

@@ -150,11 +150,11 @@ static void compare_responses(struct lockstep *self, uint8_t node, const struct 
     struct text difference = text_local(EVENT_TEXT_BYTES);
     response_diff_describe(response, shadow_response, &difference);
     host_report_protocol_error(
-        host, node, PROTOCOL_ERROR_NONDETERMINISM, " is not repeatable: at %s, %s %s",
+        host, node, PROTOCOL_ERROR_NONDETERMINISM, " is not deterministic: at %s, %s %s",
         short_time(host->sim.network.now_us).data, difference.data,
         host->node[node].memory != NULL
-            ? "from its \"memory\" alone; is that incomplete, or is it a clock or randomness?"
-            : "in a second run; is it a clock, randomness, or the order of a hash table?");
+            ? "from its \"memory\" alone; suspect incomplete \"memory\", a clock, or randomness"
+            : "in a second run; suspect a clock, randomness, or hash table order");
     process_kill(&self->shadow[node]);
 }
 

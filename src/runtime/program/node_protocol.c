@@ -281,7 +281,7 @@ static void describe_unknown_field(const char *name, struct text *error) {
     if (nearest != NULL)
         text_appendf(error, "did you mean \"%s\"?", nearest);
     for (int i = 0; i < STATE_FIELD_COUNT && nearest == NULL; i++)
-        text_appendf(error, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
+        text_appendf(error, "%s%s", i == 0 ? "valid fields are " : ", ", state_fields[i]);
 }
 
 /* Reads the fields of a `state` from out->body, and marks the valid ones in out->fields.  Only the
@@ -391,7 +391,7 @@ static void parse_host_message(const struct trace_header *header, struct parsed_
         const char *nearest = text_closest_match(out->type, types, COUNT_OF(types));
         if (nearest == NULL && program_is_for_maelstrom(header))
             return; /* a reply to a client */
-        text_appendf(error, "\"%s\" is not a message that ringleader knows; ",
+        text_appendf(error, "\"%s\" is not a valid type for a message to ringleader; ",
                      excerpt(out->type, strlen(out->type)).data);
         if (nearest != NULL)
             text_appendf(error, "did you mean \"%s\"?", nearest);
@@ -413,16 +413,16 @@ static void describe_invalid_json(const char *line, size_t length, size_t at_byt
             "debug output to stderr",
             all.data);
     } else if (at_byte >= length) {
-        text_appendf(error, "ends in the middle: `%s`", all.data);
+        text_appendf(error, "is truncated: `%s`", all.data);
     } else if (text_char_length(line + at_byte, length - at_byte) == 0) {
-        text_appendf(error, "is not UTF-8 here: `%s`", rest.data);
+        text_appendf(error, "has invalid UTF-8 at `%s`", rest.data);
     } else if (line[at_byte] == '\'') {
         text_appendf(error,
                      "is not JSON: `%s`; strings need double quotes (Python: "
                      "print(json.dumps(...)))",
                      all.data);
     } else {
-        text_appendf(error, "is not JSON from here on: `%s`", rest.data);
+        text_appendf(error, "has invalid JSON at `%s`", rest.data);
     }
 }
 
@@ -439,7 +439,8 @@ static void describe_unknown_receiver(const struct trace_header *header, const c
             return; /* not an error under Maelstrom */
     }
 
-    text_appendf(error, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).data);
+    text_appendf(error, "sent a message to `%s`, which is not a node; ",
+                 excerpt(name, strlen(name)).data);
     if (text_closest_match(name, (const char *const[]){ "ringleader" }, 1) != NULL)
         text_append(error, "did you mean `ringleader`? ");
 
@@ -448,7 +449,7 @@ static void describe_unknown_receiver(const struct trace_header *header, const c
             text_appendf(error, "did you mean `%s`? ", program_peer_name(header, node).data);
     }
 
-    text_append(error, "there are ");
+    text_append(error, "valid names are ");
     append_all_names(header, error);
     text_append(error, " and ringleader");
 }

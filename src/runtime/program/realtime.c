@@ -338,7 +338,7 @@ static void refill_credit(struct realtime *self, uint8_t id) {
     node->credit = LINE_CREDIT;
     if (node->flood_level >= FLOOD_REFILLS && network_is_running(self->base.network, id))
         host_report_protocol_error(&self->host, id, PROTOCOL_ERROR_FLOOD,
-                                   " writes without a pause: its output is throttled");
+                                   " writes output continuously, and is being throttled");
 }
 
 /* Registers the pipes to poll.  Returns the real time in nanoseconds until the next timer or

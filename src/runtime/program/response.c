@@ -154,9 +154,10 @@ static void restart_timeout(struct slow_wait *self, const struct process *proces
     program_clock_restart(&self->clock, process);
 
     waiting_end(&self->waiting);
-    self->waiting = waiting_begin(timeout_ns > RESPONSE_TIMEOUT_NS ? "a program to answer \"init\""
-                                                                   : "a program to answer",
-                                  longest_wait_ns(process, timeout_ns) / 1000);
+    self->waiting =
+        waiting_begin(timeout_ns > RESPONSE_TIMEOUT_NS ? "a program to respond to \"init\""
+                                                       : "a program to respond",
+                      longest_wait_ns(process, timeout_ns) / 1000);
 }
 
 /* Continues reading a response, checking the timeout after each poll interval. */
@@ -209,7 +210,7 @@ enum response_status response_read(struct response *self, struct process *proces
 
 enum err response_starved_error(const char *name, struct err_info *info) {
     return err_describe(info, ERR_BUSY,
-                        "the machine is too busy: %s waited for a core or the disk for most of "
-                        "the time, and has not answered; repeat this on a quiet machine",
+                        "the machine is too busy: %s spent most of the time waiting for a CPU or "
+                        "the disk, and did not respond; repeat this on a quiet machine",
                         name);
 }

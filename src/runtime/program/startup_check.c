@@ -54,13 +54,13 @@ static void describe_exit(const struct process *process, const struct stdout_sum
                           struct text *out) {
     struct text exit_status = text_local(EXCERPT_BYTES);
     process_describe_exit(process, &exit_status);
-    text_appendf(out, "the program cannot start: it ended with %s", exit_status.data);
+    text_appendf(out, "the program failed to start: it exited with %s", exit_status.data);
     (void)append_stdout(printed, out);
 }
 
 static void describe_timeout(const struct process *process, const struct stdout_summary *printed,
                              struct text *out) {
-    text_append(out, "the program has not answered \"init\" with \"init_ok\"");
+    text_append(out, "the program did not respond to \"init\" with \"init_ok\"");
     if (printed->parse_error.length > 0) {
         text_appendf(out, ": %s", printed->parse_error.data);
         return;

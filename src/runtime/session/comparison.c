@@ -122,9 +122,10 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
                                 ? "a real system has only one engine"
                                 : "the comparison cluster is always simulated");
     if (settings_have(overrides, SETTING_NODES) && overrides->nodes < elect->nodes)
-        return err_describe(info, false,
-                            "it needs the nodes A to %s, too: what happens to them happens in both",
-                            node_name((uint8_t)(elect->nodes - 1)));
+        return err_describe(
+            info, false,
+            "the comparison cluster must include the nodes A to %s, because commands apply to both",
+            node_name((uint8_t)(elect->nodes - 1)));
 
     /* Use the first run's timers, so that nothing else differs.  If they are invalid for the new
      * hop time or node count, derive all but the heartbeat.  If that fails too, derive all. */
@@ -148,9 +149,9 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
         settings_override(&all, overrides);
         const struct subject *subject = drop_not_inherited(first, overrides, &all);
         if (subject->runs_in_real_time != first->subject->runs_in_real_time)
-            return err_describe(
-                info, false,
-                "a real system can only be compared with a real one; see ringleader run --with");
+            return err_describe(info, false,
+                                "a real system can only be compared with another real system; see "
+                                "ringleader run --with");
 
         if (!setup_build_header(&all, NULL, NULL, out, &diagnostics))
             continue;

@@ -99,11 +99,11 @@ static bool is_python(const char *path) {
 static enum err check_file(const char *path, struct err_info *info) {
     struct stat status;
     if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
-        return err_describe(info, ERR_USAGE, "there is no file `%s`", path);
+        return err_describe(info, ERR_USAGE, "file `%s` does not exist", path);
     if (!is_executable(path))
         return err_describe(
             info, ERR_USAGE,
-            "`%s` is not executable: chmod +x %s, or name what runs it (python3 %s)", path, path,
+            "`%s` is not executable: chmod +x %s, or name its interpreter (python3 %s)", path, path,
             path);
 
     /* Without "#!" the shell would run a Python file as its own script. */
@@ -118,8 +118,8 @@ static enum err check_file(const char *path, struct err_info *info) {
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE,
-                        "`%s` does not say what runs it: its first line should be "
-                        "`#!/usr/bin/env python3` (or run `python3 %s`)",
+                        "`%s` has no shebang line: its first line should be `#!/usr/bin/env "
+                        "python3` (or run `python3 %s`)",
                         path, path);
 }
 
@@ -130,8 +130,9 @@ static enum err reject_bare_server(const char *command, struct err_info *info) {
     if (alias == NULL || !alias->is_server)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "`%s` alone forms no cluster; did you mean `-- %s`?",
-                        command, alias->name);
+    return err_describe(info, ERR_USAGE,
+                        "`%s` alone does not form a cluster; did you mean `-- %s`?", command,
+                        alias->name);
 }
 
 /* Returns a similar name (python3, an example program or a catalog entry), or NULL. */
@@ -180,7 +181,7 @@ enum err programs_check_command(const char *command, struct err_info *info) {
         const bool python = text_starts_with(word, "python") && parse_program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
-        return err_describe(info, ERR_USAGE, "there is no file `%s`", word);
+        return err_describe(info, ERR_USAGE, "file `%s` does not exist", word);
     }
 
     if (access(word, F_OK) == 0)
@@ -211,9 +212,9 @@ void programs_set_untrusted(const char *command) {
 enum err programs_reject_untrusted(const char *command, struct err_info *info) {
     if (!text_equal(command, untrusted_command) || text_equal(command, trusted_command))
         return ERR_NONE;
-    return err_describe(info, ERR_USAGE,
-                        "a trace does not choose what is run here: ringleader TRACE -- %s",
-                        command);
+    return err_describe(
+        info, ERR_USAGE,
+        "a command from a trace is not run unless you specify it: ringleader TRACE -- %s", command);
 }
 
 /* ---- starting --------------------------------------------------------------------------- */

@@ -427,7 +427,8 @@ bool session_start_expectation(struct session *self, const struct statement *sta
 
     struct runner *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
-        return err_describe(info, false, "too many expectations are pending: wait for one of them");
+        return err_describe(info, false,
+                            "too many expectations are pending: wait for one to finish");
 
     /* An interactive expectation covers the whole run: outages count from time 0, including the
      * longest so far.  Then register its expected violations and exits with the monitor. */

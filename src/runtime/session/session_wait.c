@@ -69,7 +69,7 @@ static void describe_unstable(const struct session *self, struct text *out) {
         text_appendf(out, "the primaries %s were not all connected within %s",
                      short_names(leaders).data, waited.data);
     else
-        text_appendf(out, "no single leader within %s: %s claim to lead", waited.data,
+        text_appendf(out, "no single leader within %s: %s claim to be leader", waited.data,
                      short_names(leaders).data);
 }
 
@@ -84,7 +84,7 @@ static void describe_end(const struct session *self, struct session_wait *out,
     if (result != NULL)
         text_append(description, result);
     else if (session_unstable_since_us(self) != TIME_NEVER)
-        text_append(description, state->is_multi_primary ? "primaries that reach each other"
+        text_append(description, state->is_multi_primary ? "the primaries to connect to each other"
                                                          : "a single leader");
     else
         text_append(description, "the cluster to settle, so that the run can be checked");
@@ -102,7 +102,7 @@ static bool describe(const struct session *self, struct session_wait *out,
     }
 
     if (state->event_count == 0) {
-        text_append(description, "the programs to answer \"init\"");
+        text_append(description, "the programs to respond to \"init\"");
         return true;
     }
 

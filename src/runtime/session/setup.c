@@ -145,7 +145,7 @@ static const char *detect_non_scenario(const char *bytes, size_t length) {
 
     if (text_starts_with(start.data, TRACE_BEGIN))
         return "a trace";
-    return text_starts_with(start.data, RESULTS_BEGIN) ? "a file of results" : NULL;
+    return text_starts_with(start.data, RESULTS_BEGIN) ? "a results file" : NULL;
 }
 
 static bool is_empty(const struct scenario *scenario) {
@@ -158,10 +158,9 @@ static bool is_empty(const struct scenario *scenario) {
 static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *diagnostics) {
     const char *other = detect_non_scenario(bytes, length);
     if (other != NULL) {
-        diagnostics_add(
-            diagnostics, EXIT_USAGE, 0, 0,
-            text_temp("%.300s is %s, not a scenario; it is read by `ringleader explain`",
-                      diagnostics->source, other));
+        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
+                        text_temp("%.300s is %s, not a scenario; read it with `ringleader explain`",
+                                  diagnostics->source, other));
         return NULL;
     }
 
@@ -332,7 +331,7 @@ static void check_timers(const struct timers *timers, const struct settings *set
 
     if (diagnostics->exit_code != EXIT_PASS)
         diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
-                        "these timers are rejected; change them, or allow them with --set unsafe");
+                        "these timers are unsafe; change them, or allow them with --set unsafe");
 }
 
 /* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such clocks
@@ -367,7 +366,7 @@ static void warn_about_unused_wipe(const struct scenario *scenario,
             continue;
 
         diagnostics_add(diagnostics, EXIT_PASS, line->line, line->column,
-                        "`wipe` empties a disk at the node's next start, but no `revive` follows");
+                        "`wipe` erases a disk at the node's next start, but no `revive` follows");
         return;
     }
 }
@@ -385,11 +384,11 @@ static const char *usage_of(const struct subject *subject) {
 static void describe_accepting_subjects(const struct subject *const *first, enum setting option,
                                         const char *word, struct err_info *info) {
     struct text text = text_init(info->text, sizeof info->text);
-    text_appendf(&text, "%s is only for %s", word, usage_of(*first));
+    text_appendf(&text, "%s applies only to %s", word, usage_of(*first));
 
     for (const struct subject *const *other = first + 1; *other != NULL; other++) {
         if (accepts_setting(*other, option))
-            text_appendf(&text, ", and for %s", usage_of(*other));
+            text_appendf(&text, ", and to %s", usage_of(*other));
     }
 }
 
@@ -408,7 +407,7 @@ static void describe_rejection(const struct subject *subject, const char *comman
         err_info_set(info, "%s is a setting of the built-in election%s; the nodes run `%.300s`",
                      word, option == SETTING_LEASE ? " or of a lock" : "", command);
     else if (!owner_is_later)
-        err_info_set(info, "%s is not for %s", word, usage_of(subject));
+        err_info_set(info, "%s does not apply to %s", word, usage_of(subject));
     else if ((SETTINGS_EXTERNAL_ONLY >> option & 1) != 0)
         err_info_set(info, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
     else

@@ -77,7 +77,7 @@ static bool supports_statement(const struct statement *statement, const struct t
     if (statement->command.kind != COMMAND_CLOCK || !program_is_for_maelstrom(run))
         return true;
     return statement_fail(
-        error, 1, "programs for Maelstrom are not sent the time, so their clocks cannot jump");
+        error, 1, "Maelstrom programs do not receive the time, so their clocks cannot jump");
 }
 
 static const struct subject_scenario scenario = {

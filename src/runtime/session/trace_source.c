@@ -95,9 +95,9 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     enum file_type type;
     enum err err = file_type_peek(&file, path, &type, info);
     if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_dir(path))
-        err = err_describe(
-            info, ERR_TRACE,
-            "%.200s is not a trace; logs and results are read by `ringleader explain`", file.path);
+        err = err_describe(info, ERR_TRACE,
+                           "%.200s is not a trace; read logs and results with `ringleader explain`",
+                           file.path);
     if (err == ERR_NONE)
         return trace_source_adopt(self, file, info);
 
@@ -110,18 +110,18 @@ static bool is_in_order(const struct trace_source *self, const struct trace_line
                         struct err_info *info) {
     const struct event *event = &record->event;
     if (record->kind == LINE_HEADER)
-        return err_describe(info, false, "a second header");
+        return err_describe(info, false, "duplicate header");
     if (record->kind == LINE_VERDICT)
-        return !self->has_verdict || err_describe(info, false, "a second verdict");
+        return !self->has_verdict || err_describe(info, false, "duplicate verdict");
     if (self->has_verdict)
         return err_describe(info, false, "an event after the verdict");
     if (event->t_us < self->last_t_us)
         return err_describe(info, false,
-                            "time falls: t_us %" PRId64 " after %" PRId64
+                            "time goes backwards: t_us %" PRId64 " after %" PRId64
                             "; events must be in time order",
                             event->t_us, self->last_t_us);
     if (event->seq <= self->last_seq)
-        return err_describe(info, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
+        return err_describe(info, false, "seq %" PRIu64 " after %" PRIu64 "; it must increase",
                             event->seq, self->last_seq);
 
     return true;
@@ -151,7 +151,7 @@ enum engine_status trace_source_next(struct trace_source *self, struct event *ou
     }
 
     if (status == ENGINE_END && !self->has_verdict) {
-        err_info_set(info, "the trace ends %s: it was cut short, and is read as far as it goes",
+        err_info_set(info, "the trace ends %s: it is truncated, and was read up to this point",
                      *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
         (void)lines_error(&self->lines, 1, info->text, info);
         *err = ERR_TRUNCATED;

@@ -47,7 +47,7 @@ enum err cluster_descriptor_error(struct err_info *info, const char *name) {
 
 enum err cluster_thread_error(struct err_info *info, const char *name) {
     return err_describe(info, ERR_NO_THREAD,
-                        "cannot start the thread of %s: %s: use fewer nodes (-n) or raise the "
+                        "cannot start a thread for %s: %s: use fewer nodes (-n) or raise the "
                         "limits (`ulimit -u`, `ulimit -v`)",
                         name, strerror(errno));
 }
@@ -231,11 +231,11 @@ bool cluster_has_own_clocks(struct cluster *self) {
 }
 
 void cluster_note_own_clocks(struct cluster *self, const char *name, struct node_set nodes) {
-    const char *reason = "a node that never asks for a \"wake\" has its own clock";
+    const char *reason = "a node that never requests a \"wake\" uses its own clock";
     if (set_is_empty(nodes))
         return;
     network_emit_note(self->network, NOTE_PLAIN,
-                      text_temp("%s does not reach %s: %s", name, short_set(nodes).data, reason));
+                      text_temp("%s does not affect %s: %s", name, short_set(nodes).data, reason));
 }
 
 /* ---- commands ----------------------------------------------------------------------- */

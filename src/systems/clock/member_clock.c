@@ -110,7 +110,7 @@ bool member_clock_prepare(struct member_clock *self, const char *value, struct e
         return true;
 
     return err_describe(info, false, UNSUPPORTED_PREFIX "%s",
-                        errno == ENOTSUP ? "its kernel has no vDSO that ringleader can change"
+                        errno == ENOTSUP ? "the kernel has no vDSO that ringleader can patch"
                                          : strerror(errno));
 }
 
@@ -129,14 +129,15 @@ bool member_clock_begin(struct member_clock *self, struct err_info *info) {
     close(self->socket[1]);
     const int64_t error = receive_number(self->socket[0]);
     if (error != 0)
-        return err_describe(info, false,
-                            UNSUPPORTED_PREFIX
-                            "ptrace is denied (%s), as it is by kernel.yama.ptrace_scope=3, by "
-                            "some containers, and under a debugger",
-                            strerror(error > 0 ? (int)error : ESRCH));
+        return err_describe(
+            info, false,
+            UNSUPPORTED_PREFIX
+            "ptrace is not permitted (%s); causes include kernel.yama.ptrace_scope=3, some "
+            "containers, and running under a debugger",
+            strerror(error > 0 ? (int)error : ESRCH));
 
     if (!clock_calls_intercept())
-        return err_describe(info, false, UNSUPPORTED_PREFIX "seccomp is denied (%s)",
+        return err_describe(info, false, UNSUPPORTED_PREFIX "seccomp is not permitted (%s)",
                             strerror(errno));
     if (!probe_sees_step(self) || member_clock_set(self, self->initial_offset_us) < 0)
         return err_describe(info, false,
@@ -191,7 +192,7 @@ pid_t member_clock_fork(pid_t opener, int *error) {
 bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info) {
     *self = (struct member_clock){ 0 };
     return value[0] == '\0' ||
-           err_describe(info, false, UNSUPPORTED_PREFIX "that needs Linux on an x86-64 processor");
+           err_describe(info, false, UNSUPPORTED_PREFIX "it requires Linux on an x86-64 processor");
 }
 
 int member_clock_trace(struct member_clock *self, pid_t first) {

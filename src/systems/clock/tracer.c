@@ -53,7 +53,7 @@ static void warn(struct clock_tracer *self, const char *description) {
 
     self->has_warned = true;
     sandbox_io_report("warning ",
-                      text_temp("has %s that does not follow `clock`: %s", description,
+                      text_temp("has %s that is not affected by `clock`: %s", description,
                                 errno == ENOEXEC ? "it is a 32-bit program" : strerror(errno)));
 }
 
@@ -71,7 +71,7 @@ static struct traced_task *find_task(struct clock_tracer *self, pid_t id) {
 /* Adds a task.  If the table is full, kills the task and returns NULL. */
 static struct traced_task *add_task(struct clock_tracer *self, pid_t id) {
     if (self->task_count == TASKS_MAX) {
-        sandbox_io_report("error ", "has too many threads for a clock of its own");
+        sandbox_io_report("error ", "has too many threads for a separate clock");
         (void)kill(id, SIGKILL);
         return NULL;
     }

@@ -109,8 +109,8 @@ static void reply_when_full(struct disk *self, const struct seccomp_notif *call)
     const enum full_disk_decision decision = full_disk_decide(self->dir, self->volume, call);
     if (decision == FULL_DISK_ACCESS_DENIED && !self->is_denial_reported)
         sandbox_io_report("error ",
-                          "has a disk that cannot be made full: this machine does not allow "
-                          "inspecting its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
+                          "cannot simulate a full disk: this machine does not allow inspecting its "
+                          "processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
 
     self->is_denial_reported |= decision == FULL_DISK_ACCESS_DENIED;
     reply(self, call->id,
@@ -144,7 +144,7 @@ int64_t disk_complete_due_calls(struct disk *self, int64_t now_us) {
     /* Report, once per hang, that the service is blocked. */
     if (self->delay_us == TIME_NEVER && self->queued_count > 0 && !self->is_hang_reported) {
         self->is_hang_reported = true;
-        sandbox_io_report("note ", "waits for its disk");
+        sandbox_io_report("note ", "is waiting for its disk");
     }
 
     for (int i = 0; i < self->queued_count; i++) {
@@ -174,9 +174,8 @@ void disk_set_fault(struct disk *self, const char *arguments) {
      * is_affected() needs that /proc. */
     if (self->delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         sandbox_io_report("warning ",
-                          "has no /proc of its own, so only fsync hangs and writes continue");
+                          "has no private /proc, so only fsync hangs and writes continue");
     if (self->delay_us == DISK_FULL && readlink("/proc/self", pid, sizeof pid) != 1)
-        sandbox_io_report("error ",
-                          "has a disk that cannot be made full: that needs a /proc of its own");
+        sandbox_io_report("error ", "cannot simulate a full disk: that requires a private /proc");
 }
 #endif

@@ -232,7 +232,7 @@ static void sync_carrier(struct virtual_network *self, uint8_t id) {
     if (!sandbox_set_carrier(interface->packet_fd, !is_unplugged))
         host_report_error(
             self->host, id,
-            text_temp("%s's carrier cannot be changed: %s", node_name(id), strerror(errno)));
+            text_temp("cannot change the carrier of %s: %s", node_name(id), strerror(errno)));
     else if (is_unplugged)
         impact_counter_add(self->impacts, id, IMPACT_CARRIERS_LOST, 1);
 }
@@ -260,7 +260,7 @@ static void sync_interfaces(struct virtual_network *self, const struct command *
         if (!sandbox_set_interface(interface->packet_fd, id, self->node_count, !is_down))
             host_report_error(
                 self->host, id,
-                text_temp("%s's interface cannot be changed: %s", node_name(id), strerror(errno)));
+                text_temp("cannot change the interface of %s: %s", node_name(id), strerror(errno)));
     }
 }
 
@@ -268,9 +268,8 @@ void virtual_network_sync_links(struct virtual_network *self, const struct comma
     struct network *network = &self->host->sim.network;
     const enum rules_change change = packet_rules_apply_command(&self->firewall.rules, command);
     if (change == RULES_FULL)
-        host_report_error(
-            self->host, NODE_NONE,
-            text_temp("at most %d different rules can be in force", PACKET_RULES_MAX));
+        host_report_error(self->host, NODE_NONE,
+                          text_temp("at most %d different rules can be active", PACKET_RULES_MAX));
     if (change == RULES_UNCHANGED && system_command_kind(command) == SYSTEM_COMMAND_UNBLOCK)
         network_emit_note(
             &self->host->sim.network, NOTE_WARNING,

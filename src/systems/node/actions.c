@@ -54,9 +54,9 @@ static void emit(struct actions *self, struct event *event, const char *line) {
 /* Returns why the node cannot execute anything now, or NULL. */
 static const char *unavailable_reason(const struct actions *self, uint8_t node) {
     if (!network_of(self)->node[node].alive)
-        return "the node is down, and needs `revive` first";
+        return "the node is down; use `revive` first";
     if (network_of(self)->node[node].paused)
-        return "the node is paused, and needs `resume` first";
+        return "the node is paused; use `resume` first";
     if (self->node[node].is_stopping)
         return "the node is shutting down";
     return actions_has_pending_setup(self) ? "the cluster has not started yet" : NULL;
@@ -113,7 +113,8 @@ static void call_action(struct actions *self, uint8_t node, const char *name,
     }
 
     struct event event = action_event(self, node, name, ACTION_NOT_RUN);
-    emit(self, &event, reason != NULL ? reason : text_temp("`%s` still runs there", running));
+    emit(self, &event,
+         reason != NULL ? reason : text_temp("`%s` is still running on this node", running));
 }
 
 /* ---- restarts --------------------------------------------------------------------------- */
@@ -180,7 +181,7 @@ static void end_setup_step(struct actions *self, const struct event *end) {
 
 uint8_t actions_describe_pending_setup(const struct actions *self, struct text *out) {
     const uint8_t first = set_first(self->supervised_nodes);
-    text_appendf(out, "`%s` on %s has not ended",
+    text_appendf(out, "`%s` on %s has not finished",
                  self->is_before_start_pending ? VERB_BEFORE_START : VERB_AFTER_START,
                  node_name(first));
     return first;
@@ -235,7 +236,7 @@ static void on_fault_done(struct actions *self, uint8_t node, enum component com
     if (count <= 0) {
         emit_component(self, node, component, failure_of(change),
                        count < 0
-                           ? "this machine gives the node no /proc of its own"
+                           ? "a private /proc cannot be mounted for the node on this machine"
                            : text_temp("no process has `%s` in its command line",
                                        system_setup(&self->host->header)->component[component]));
         return;
@@ -269,7 +270,7 @@ static void on_component_report(struct actions *self, uint8_t node, const char *
         on_fault_done(self, node, component, COMPONENT_STOPPED, number);
     else if (text_starts_with(reply, "overdue "))
         emit_component(self, node, component, COMPONENT_KILLED,
-                       text_temp("it has not shut down within %ld s", number));
+                       text_temp("it did not shut down within %ld s", number));
     else if (text_starts_with(reply, "exited "))
         on_exited(self, node, component, number);
     else if (text_starts_with(reply, "resumed "))
@@ -307,7 +308,7 @@ void actions_handle_node_down(struct actions *self, uint8_t node) {
         return;
 
     if (self->node[node].running_action[0] != '\0')
-        (void)end_action(self, node, ACTION_INTERRUPTED, 0, "the node goes down");
+        (void)end_action(self, node, ACTION_INTERRUPTED, 0, "the node went down");
     self->node[node] = (struct node_actions){ .request_id = 0 };
 }
 
@@ -375,7 +376,7 @@ void actions_tick(struct actions *self) {
         const struct short_text timeout =
             short_seconds(header_wait_timeout_us(&self->host->header));
         const char *outcome =
-            self->node[node].is_restarting ? "the node has not shut down" : "it is killed";
+            self->node[node].is_restarting ? "the node had not shut down" : "it was killed";
         if (network_of(self)->node[node].alive)
             send_request(self, node, "abandon");
         (void)end_action(self, node, ACTION_TIMED_OUT, 0,

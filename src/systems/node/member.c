@@ -286,8 +286,8 @@ static void report_lookup_result(struct member_process *self, const char *line) 
     (void)sscanf(line, "%9s", word);
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
         !text_equal(word, "unknown")) {
-        write_unexpected_line(
-            STDERR_FILENO, "`lookup` must answer found, missing or unknown, but printed: ", line);
+        write_unexpected_line(STDERR_FILENO,
+                              "`lookup` must reply found, missing or unknown, but printed: ", line);
         return;
     }
 
@@ -377,7 +377,7 @@ static void on_output(struct member_process *self, enum member_job kind, const c
     if (kind == JOB_WRITE &&
         !is_valid_result) { /* otherwise the real reply would be attributed to the next number */
         write_unexpected_line(STDERR_FILENO,
-                              "the client must answer yes, no or unknown, but printed: ", line);
+                              "the client must reply yes, no or unknown, but printed: ", line);
         write_unexpected_line(STDOUT_FILENO,
                               "complaint says neither yes, no nor unknown, but: ", line);
         return;
@@ -388,7 +388,7 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         struct job *client = &self->jobs[kind];
         drain_stderr(client);
         if (!text_equal(word, "yes") && last_error(client).text[0] != '\0')
-            report_failure("complaint ", client, text_temp("says `%s`", word));
+            report_failure("complaint ", client, text_temp("replies `%s`", word));
         memset(&client->stderr_tail, 0, sizeof client->stderr_tail);
     }
 
@@ -415,7 +415,7 @@ static void report_silence(struct member_process *self) {
         return;
 
     client->is_silent = true;
-    report_failure("complaint ", client, "does not answer");
+    report_failure("complaint ", client, "does not respond");
     sandbox_io_report("client-silent", "");
 }
 
@@ -581,17 +581,16 @@ static void set_disk(struct member_process *self, const char *arguments) {
         (self->is_instance && self->jobs[JOB_START].pid == 0))
         return;
 
-    sandbox_io_report(
-        "error ",
-        "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
+    sandbox_io_report("error ",
+                      "cannot simulate disk faults: seccomp in Linux 5.7 or later is required");
 }
 
 /* Handles the request `clock`, whose argument is the clock offset in microseconds. */
 static void set_clock(const struct member_process *self, const char *offset_us) {
     const int64_t step_count = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
     if (step_count < 0)
-        sandbox_io_report(
-            "error ", "has a clock that cannot jump: it was started without --set movable-clocks");
+        sandbox_io_report("error ",
+                          "cannot step its clock: it was started without --set movable-clocks");
     else
         sandbox_io_report_impact(IMPACT_CLOCKS_STEPPED, (uint64_t)step_count);
 }
@@ -836,7 +835,7 @@ void member_main(void) {
         components_open(pop_variable(MEMBER_MANAGER_VARIABLE), pop_variable(MEMBER_SERVER_VARIABLE))
     };
     if (self.supervised.components == NULL)
-        sandbox_io_fail("cannot share memory: ", strerror(errno));
+        sandbox_io_fail("cannot allocate shared memory: ", strerror(errno));
     self.has_supervisor = self.supervised.verb_command[0] != '\0';
 
     const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
@@ -846,7 +845,7 @@ void member_main(void) {
     self.is_app = text_equal(name, APP_NAME);
     if (name[0] == '\0' || self.disk.dir == NULL || nodes == 0 || dir == NULL ||
         (!self.is_app && self.jobs[is_external ? JOB_WRITE : JOB_START].command == NULL))
-        sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
+        sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for internal use only");
 
     const uint8_t node = is_external   ? SANDBOX_EXTERNAL
                          : self.is_app ? SANDBOX_APP
@@ -872,11 +871,11 @@ void member_main(void) {
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     mount_files(&self, dir, sockets);
     if (!sandbox_set_host_names(node, nodes, pop_variable(MEMBER_NAMES_VARIABLE)))
-        sandbox_io_fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
+        sandbox_io_fail("cannot set the node's host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))
         sandbox_io_fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
-        sandbox_io_fail("cannot open the socket for fencing: ", strerror(errno));
+        sandbox_io_fail("cannot open the fencing socket: ", strerror(errno));
     (void)sandbox_allow_low_ports(); /* on failure, a server that needs such a port reports it */
     if (self.is_app)
         prepare_app(&self);
@@ -958,7 +957,7 @@ static enum err find_member(long ringleader_pid, uint8_t node, pid_t *out, struc
     if (*out != 0)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "exec: %s is down, or there is no such node",
+    return err_describe(info, ERR_USAGE, "exec: node %s is down or does not exist",
                         node_name(node));
 }
 
@@ -1000,7 +999,8 @@ static pid_t enter_and_fork(pid_t member) {
     if (error != 0)
         sandbox_io_write_line(
             STDERR_FILENO,
-            "ringleader: exec: the command has the true time, not the node's: ", strerror(error));
+            "ringleader: exec: the command uses the host's clock instead of the node's: ",
+            strerror(error));
     return pid;
 }
 

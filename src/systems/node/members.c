@@ -59,7 +59,7 @@ void members_init(struct members *self, struct host *host, const struct trace_he
 
 enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
     if (!sys_pipe(self->exec_pipe))
-        return err_describe(info, ERR_NO_FD, "cannot make a pipe: %s", strerror(errno));
+        return err_describe(info, ERR_NO_FD, "cannot create a pipe: %s", strerror(errno));
     return ERR_NONE;
 }
 
@@ -71,7 +71,7 @@ enum err members_create_shared_dir(struct members *self, struct err_info *info) 
     snprintf(self->shared_dir, sizeof self->shared_dir, "%s/shared-%u", launcher->dir,
              atomic_load(&launcher->dir_count));
     if (mkdir(self->shared_dir, 0700) != 0)
-        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared_dir,
+        return err_describe(info, ERR_WRITE, "cannot create %s: %s", self->shared_dir,
                             strerror(errno));
 
     return ERR_NONE;
@@ -231,8 +231,9 @@ void members_close(struct members *self) {
 }
 
 #define OTHER_RELEASE_HINT                                                                         \
-    "\nIf the file is for another release, run that one with programs=DIR after the system's "     \
-    "name (ringleader help upgrade)."
+    "\n"                                                                                           \
+    "If the file is for another release, select that release with programs=DIR after the "         \
+    "system's name (ringleader help upgrade)."
 
 /* Describes the end of a start command before the cluster has started, and returns ERR_USAGE. */
 static enum err describe_start_failure(const struct members *self, uint8_t id,
@@ -259,9 +260,9 @@ static enum err describe_start_failure(const struct members *self, uint8_t id,
         text_appendf(&text, "the cluster cannot start: %s ended with ", node_name(id));
     process_describe_exit(process, &text);
     if (status == 0)
-        text_append(&text,
-                    "\nA start command must stay in the foreground. For a JSON node there is "
-                    "`ringleader test -- PROGRAM`.");
+        text_append(&text, "\n"
+                           "A start command must stay in the foreground. To test a JSON node "
+                           "program, use `ringleader test -- PROGRAM`.");
     else if (self->setup->has_roles_by_work && header_is_custom_system(&self->host->header))
         text_append(&text, STORE_HINT);
     return ERR_USAGE;

@@ -247,8 +247,8 @@ bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
     mount_kernel_files();
     if (!make_read_only("/") && plan->has_config) {
         err_info_set(info,
-                     "cannot keep a node from writing to this machine's files (%s): --config "
-                     "needs mount_setattr of Linux 5.12 or later",
+                     "cannot make the host's files read-only for a node (%s): --config requires "
+                     "mount_setattr (Linux 5.12 or later)",
                      strerror(errno));
         return false;
     }
@@ -256,7 +256,7 @@ bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
     make_writable("/proc");
     make_dir_writable("/proc/sys/net");
     if (!cover_dirs(plan)) {
-        err_info_set(info, "cannot give a node its own /dev, /run and /tmp (%s): %s",
+        err_info_set(info, "cannot mount a private /dev, /run and /tmp for a node (%s): %s",
                      strerror(errno), sandbox_permission_advice());
         return false;
     }

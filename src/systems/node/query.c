@@ -89,10 +89,10 @@ bool query_describe_nodes(const char *prefix, struct node_set nodes, const char 
 bool query_describe_leader_problem(const struct host *host, struct text *out) {
     const struct node_set leaders = query_distinct_leaders(host);
     if (set_is_empty(leaders))
-        text_append(out, "no node leads");
+        text_append(out, "there is no leader");
     else if (set_count(leaders) > 1)
-        text_appendf(out, "%s claim to lead%s", short_names(leaders).data,
-                     header_is_multi_primary(&host->header) ? ", and do not reach each other" : "");
+        text_appendf(out, "%s claim to be the leader%s", short_names(leaders).data,
+                     header_is_multi_primary(&host->header) ? ", and cannot reach each other" : "");
     return set_count(leaders) != 1;
 }
 

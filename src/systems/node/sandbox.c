@@ -304,8 +304,8 @@ int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info
     if (errno == EOPNOTSUPP)
         advice = "load its driver with `sudo modprobe veth`";
 
-    err_info_set(info, "cannot give a node its own network (%s): %s",
-                 errno == ENOSPC ? "no namespace left" : strerror(errno), advice);
+    err_info_set(info, "cannot create a network namespace for a node (%s): %s",
+                 errno == ENOSPC ? "namespace limit reached" : strerror(errno), advice);
     return -1;
 }
 

@@ -88,7 +88,7 @@ static const char *check_word(const struct word *self, struct node_set nodes) {
     if (self->option == self->end || has_detached_value(self))
         return "scope, name and value must be one word, as in C:NAME=VALUE";
     if (skip_scope(self->option) != self->option)
-        return "an option has only one scope";
+        return "an option can have only one scope";
 
     for (const char *at = self->scope; at < self->option; at += strlen("A,")) {
         if (*at - 'A' >= NODES_MAX || !set_has(nodes, (uint8_t)(*at - 'A')))

@@ -43,7 +43,7 @@ bool settings_query_tick(struct settings_query *self, struct host *host) {
     }
 
     const struct node_set can_reply = now_us < self->deadline_us ? query_running(host) : SET_EMPTY;
-    abandon_query(self, host, set_minus(self->pending, can_reply), "there is no answer");
+    abandon_query(self, host, set_minus(self->pending, can_reply), "no response");
     return set_is_empty(self->pending);
 }
 

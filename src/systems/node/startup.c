@@ -118,8 +118,8 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
     const bool has_starting_nodes = query_describe_nodes(
         "", query_with_role(self->host, ROLE_NAME_STARTING), "still `starting`", out);
     query_describe_nodes(has_starting_nodes ? ", and " : "",
-                         query_with_role(self->host, ROLE_NAME_UNKNOWN), "not answering `state`",
-                         out);
+                         query_with_role(self->host, ROLE_NAME_UNKNOWN),
+                         "not responding to `state`", out);
 
     const uint8_t failing =
         first_failing(self, is_state_command_broken(self) ? state_failure_is_permanent
@@ -133,7 +133,7 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
         return set_first(query_without_role(self->host));
 
     if (self->is_switchover_pending && self->switchover_deadline_us != 0) {
-        text_append(out, "the switchover that moves its first leader has not ended");
+        text_append(out, "the switchover away from its first leader has not finished");
         return NODE_NONE;
     }
 
@@ -153,10 +153,11 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
         return workload_describe_startup_delay(self->workload, out);
 
     if (first_leader_is_flapping(first)) {
-        text_appendf(out, "its leader keeps changing (%d times so far; one must last %s)",
+        text_appendf(out,
+                     "its leader keeps changing (%d times so far; a leader must be stable for %s)",
                      first->flap_count, short_seconds(first->required_us).data);
     } else if (!query_describe_leader_problem(self->host, out)) {
-        text_appendf(out, "%s leads, and must last %s", node_name(first->node),
+        text_appendf(out, "%s is the leader, and must be stable for %s", node_name(first->node),
                      short_seconds(first->required_us).data);
     } else if (is_clock_running && set_is_empty(query_leaders(self->host))) {
         for (uint8_t id = 0; id < self->host->header.elect.nodes; id++)
@@ -235,7 +236,8 @@ static bool awaits_switchover(struct startup *self) {
     if (still_leads)
         network_emit_note(
             &self->host->sim.network, NOTE_WARNING,
-            text_temp("%s was to hand over before the fault, but still leads", node_name(first)));
+            text_temp("the switchover before the fault failed: %s is still the leader",
+                      node_name(first)));
     self->is_switchover_pending = false;
     return false;
 }
@@ -284,7 +286,7 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
         return ERR_NONE;
 
     text_appendf(&text,
-                 "the cluster has not started within %s: ", short_seconds(self->deadline_us).data);
+                 "the cluster did not start within %s: ", short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
 
     if (!is_contended(self))
@@ -322,7 +324,7 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_appendf(&text, "the store has not started within %s (--set wait-timeout): ",
+    text_appendf(&text, "the store did not start within %s (--set wait-timeout): ",
                  short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
     return ERR_USAGE;

@@ -157,7 +157,7 @@ static void begin_action(struct supervisor *self, const char *request) {
     char verb[LINE_BYTES] = "", target[LINE_BYTES] = "";
     int pipe_fds[2];
     if (pipe2(pipe_fds, O_CLOEXEC) != 0)
-        sandbox_io_fail("cannot make a pipe: ", strerror(errno));
+        sandbox_io_fail("cannot create a pipe: ", strerror(errno));
 
     self->action_id = strtol(request, NULL, 10);
     (void)sscanf(request, "%*s %99s %99s", verb, target);
@@ -236,7 +236,7 @@ static void poll_action(struct supervisor *self) {
 static void begin_settings(struct supervisor *self) {
     self->settings_output = fdopen(memfd_create("settings", MFD_CLOEXEC), "r");
     if (self->settings_output == NULL)
-        sandbox_io_fail("cannot make a file in memory: ", strerror(errno));
+        sandbox_io_fail("cannot create an in-memory file: ", strerror(errno));
 
     self->settings =
         spawn(self->commands.verb_command, "settings", NULL, -1, fileno(self->settings_output));
@@ -246,7 +246,7 @@ static void poll_settings(struct supervisor *self) {
     if (self->settings_output == NULL || self->settings.is_running)
         return;
 
-    char *line = NULL, last[LINE_BYTES] = "the verb `settings` has failed";
+    char *line = NULL, last[LINE_BYTES] = "the adapter's `settings` command failed";
     size_t bytes = 0;
     rewind(self->settings_output);
     while (getline(&line, &bytes, self->settings_output) > 0) {

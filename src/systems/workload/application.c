@@ -266,14 +266,14 @@ static void describe_unmatched(const struct application *self, struct text *out)
 
     for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
         if (patterns[kind][0] != '\0' && !self->has_matched[kind]) {
-            text_appendf(out, "no line of your application has matched %s `%.50s`",
+            text_appendf(out, "no output line of your application has matched %s `%.50s`",
                          patterns_option_name(kind), patterns[kind]);
             return;
         }
     }
 
     if (setup->begins[0] != '\0' && !self->has_complete_job)
-        text_appendf(out, "no job that began, such as `%s`, has ended under the same name",
+        text_appendf(out, "no job that began, such as `%s`, has ended with the same name",
                      job_history_oldest_open(self->jobs));
 }
 
@@ -338,13 +338,13 @@ static void describe_output(const struct application *self, struct text *out) {
             continue;
 
         if (line[0] != '\0')
-            text_appendf(out, "\nThe last line of %s: %s", app_source_name(count, i).data, line);
+            text_appendf(out, "\nLast output of %s: %s", app_source_name(count, i).data, line);
         else if (count == 1 && !has_worked(self, i))
-            text_append(out, "; it has printed nothing");
+            text_append(out, "; it printed nothing");
     }
 
     if (self->sources[APP_REQUESTS].last_line[0] != '\0')
-        text_appendf(out, "\nThe last request: %s", self->sources[APP_REQUESTS].last_line);
+        text_appendf(out, "\nLast request: %s", self->sources[APP_REQUESTS].last_line);
 }
 
 enum err application_check_start(const struct application *self, struct err_info *info) {
@@ -361,14 +361,14 @@ enum err application_check_start(const struct application *self, struct err_info
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_append(&text, "the cluster serves, but ");
+    text_append(&text, "the cluster is up, but ");
     if (keeps_exiting && count > 1)
         text_appendf(&text, "%s has not started", app_source_name(count, process).data);
     else
         application_describe_startup_delay(self, &text);
 
     if (keeps_exiting)
-        text_appendf(&text, ", and it has exited %u times", (unsigned)self->sources[process].exits);
+        text_appendf(&text, ", and it exited %u times", (unsigned)self->sources[process].exits);
     else
         text_appendf(&text, " within %s (--set wait-timeout)", short_seconds(limit_us).data);
     describe_output(self, &text);

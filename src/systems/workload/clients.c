@@ -18,7 +18,8 @@
 
 #define BATCH_US US_PER_S
 #define REPLICATION_US US_PER_S /* younger writes are left to the next read */
-_Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US, "or writes would seem to stop");
+_Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US,
+               "a longer delay would look like a gap in the writes");
 
 /* ---- events ----------------------------------------------------------------------------- */
 

@@ -187,7 +187,7 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
     /* Two empty replicas prove nothing.  The next attempt includes newer writes. */
     const struct system_event *fields = system_event(&event);
     if (fields->comparison_result == COMPARISON_EQUAL && fields->write_count == 0) {
-        event = result_event(self, node, COMPARISON_FAILED, "the leader's copy is empty");
+        event = result_event(self, node, COMPARISON_FAILED, "the leader's replica is empty");
         member->read.last_number = self->clients->count;
     }
 

@@ -38,10 +38,10 @@ static enum err compile(struct patterns *self, enum work_kind kind, const char *
                                      &error, &offset, NULL);
     if (self->code[kind] == NULL && error != PCRE2_ERROR_HEAP_FAILED) {
         (void)pcre2_get_error_message(error, message, sizeof message);
-        return err_describe(
-            info, ERR_USAGE,
-            "%s is a regular expression: %s, after `%.*s`; escape a special character with `\\`",
-            patterns_option_name(kind), (const char *)message, (int)offset, source);
+        return err_describe(info, ERR_USAGE,
+                            "%s is not a valid regular expression: %s, after `%.*s`; escape a "
+                            "special character with `\\`",
+                            patterns_option_name(kind), (const char *)message, (int)offset, source);
     }
 
     if (self->code[kind] != NULL)
@@ -149,15 +149,16 @@ static enum err add_group(struct system_setup *setup, enum work_kind kind, const
                             "write any other group as (...)",
                             patterns_option_name(kind), name);
     if (has_group == NULL)
-        return err_describe(info, ERR_USAGE,
-                            "%s has a group `%s`, but a name must be `lock` (which of several "
-                            "locks), `job` (what is to be done once) or `token` (a fencing token, "
-                            "which rises with each takeover); write any other group as (...)",
-                            patterns_option_name(kind), name);
+        return err_describe(
+            info, ERR_USAGE,
+            "%s has a group `%s`, but a named group must be `lock` (the name of a lock), `job` (a "
+            "job that must run only once) or `token` (a fencing token, which increases with each "
+            "takeover); write any other group as (...)",
+            patterns_option_name(kind), name);
     if (kind == WORK_ENDS && !*has_group && !setup->has_app)
         return err_describe(
             info, ERR_USAGE,
-            "--ends has the group `%s`, so %s needs it, too, to identify which work ends", name,
+            "--ends has the group `%s`, so %s needs it too, to identify which work ends", name,
             patterns_option_name(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
 
     *has_group = true;

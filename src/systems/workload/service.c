@@ -339,14 +339,14 @@ static void check_groups(struct service *self, const struct event *event) {
     uint64_t number;
     if (token[0] != '\0' && !text_parse_uint(token, strlen(token), &number))
         (void)err_describe(&self->group_error, ERR_USAGE,
-                           "the group `token` has matched `%s` on %s, but a fencing token is a "
-                           "whole number of up to 64 bits, without a sign",
+                           "the group `token` matched `%s` on %s, but a fencing token must be an "
+                           "unsigned integer of up to 64 bits",
                            token, node_name(event->node));
     else if (work_find_lock(&self->work, event->custom_name) == WORK_LOCKS_MAX)
         (void)err_describe(
             &self->group_error, ERR_USAGE,
-            "the group `lock` has matched more than %d different locks, such as `%s` "
-            "and `%s`; for what is to be done once, name the group `job`",
+            "the group `lock` matched more than %d different locks, such as `%s` and `%s`; if it "
+            "identifies a job that must run only once, name the group `job`",
             (int)WORK_LOCKS_MAX, self->work.lock[0].name, event->custom_name);
 }
 
@@ -426,18 +426,19 @@ void service_describe_startup_delay(const struct service *self, struct text *out
         text_appendf(out, "no line of the %s has matched %s", subject_noun(self),
                      patterns_option_name(first_pattern(self)));
     else if (!set_is_empty(starting_instances(self)))
-        text_appendf(out, "the others get as long to start as the first one needed");
+        text_appendf(out, "waiting for the other instances to start");
     else if (work_cadence_is_known(&self->work, network_of(self)->now_us))
         text_append(out, "one node must work alone for a while");
     else
-        text_appendf(out,
-                     "too few lines have come to know how often the %s works: give --every DUR%s",
-                     subject_noun(self),
-                     self->work.uses_begin_end || (self->work.lock[0].sampled_gap_count > 0 &&
-                                                   !self->work.nodes_elect_leader)
-                         ? ""
-                         : ". A line that is printed only once, when a node begins to lead or to "
-                           "work, needs --begins and --ends in place of --works");
+        text_appendf(
+            out,
+            "too few lines have matched to determine how often the %s works: use --every DUR%s",
+            subject_noun(self),
+            self->work.uses_begin_end ||
+                    (self->work.lock[0].sampled_gap_count > 0 && !self->work.nodes_elect_leader)
+                ? ""
+                : ". A line that is printed only once, when a node becomes the leader or starts "
+                  "working, needs --begins and --ends instead of --works");
 }
 
 static bool will_not_match(const struct service *self) {
@@ -455,7 +456,7 @@ static bool will_not_match(const struct service *self) {
             now_us - self->repeats_from_us >= REPEATS_US + idle_us);
 }
 
-#define PORT_HINT "\nDoes it look for this --store, at the usual port?"
+#define PORT_HINT "\nCheck that it connects to this --store on the default port."
 
 /* Returns true if the first instance failed right after its first match, and no instance has lasted
  * longer. */
@@ -471,11 +472,10 @@ static bool has_early_failure(const struct service *self) {
 static enum err describe_exit_failure(const struct service *self, struct err_info *info) {
     const char *tail = self->instance_states[0].stderr_tail;
     struct text text = text_init(info->text, sizeof info->text);
-    text_appendf(&text, "the service cannot start: it has exited %u times",
+    text_appendf(&text, "the service cannot start: it exited %u times",
                  (unsigned)self->work.instance[0].exit_count);
     if (!has_worked(self))
-        text_appendf(&text, ", and no line has matched %s",
-                     patterns_option_name(first_pattern(self)));
+        text_appendf(&text, ", and no line matched %s", patterns_option_name(first_pattern(self)));
     if (tail[0] != '\0')
         text_appendf(&text, "; its last output: %s", tail);
     if (text_find(tail, strlen(tail), "refused") >= 0)
@@ -488,16 +488,15 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
     const int64_t waited_us = network_of(self)->now_us - self->instance_states[0].first_begun_us;
     struct text text = text_init(info->text, sizeof info->text);
     if (programs->wait_timeout_us == 0 && waited_us < NO_MATCH_TIMEOUT_US)
-        text_append(&text, "the service keeps printing one kind of line, and no line has matched");
+        text_append(&text, "the service keeps printing the same kind of line, and no line matched");
     else
-        text_appendf(&text, "in %s no line of the %s has matched", short_seconds(waited_us).data,
+        text_appendf(&text, "within %s, no line of the %s matched", short_seconds(waited_us).data,
                      subject_noun(self));
 
     text_appendf(&text, " %s `%.50s`", patterns_option_name(first_pattern(self)),
                  self->work.uses_begin_end ? programs_setup(programs)->begins
                                            : programs_setup(programs)->works);
-    text_append(&text,
-                self->repeat_count > 0 ? "\nIts last lines were:" : "; it has printed nothing");
+    text_append(&text, self->repeat_count > 0 ? "\nIts last lines were:" : "; it printed nothing");
     bool is_refused = false;
     for (int i = 0; i < SERVICE_UNMATCHED_LINES; i++) {
         is_refused |=
@@ -512,8 +511,8 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
         text_append(&text, PORT_HINT);
     else if (programs->wait_timeout_us == 0)
         text_append(&text, self->work.every_us == 0
-                               ? "\nIf it works only now and then, give --every DUR."
-                               : "\nIf it needs longer to start, give --set wait-timeout=DUR.");
+                               ? "\nIf it works only periodically, use --every DUR."
+                               : "\nIf it needs longer to start, use --set wait-timeout=DUR.");
     return ERR_USAGE;
 }
 
@@ -533,7 +532,7 @@ static enum err check_start(const struct service *self, struct err_info *info) {
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_appendf(&text, "the %s has not started within %s: ", subject_noun(self),
+    text_appendf(&text, "the %s did not start within %s: ", subject_noun(self),
                  short_seconds(limit_us).data);
     service_describe_startup_delay(self, &text);
     return ERR_USAGE;
@@ -547,7 +546,7 @@ static void warn_of_exits(struct service *self) {
             continue;
 
         struct text note = text_local(NOTE_BYTES);
-        text_appendf(&note, "the service on %s has exited before any fault: %s", node_name(i),
+        text_appendf(&note, "the service on %s exited before any fault: %s", node_name(i),
                      self->instance_states[i].stderr_tail);
         network_emit_note(network_of(self), NOTE_WARNING, note.data);
         return;

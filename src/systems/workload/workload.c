@@ -118,7 +118,7 @@ static void handle_found(struct workload *self, uint8_t id, const char *printed)
         struct text shown = text_local(61);
         redact_append(&shown, printed, strlen(printed));
         host_report_protocol_error(self->host, id, PROTOCOL_ERROR_LINE,
-                                   "'s client reads `%s`; expected one number a line", shown.data);
+                                   "'s client read `%s`; expected one number per line", shown.data);
     }
 }
 
@@ -230,7 +230,7 @@ uint8_t workload_describe_startup_delay(const struct workload *self, struct text
         return NODE_NONE;
     }
 
-    text_append(out, "no client answers a write with `yes` (--client none runs without a client)");
+    text_append(out, "no client replies `yes` to a write (--client none runs without a client)");
     return set_first(header_client_nodes(&self->host->header));
 }
 
@@ -322,9 +322,10 @@ void workload_handle_command(struct workload *self, const struct command *comman
 void workload_read_leaders_separately(struct workload *self) {
     const struct node_set leaders = query_distinct_leaders(self->host);
     if (set_count(leaders) > 1) {
-        network_emit_note(&self->host->sim.network, NOTE_SEPARATED,
-                          text_temp("%s are read back separately, and no longer reach each other",
-                                    short_names(leaders).data));
+        network_emit_note(
+            &self->host->sim.network, NOTE_SEPARATED,
+            text_temp("%s are read back separately, and are now partitioned from each other",
+                      short_names(leaders).data));
         clients_read_separately(clients_of(self), leaders);
     }
 }
@@ -388,6 +389,6 @@ void workload_describe_read_delay(const struct workload *self, struct text *out)
         text_append(out, "no write succeeds");
     else if (!query_describe_nodes("", query_with_role(self->host, ROLE_NAME_STARTING),
                                    "still `starting`", out))
-        text_append(out, set_is_empty(readers(self)) ? "the leader reaches no majority"
-                                                     : "they are about to begin");
+        text_append(out, set_is_empty(readers(self)) ? "the leader cannot reach a majority"
+                                                     : "the reads are about to start");
 }

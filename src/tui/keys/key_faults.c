@@ -81,5 +81,5 @@ void key_undo(struct dashboard *d) {
                      set_count(repairs->nodes) > 1 ? "return as followers"
                                                    : "returns as a follower");
     if (leader != NODE_NONE && !subject_tui_of(state->subject)->hides_election)
-        text_appendf(&message, "; %s still leads", node_name(leader));
+        text_appendf(&message, "; %s is still the leader", node_name(leader));
 }

@@ -13,7 +13,7 @@
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
 
-#define PAUSED_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
+#define PAUSED_BY_LESSON "this page has stopped the clock; it runs again when the lesson continues"
 
 void key_change_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
@@ -36,8 +36,8 @@ void key_change_speed(struct dashboard *d) {
     else if (next != 0)
         speed_set(d, next);
     else
-        status_message_error(d, d->last_key == '+' ? "10× is as fast as it goes"
-                                                   : "0.01× is as slow as it goes");
+        status_message_error(d, d->last_key == '+' ? "10× is the maximum speed"
+                                                   : "0.01× is the minimum speed");
 }
 
 void key_jump(struct dashboard *d) {
@@ -71,7 +71,8 @@ void key_pause(struct dashboard *d) {
         speed_set_paused(d, !d->is_paused);
         if (d->is_paused && d->session->header.subject->runs_in_real_time)
             status_message_info(
-                d, "all nodes are stopped, but their own clocks run on, so timeouts may expire");
+                d,
+                "all nodes are stopped, but their own clocks keep running, so timeouts may expire");
     }
 }
 

@@ -90,7 +90,7 @@ bool breakpoint_check(struct dashboard *d, int64_t now_us) {
     speed_set_paused(d, true);
     const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.hit_us;
     if (late_us >= US_PER_MS)
-        text_appendf(&message, "; the clock is %s further", short_time(late_us).data);
+        text_appendf(&message, "; the clock stopped %s later", short_time(late_us).data);
 
     return true;
 }

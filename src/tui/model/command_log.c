@@ -303,7 +303,7 @@ static const char *guarantee_prefix(const struct command_log *self,
             return NOT_GUARANTEED;
     }
 
-    return cuts_are_clean(cuts) ? "" : "# hard to say: ";
+    return cuts_are_clean(cuts) ? "" : "# uncertain: ";
 }
 
 /* Writes outcome row `i` as a "+0s" expectation.  Omits `expect stable` if the next command came
@@ -476,7 +476,7 @@ void command_log_write_scenario(const struct command_log *self, const struct sta
     }
 
     if (self->is_truncated)
-        print(out, "# more was done; only %d lines are kept\n", self->count);
+        print(out, "# truncated: only the first %d lines were saved\n", self->count);
     write_wait_for_violation(self, state, header, has_overlap, out);
     if (subject_tui_of(header->subject)->describe_saved_run == NULL)
         write_end(self, state, header, out);

@@ -10,7 +10,7 @@
 
 const char *dashboard_readonly_reason(const struct dashboard *d) {
     if (d->is_readonly)
-        return "--readonly: keys that act on the cluster do nothing";
+        return "--readonly: keys that change the cluster are disabled";
     if (!d->is_live)
         return "this is a recording: it cannot be changed";
     if (!d->has_ended)

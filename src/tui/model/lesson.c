@@ -78,7 +78,7 @@ bool lesson_describe_off_track(const struct dashboard *d, struct text *out) {
     } else if (!text_equal(d->page_name, lesson->view.page_name) || comparison_differs(d)) {
         text_append(out, "the lesson is about another view: Enter returns to it");
     } else if (is_blocked(d, &page)) {
-        text_append(out, "the clock is stopped, and the page waits: Enter lets it run");
+        text_append(out, "the page needs a running clock: Enter starts it");
     }
 
     return out->data[0] != '\0';

@@ -149,7 +149,8 @@ static bool prepare(struct next_run *self) {
         if (self->header.subject->runs_in_real_time ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
             diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
-                            "--at needs the simulator: not --engine threads, and no real cluster");
+                            "--at needs the simulator, so it cannot be used with --engine threads "
+                            "or a real cluster");
     }
 
     if (self->header.engine != ENGINE_SIM && sys_threads_unavailable_reason() != NULL)

@@ -73,7 +73,7 @@ static void begin_wait(struct dashboard *d) {
 void pending_add(struct dashboard *d, enum pending_fault fault) {
     struct pending *self = &d->pending;
     if (self->count == PENDING_MAX) {
-        status_message_error(d, "%d faults are waiting for a leader already; Esc cancels them",
+        status_message_error(d, "%d faults are already waiting for a leader; Esc cancels them",
                              PENDING_MAX);
         return;
     }

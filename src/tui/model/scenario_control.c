@@ -39,7 +39,7 @@ bool scenario_control_start(struct dashboard *d, const char *name) {
     free(d->started.scenario);
     d->started.scenario = scenario;
     text_copy(d->started.name, sizeof d->started.name, name);
-    status_message_info(d, "%s begins; Esc ends it", scenario->settings.name);
+    status_message_info(d, "%s started; Esc stops it", scenario->settings.name);
     d->status_is_echo = true;
     ingest_events(d); /* reach the first page before the next key */
     return true;
@@ -53,5 +53,5 @@ void scenario_control_stop(struct dashboard *d) {
 
     session_set_scenario(d->session, NULL, NULL);
     lesson_update(d); /* releases the clock before the next key */
-    status_message_info(d, "scenario stopped; what it did stays, and L opens it again");
+    status_message_info(d, "scenario stopped; its effects remain, and L opens it again");
 }

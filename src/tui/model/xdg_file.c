@@ -33,9 +33,9 @@ const char *xdg_file_read(struct xdg_file *self) {
     if (stat(self->path, &status) != 0)
         return errno == ENOENT || errno == ENOTDIR ? NULL : strerror(errno);
     if (!S_ISREG(status.st_mode))
-        return "it is not a file";
+        return "not a regular file";
     if (status.st_size > XDG_FILE_BYTES_MAX)
-        return "it is too large";
+        return "file too large";
 
     const int fd = open(self->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;

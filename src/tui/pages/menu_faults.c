@@ -86,7 +86,7 @@ static void offer_repairs(const struct fault_menu *menu) {
         fault_menu_add_statement(menu, "disk {target} works", "its disk works again");
     if (menu->view->state->clock_offset_us[menu->node] != 0)
         fault_menu_add_statement(menu, "clock {target} resync",
-                                 "its clock shows the true time again");
+                                 "its clock shows the correct time again");
 }
 
 /* Offers the subject-specific commands that take only a node. */

@@ -66,7 +66,7 @@ static void explain_role(struct dashboard *d, uint8_t node) {
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_no_earlier_message(d->playhead, none_yet));
     if (!explains_events(d))
-        text_appendf(&title, "what has %s logged?", node_name(node));
+        text_appendf(&title, "what did %s log?", node_name(node));
     else if (!d->view->header.subject->has_known_rules)
         text_appendf(&title, "what does %s report?", node_name(node));
     else

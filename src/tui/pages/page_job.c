@@ -65,7 +65,7 @@ bool job_start(struct dashboard *d, const char *line) {
     else if (!d->is_live)
         reason = "this is a recording, so no node is running";
     else if (d->is_paused)
-        reason = "the clock is stopped, and all nodes with it: press Space first";
+        reason = "the clock is stopped, and so are all nodes: press Space first";
 
     if (reason != NULL) {
         status_message_error(d, "%s", reason);

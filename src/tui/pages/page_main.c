@@ -253,7 +253,7 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         const char *glyph, *text, *brief;
         enum style style;
     } outcomes[] = {
-        [SIDE_UNACKNOWLEDGED] = { "·", "no answer", "no answer", STYLE_WARN },
+        [SIDE_UNACKNOWLEDGED] = { "·", "no reply", "no reply", STYLE_WARN },
         [SIDE_ACKNOWLEDGED] = { "✓", "acknowledged by ", "acknowledged", STYLE_GOOD },
         [SIDE_PRESERVED] = { "✓", "write kept", "kept", STYLE_GOOD },
         [SIDE_LOST] = { "✗", "write LOST", "LOST", STYLE_BAD },

@@ -94,7 +94,7 @@ static void apply(struct dashboard *d) {
     else if (waits)
         pending_add(d, PENDING_PARTITION);
     else if (command.kind == COMMAND_PARTITION && state_reflects_command(d->view->state, &command))
-        status_message_error(d, "the network is partitioned like this already: h heals it");
+        status_message_error(d, "the network is already partitioned like this: h heals it");
     else if (action_prepare(d))
         action_submit(d, &command, 1);
 }

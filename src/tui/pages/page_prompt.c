@@ -413,10 +413,9 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (missing != NULL)
         return status_message_error(d, "%s", missing);
     if (count == 0 && leader == NODE_NONE)
-        return status_message_error(d,
-                                    "there is no leader at the moment, so `leader` names no node");
+        return status_message_error(d, "there is currently no leader, so `leader` matches no node");
     if (count == 0)
-        return status_message_error(d, "that names no node at the moment");
+        return status_message_error(d, "no node currently matches");
     /* A drift beyond the timers' bound is applied, with a warning. */
     if (command_warn_on_drift(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         status_message_error(d, "%s", warning.data);
@@ -479,7 +478,7 @@ static bool run_line(struct dashboard *d) {
         if (command.run != NULL)
             return command.run(d, rest);
         if (*rest != '\0')
-            return status_message_error(d, "expected nothing more");
+            return status_message_error(d, "this command takes no arguments");
 
         command.action(d);
         return true;

@@ -543,11 +543,10 @@ static void draw_legend(const struct canvas *canvas) {
     for (struct help_line line; help_next_line(&at, &line);)
         pen_write(&pen, line.style, line.label, 2);
 
-    draw_wrapped_text(
-        canvas->cells, canvas->detail, pen.row + 1, STYLE_DIM,
-        touch_is_enabled()
-            ? "Tap an event to pick it."
-            : "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
+    draw_wrapped_text(canvas->cells, canvas->detail, pen.row + 1, STYLE_DIM,
+                      touch_is_enabled()
+                          ? "Tap an event to pick it."
+                          : "Up, Down or a click picks an event; Tab or 1-9: another node");
 }
 
 /* Describes the selected event in two sentences, such as "A > B heartbeat of A, term 1, votes of

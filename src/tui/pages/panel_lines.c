@@ -250,7 +250,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     if (panel->status == STATUS_CANDIDATE)
         return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
     if (is_polled && text_equal(panel->report->role, ROLE_NAME_UNKNOWN))
-        return "does not answer";
+        return "does not reply";
     if (kind != KIND_MEMBER)
         return text_format(buffer, 32, brief ? "%s %s" : "\"I am %s %s.\"",
                            kind == KIND_ARBITER ? "an" : "a", kind_names[kind]);

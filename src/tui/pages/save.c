@@ -194,7 +194,7 @@ static bool write_files(struct dashboard *d, const char *file, const char *secon
         return status_message_error(d, "%s", info.text);
 
     if (is_provisional) {
-        status_message_info(d, "not read back yet, so export again later; wrote %s", file);
+        status_message_info(d, "writes not yet verified, export again later; wrote %s", file);
         return true;
     }
 

@@ -44,9 +44,8 @@ enum err output_queue_open(struct err_info *info) {
     /* `ulimit -f` also applies to in-memory files, and curses ignores failed writes. */
     struct rlimit limit;
     if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < FILE_LIMIT_BYTES) {
-        return err_describe(
-            info, ERR_NO_TERMINAL,
-            "the dashboard needs a limit on file sizes (ulimit -f) of at least 1 MiB");
+        return err_describe(info, ERR_NO_TERMINAL,
+                            "the dashboard needs a file size limit (ulimit -f) of at least 1 MiB");
     }
 
     file = open_memory_file();

@@ -93,9 +93,8 @@ static bool has_entry(const char *name) {
 enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *info) {
     const char *name = getenv("TERM");
     if (name == NULL || name[0] == '\0') {
-        return err_describe(
-            info, ERR_NO_TERMINAL,
-            "TERM is not set, so there is no way to know the terminal" OTHER_TERM_ADVICE);
+        return err_describe(info, ERR_NO_TERMINAL,
+                            "TERM is not set, so the terminal type is unknown" OTHER_TERM_ADVICE);
     }
 
     /* Do not call use_env(FALSE): ncurses 6.5 then rejects entries without a size, such as `linux`,
@@ -105,12 +104,13 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
     if (screen == NULL) {
         return err_describe(info, ERR_NO_TERMINAL, "TERM=%.60s %s" OTHER_TERM_ADVICE, name,
                             has_entry(name) ? "is known, but curses cannot start on it"
-                                            : "is not known here (no terminfo entry)");
+                                            : "is unknown (no terminfo entry)");
     }
 
     if (cursor_address == NULL || !record_sequences(sequences)) {
         return err_describe(info, ERR_NO_TERMINAL,
-                            "TERM=%.60s cannot place text on the screen" OTHER_TERM_ADVICE, name);
+                            "TERM=%.60s does not support cursor positioning" OTHER_TERM_ADVICE,
+                            name);
     }
 
     return ERR_NONE;

@@ -26,8 +26,8 @@ struct event;
     X(CLOCKS_STEPPED, "clocks-moved", "process clock", "moved")                                    \
     X(CARRIERS_LOST, "carriers-lost", "carrier", "lost")                                           \
     X(CONNECTIONS_RESET, "connections-reset", "connection", "reset")                               \
-    X(DISK_OPS_DELAYED, "calls-held", "disk call", "held")                                         \
-    X(DISK_OPS_FAILED, "calls-failed", "disk call", "failed")                                      \
+    X(DISK_OPS_DELAYED, "calls-held", "disk operation", "held")                                    \
+    X(DISK_OPS_FAILED, "calls-failed", "disk operation", "failed")                                 \
     X(PACKETS_DROPPED, "packets-dropped", "packet", "dropped")
 
 enum impact {

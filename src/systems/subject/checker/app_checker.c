@@ -15,8 +15,9 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/state.h"
 
-#define EVENTS_LAG_US (5 * US_PER_S) /* maximum delay of the events that reveal a missed deadline  \
-                                      */
+#define EVENTS_LAG_US                                                                              \
+    (5 * US_PER_S) /* maximum delay of the events that reveal a missed deadline                    \
+                    */
 enum { JOB_TIMEOUTS_MAX = 5 };
 
 static const struct app *app_of(const struct monitor *monitor) {
@@ -38,13 +39,13 @@ void app_checker_handle_event(struct monitor *monitor, const struct event *event
         checker->reported_long_outage < app->outage_count) {
         checker->reported_long_outage = app->outage_count;
         violations_add_overdue(&monitor->found, app->last.from_us + max_us, property,
-                               "it has not recovered within %s", format_limit(max_us).data);
+                               "it did not recover within %s", format_limit(max_us).data);
     }
 
     if (app->last.is_overdue && checker->reported_overdue_outage < app->outage_count) {
         checker->reported_overdue_outage = app->outage_count;
         violations_add(&monitor->found, property,
-                       "it has not recovered, while the cluster has served for %s",
+                       "it did not recover, although the cluster was available for %s",
                        format_limit(app->recovery_limit_us).data);
     }
 }
@@ -115,20 +116,19 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
     static const struct custom_unchecked_reason not_recovered = {
         .text = "the run ended before its recovery deadline",
         .forbids_pass = true,
-        .inconclusive_text = "your application had not been seen to recover when the run ended",
+        .inconclusive_text = "the run ended before your application recovered",
     };
     static const struct custom_unchecked_reason jobs_pending = {
         .text = "its jobs were still pending",
         .forbids_pass = true,
         .inconclusive_text =
-            "jobs of your application were still open when the run ended (--set job-timeout)",
+            "jobs of your application were still pending when the run ended (--set job-timeout)",
     };
     static const struct custom_unchecked_reason jobs_stuck = {
-        .text = "no later job has ended",
+        .text = "no later job ended",
         .forbids_pass = true,
-        .inconclusive_text =
-            "jobs of your application stayed open, but no later one ended either; to wait "
-            "longer, give --set job-timeout",
+        .inconclusive_text = "jobs of your application were still pending, and no later job ended "
+                             "either; to wait longer, use --set job-timeout",
     };
 
     if (!app_is_checked(app))
@@ -181,7 +181,8 @@ void app_checker_describe(const struct app_summary *summary, struct text *out) {
     if (summary->missed_limit_us == 0)
         text_append(out, "your application did not recover within --max-downtime: ");
     else
-        text_appendf(out, "your application did not recover, although the cluster served for %s: ",
-                     format_limit(summary->missed_limit_us).data);
+        text_appendf(
+            out, "your application did not recover, although the cluster was available for %s: ",
+            format_limit(summary->missed_limit_us).data);
     app_checker_describe_symptom(summary, out);
 }

@@ -109,10 +109,10 @@ void ineffective_faults_describe(const struct ineffective_faults *self, int64_t 
 
     const struct ineffective_fault *first = &self->fault[0];
     text_append(out, note_info[NOTE_WARNING].label);
-    text_appendf(out, "`%s` was not seen to %s, so it may have tested nothing", first->command,
-                 first->resource == RESOURCE_DISK ? "delay or fail any disk call"
+    text_appendf(out, "`%s` did not appear to %s, so it may have tested nothing", first->command,
+                 first->resource == RESOURCE_DISK ? "delay or fail any disk operation"
                                                   : "drop any packet between nodes");
     if (overdue_count > 1)
-        text_appendf(out, "; likewise %d later fault%s", overdue_count - 1,
+        text_appendf(out, "; the same applies to %d later fault%s", overdue_count - 1,
                      plural((uint64_t)overdue_count - 1));
 }

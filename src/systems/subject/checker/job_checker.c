@@ -60,7 +60,7 @@ void job_checker_check_skipped(struct monitor *monitor, const struct event *even
         return;
 
     *reported = jobs->lost;
-    violations_add(&monitor->found, property, "%s job%s began and did not end, such as `%s`",
+    violations_add(&monitor->found, property, "%s job%s began but never ended, such as `%s`",
                    short_count((uint64_t)jobs->lost).data, plural((uint64_t)jobs->lost),
                    jobs->first_lost_name);
 }

@@ -209,7 +209,7 @@ static bool is_undecided(const struct monitor *monitor) {
 
 void member_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out) {
     static const struct custom_unchecked_reason not_healthy = {
-        .text = "the run ended before all were healthy",
+        .text = "the run ended before all members were healthy",
         .forbids_pass = true,
         .inconclusive_text = "a member was not healthy yet; --set patience=DUR sets the deadline",
     };

@@ -73,7 +73,7 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
                                "%s work at the same time", short_names(overlap.nodes).data);
     work_append_lock_name(work->lock[lock].name, &text);
     if (has_no_exclusion)
-        text_append(&text, ", and most of the work is done by several at the same time");
+        text_append(&text, ", and most of the work is done by several instances at the same time");
     else if (!any_fails)
         text_appendf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_TEXT : " for",
                      short_time(limit_us(monitor)).data);

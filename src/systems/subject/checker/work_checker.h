@@ -33,4 +33,4 @@ struct timed_failure work_checker_timed_failure(const struct monitor *monitor,
 /* Checks the rising-tokens property; implements `check` of struct property_info. */
 void work_checker_check_tokens(struct monitor *monitor, const struct event *event,
                                enum property property);
-#define TOKEN_VIOLATION_TEXT "a fencing token was not higher than all before it"
+#define TOKEN_VIOLATION_TEXT "a fencing token was not higher than all earlier ones"

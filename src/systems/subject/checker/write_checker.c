@@ -264,13 +264,13 @@ static int64_t pending_until_us(const struct monitor *monitor, int64_t planned_e
 }
 
 static const struct custom_unchecked_reason no_client = {
-    .text = "give --client",
+    .text = "use --client",
     .report_text = "it had no clients",
-    .caveat = "No client wrote, so lost writes were not checked. Give --client.",
+    .caveat = "There were no clients, so lost writes were not checked. Use --client.",
 };
 
 const struct custom_unchecked_reason unchecked_not_read_back = {
-    .text = "reading back needs a single leader, an acknowledged write and a `read` that works",
+    .text = "the read-back requires a single leader, an acknowledged write and a working `read`",
     .forbids_pass = true,
     .inconclusive_text = "the latest writes were not read back",
 };
@@ -281,7 +281,7 @@ const struct custom_unchecked_reason unchecked_no_data = {
 };
 
 static const struct custom_unchecked_reason no_lookup = {
-    .text = "no `lookup` was answered with `found` or `missing`",
+    .text = "no `lookup` returned `found` or `missing`",
     .forbids_pass = true,
 };
 

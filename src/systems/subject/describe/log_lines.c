@@ -46,12 +46,12 @@ void log_lines_explain_node(const struct view *view, uint8_t node, int64_t now_u
     const struct node_lines *lines = &system_view(view)->logs.node[node];
     (void)now_us;
     if (lines->count == 0)
-        explanation_add_summary(out, "no line of %s is recorded", node_name(node));
+        explanation_add_summary(out, "no log lines were recorded for %s", node_name(node));
     else if (lines->line[0].key != 0)
-        explanation_add_summary(out, "%s's latest lines on roles and problems, the newest first",
+        explanation_add_summary(out, "%s's latest log lines about roles and problems, newest first",
                                 node_name(node));
     else
-        explanation_add_summary(out, "%s's last lines, the newest first", node_name(node));
+        explanation_add_summary(out, "%s's latest log lines, newest first", node_name(node));
 
     for (const struct recent_line *line = lines->line; line < lines->line + lines->count; line++)
         explanation_add_fact(

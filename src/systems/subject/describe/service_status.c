@@ -151,7 +151,7 @@ const char *service_store_problem(const struct state *state, enum advice *advice
     if (set_equal(running, starting))
         return "is starting";
     if (set_equal(running, set_union(starting, unresponsive)))
-        return "does not answer";
+        return "does not respond";
     if (set_count(store) > 1 && set_is_empty(with_role(state, running, ROLE_NAME_STORE_LEADER)))
         return "has no leader";
     return NULL;
@@ -171,7 +171,7 @@ static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_
     if (service_is_partitioned_from_store(state, node))
         return phrase_format("%s cannot reach the store", node_name(node));
     if (has_role(state, node, ROLE_NAME_RESTARTING))
-        return phrase_format("%s has exited and is started again", node_name(node));
+        return phrase_format("%s exited and is restarting", node_name(node));
     return NO_PHRASE;
 }
 
@@ -207,10 +207,10 @@ static struct phrase describe_start(const struct state *state) {
     const char *problem = service_store_problem(state, NULL);
     if (work->lock_count > 0)
         return phrase_format(
-            "starting: waiting for all instances, and learning how often they work");
+            "starting: waiting for all instances, and measuring how often they work");
     if (problem != NULL && situation_any_node_started(state))
         return phrase_format("starting: the store %s", problem);
-    return phrase_format("starting: no line of the service has matched %s yet",
+    return phrase_format("starting: no output line has matched %s yet",
                          work->uses_begin_end ? "--begins" : "--works");
 }
 
@@ -286,7 +286,7 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     if (!set_is_empty(split)) {
         out->severity = SITUATION_BAD;
         out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_NONE;
-        return phrase_format("split brain: %s at once%s", describe_workers(split).data,
+        return phrase_format("split brain: %s together%s", describe_workers(split).data,
                              first_obstacle(state, split, now_us).data);
     }
 

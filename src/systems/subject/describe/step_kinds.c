@@ -97,12 +97,12 @@ static void append_overlap(const struct sentence *self) {
 static void append_exit(const struct sentence *self) {
     const struct incident_step *step = self->step;
     if (!sentence_is_full(self)) {
-        sentence_expand(self, sentence_is_brief(self) ? "$ is restarted"
-                                                      : "$ exits and is started again");
+        sentence_expand(self,
+                        sentence_is_brief(self) ? "$ is restarted" : "$ exits and is restarted");
         return;
     }
 
-    text_appendf(self->out, "the service on %s exits with status %d, and is started again",
+    text_appendf(self->out, "the service on %s exits with status %d and is restarted",
                  node_name(step->node), (int)step->amount);
     if (step->repeat_count > 1)
         text_appendf(self->out, " (%" PRIu32 " times)", step->repeat_count);
@@ -116,8 +116,8 @@ static void append_begins_work(const struct sentence *self) {
 }
 
 static void append_stops_work(const struct sentence *self) {
-    sentence_expand(self,
-                    sentence_is_full(self) ? "$ says that it stops: \"%\"" : "$ says it stops");
+    sentence_expand(self, sentence_is_full(self) ? "$ reports that it stopped: \"%\""
+                                                 : "$ reports a stop");
 }
 
 static void append_no_work(const struct sentence *self) {
@@ -223,7 +223,7 @@ const struct incident_step_info system_steps[] = {
                           .full = "the resource must reject $'s work with %" },
     [ROW(WRONG_TOKEN)] = { "wrong-token", "✗", INCIDENT_STYLE_BAD,
                            IS_CONTEXT | IS_HIGHLIGHTED | IS_QUOTATION,
-                           .brief = "$'s token is wrong", .full = "$ has got %" },
+                           .brief = "$'s token is wrong", .full = "$ received %" },
     [ROW(JOB_REPEATED)] = { "job-repeated", "✗", INCIDENT_STYLE_BAD,
                             IS_DAMAGE | IS_CONTEXT | IS_HIGHLIGHTED, .describe = append_repeated },
     [ROW(JOB_SKIPPED)] = { "job-skipped", "✗", INCIDENT_STYLE_BAD,

@@ -52,7 +52,7 @@ static void describe_role(const struct state *before, const struct event *event,
     else if (text_equal(role, ROLE_NAME_WORKING))
         text_appendf(out, "%s works alongside the leader", node);
     else if (before->node[event->node].has_led && event->role != ROLE_LEADER)
-        text_appendf(out, "%s has stopped working", node);
+        text_appendf(out, "%s stopped working", node);
 }
 
 /* Prints the start of a job, at most once per second and instance. */
@@ -104,7 +104,7 @@ static void narrate_system_setup(const struct trace_header *header, struct text 
     (void)headline;
     header_describe_system(header, note);
     if (system_setup(header)->has_slow_timeouts)
-        text_append(note, "; with --timeouts short it fails over sooner");
+        text_append(note, "; use --timeouts short for a faster failover");
 }
 
 /* Stale reads found by the current read-back.  When it ends, each client gets one line. */
@@ -117,7 +117,7 @@ PRIVATE_DATA_FITS(struct narration_state, struct narration_sink);
 /* Prints changes of the application's condition, in place of its status events. */
 static bool narrate_app(struct narration_sink *sink, const struct app *app, int64_t t_us) {
     static const char *const lines[] = {
-        [APP_RECOVERED] = "your application has recovered",
+        [APP_RECOVERED] = "your application recovered",
         [APP_RECOVERING] = "your application is served again",
         [APP_STOPPED] = "your application is not served",
         [APP_DEGRADED] = "your application is degraded",

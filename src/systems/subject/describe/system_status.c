@@ -65,7 +65,7 @@ static struct phrase summarize_primaries(const struct state *state, struct node_
     out->severity = is_split ? SITUATION_BAD : SITUATION_WARN;
     out->advice = ADVICE_HEAL;
     if (is_split)
-        return phrase_format("split brain: partitioned primaries have acknowledged writes");
+        return phrase_format("split brain: partitioned primaries acknowledged writes");
 
     return phrase_format("%s, but are not all connected", name_primaries(primaries).data);
 }

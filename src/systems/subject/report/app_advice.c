@@ -24,7 +24,7 @@ void app_advice_append_observation(const struct app_connection_history *history,
         [CONNECTION_PROXY_KEEPS] = { "The proxy kept it connected to",
                                      "The proxy keeps it connected to" },
         [CONNECTION_BLOCKED] = { "It waited on its connection to",
-                                 "It still waits on its connection to" },
+                                 "It is still waiting on its connection to" },
         [CONNECTION_IN_USE] = { "It kept sending requests to", "It keeps sending requests to" },
         [CONNECTION_RETRIES] = { "It kept reconnecting to", "It keeps reconnecting to" },
         [CONNECTION_IDLE] = { "It kept an idle connection to", "It keeps an idle connection to" },
@@ -45,14 +45,14 @@ void app_advice_append_observation(const struct app_connection_history *history,
     else if (set_has(proxies_of(header), finding->node))
         text_append(out, ", the proxy");
     else if (symptom != CONNECTION_BLOCKED)
-        text_append(out, is_ongoing ? ", which does not answer" : ", which did not answer");
+        text_append(out, is_ongoing ? ", which does not respond" : ", which did not respond");
 
     if (!dominates)
-        text_appendf(out, ", though only for %s", summary_time(finding->duration_us).data);
+        text_appendf(out, ", but only for %s", summary_time(finding->duration_us).data);
     if (symptom == CONNECTION_IDLE && history->idle_closed_us > 0 && resumed_us != TIME_NEVER &&
         resumed_us > history->idle_closed_us - COINCIDES_US &&
         resumed_us < history->idle_closed_us + COINCIDES_US)
-        text_append(out, ", and was served again when that was closed");
+        text_append(out, ", and was served again when that connection was closed");
     text_append_char(out, '.');
 
     if (history->intermediary[0] != '\0')

@@ -31,9 +31,8 @@ static void append_reason(const struct app *app, const struct trace_header *head
     const struct app_evidence *evidence = &app->worst.evidence;
     const bool has_symptom = app_connections_have_symptom(&evidence->connections);
     if (!has_symptom && evidence->error[0] == '\0') {
-        text_append(out,
-                    "The reason is unknown: no connection was blocked or led to an old primary, "
-                    "and no error recurred.");
+        text_append(out, "The cause is unknown: no connection was blocked or pointed to an old "
+                         "primary, and no error was repeated.");
         return;
     }
 
@@ -72,7 +71,7 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
 
     /* Advice is useless if the cluster itself was down for nearly the whole outage. */
     if (app->worst.cluster_down_us > 0 && !is_far_behind(app))
-        text_appendf(out, "The cluster itself did not serve for %s.",
+        text_appendf(out, "The cluster itself was unavailable for %s.",
                      summary_time(app->worst.cluster_down_us).data);
     else
         append_reason(app, run->header, out);
@@ -87,21 +86,21 @@ static void describe_jobs(const struct system_state *state, const struct trace_h
     const struct system_setup *setup = system_setup(header);
 
     if (jobs->lost > 0) {
-        text_appendf(out, "The job `%s` began, and had not ended %s after the recovery. ",
+        text_appendf(out, "The job `%s` began, but was still unfinished %s after the recovery. ",
                      jobs->first_lost_name, short_duration(jobs->timeout_us).data);
         if (jobs->late > 0)
             text_appendf(out, "Of the lost jobs, %s ended later. ",
                          short_count((uint64_t)jobs->late).data);
         text_append(out, "If your queue redelivers late, wait longer with --set job-timeout=DUR.");
         text_append(out, jobs->lost > setup->max_lost_jobs
-                             ? " To allow lost jobs, give --set max-lost-jobs=N.\n"
+                             ? " To allow lost jobs, use --set max-lost-jobs=N.\n"
                              : "\n");
     }
 
     if (state->jobs.repeated > setup->max_duplicate_jobs) {
         text_append(out, "Among the duplicates, ");
         job_repeat_describe(&state->jobs.repeat[0], out);
-        text_append(out, ". If your queue delivers at least once, allow that with --set "
+        text_append(out, ". If your queue delivers at least once, allow duplicates with --set "
                          "max-duplicate-jobs=N.\n");
     }
 }
@@ -133,14 +132,13 @@ void app_report_describe(const struct finished_run *run, struct text *out) {
     if (app->condition == APP_NO_BASELINE)
         describe_missing_baseline(app, out);
     else if (app->baseline.all.longest_gap_us >= SLOW_GAP_US)
-        text_appendf(
-            out,
-            "Your application had gaps of %s without any fault, so its downtime can be off "
-            "by that much.\n",
-            summary_time(app->baseline.all.longest_gap_us).data);
+        text_appendf(out,
+                     "Your application had gaps of %s even without faults, so its measured "
+                     "downtime may be off by that much.\n",
+                     summary_time(app->baseline.all.longest_gap_us).data);
 
     if (app->exit_count > 0) {
-        text_appendf(out, "Your application was started again after %s exit%s",
+        text_appendf(out, "Your application was restarted after %s exit%s",
                      short_count(app->exit_count).data, app->exit_count > 1 ? "s, the last" : "");
         if (app->process_count > 1)
             text_appendf(out, " of %s", app_source_name(app->process_count, app->exit_source).data);
@@ -171,7 +169,8 @@ void app_report_describe_caveats(const struct app *app, struct text *out) {
     for (uint8_t i = 0; i < app->process_count && app->process_count > 1 && has_lines; i++) {
         if (app->baseline.source[i].count == 0)
             text_appendf(out,
-                         "No line of %s matched in the baseline, so it did not have to work.\n",
+                         "No output line of %s matched before the first fault, so its recovery was "
+                         "not checked.\n",
                          app_source_name(app->process_count, i).data);
     }
 }

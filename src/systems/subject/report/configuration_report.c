@@ -16,7 +16,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
-#define UNLISTED_CHANGES "%u more were replaced or left out, but do not fit in this list."
+#define UNLISTED_CHANGES "%u more settings were replaced or left out, but are not listed."
 #define UNLISTED_SETTINGS "The trace has %u more."
 
 static const struct server_settings *settings_of(const struct finished_run *run) {
@@ -125,8 +125,9 @@ static void describe_mismatches(const struct trace_header *header, struct text *
         text_appendf(out, "Your proxy has %d server%s, but the test has %d member%s, so %s.\n",
                      assignment->proxy_server_count, plural(assignment->proxy_server_count),
                      members, plural(members),
-                     assignment->proxy_server_count > members ? "the other servers are disabled"
-                                                              : "it cannot reach them all");
+                     assignment->proxy_server_count > members
+                         ? "the other servers are disabled"
+                         : "the proxy cannot reach all members");
 
     struct node_line line;
     for (const char *at = assignment->same_identity; node_lines_next(&at, &line);)
@@ -152,11 +153,10 @@ static void describe_topology(const struct trace_header *header, struct text *ou
                set_is_empty(
                    set_intersect(kinds_declared(&header->programs.kinds), servers_of(header))) &&
                setup->assignment.proxy_server_count == 0) {
-        text_appendf(
-            out,
-            "No file has a member list, so the test has %d nodes and no arbiter or the like. "
-            "See -n and --set kinds.\n",
-            set_count(servers_of(header)));
+        text_appendf(out,
+                     "No file has a member list, so the test has %d nodes and no special nodes "
+                     "such as arbiters. See -n and --set kinds.\n",
+                     set_count(servers_of(header)));
     }
 
     if (setup->assignment.proxy_port != 0)
@@ -247,8 +247,8 @@ static void describe_overrides(const struct trace_header *header,
     const int64_t declared_us = system_setup(header)->declared_failover_us;
     if (declared_us > 0 && settings->failover_us > 0 && settings->failover_us != declared_us)
         text_appendf(out,
-                     "With the settings in force a failover takes about %s, not %s. The deadlines "
-                     "follow that.\n",
+                     "With the effective settings, a failover takes about %s instead of %s. The "
+                     "deadlines were adjusted accordingly.\n",
                      short_duration(settings->failover_us).data, short_duration(declared_us).data);
 }
 
@@ -278,7 +278,7 @@ void configuration_describe(const struct finished_run *run, struct text *out) {
     if (system_setup(run->header)->config_paths[0] != '\0') {
         configuration_describe_plan(run->header, out);
         describe_common(settings, SOURCE_REPORTED, "Read back from the nodes:", out);
-        describe_common(settings, SOURCE_CONFIGURED, "Given to the nodes, but not read back:", out);
+        describe_common(settings, SOURCE_CONFIGURED, "Set on the nodes, but not read back:", out);
     }
 
     describe_unexpected(run->header, settings, out);
@@ -291,16 +291,16 @@ void configuration_describe(const struct finished_run *run, struct text *out) {
 static const char *explain_reason(const char *reason) {
     static const char *const reasons[][2] = {
         { "address", "The nodes had their own names, network and ports." },
-        { "peers", "The test's nodes formed one new cluster of their own." },
+        { "peers", "The test's nodes formed a new, separate cluster." },
         { "path", "Only the files and directories of the run were used." },
         { "certificate", "The certificates and keys of other machines were not used." },
-        { "command", "A command that was written for other machines could do harm." },
+        { "command", "A command written for other machines could be unsafe to run." },
         { "process",
-          "The test bench chose what ran, and its user, log, priority and resource limits." },
+          "The test bench chose the program, and its user, log, priority and resource limits." },
         { "access", "The test's clients and nodes needed full access." },
         { "service", "Auxiliary services, such as mail or metrics, were not run." },
         { "installed", "The plugins, locales and time zones of other machines were not used." },
-        { "unset", "No file had it, and the test bench's value replaced the server's default." },
+        { "unset", "Not set in any file; the test bench's value replaced the server's default." },
     };
     for (size_t i = 0; i < COUNT_OF(reasons); i++) {
         if (text_equal(reason, reasons[i][0]))
@@ -359,15 +359,15 @@ static void add_versions(struct document *document, const struct server_settings
 static void add_server_settings(struct document *document, const struct trace_header *header,
                                 const struct server_settings *settings) {
     static const char *const sources[SOURCE_DERIVED] = {
-        "Read back from the running server.", "Given to the server, which does not report it.",
-        "Given to the server, which has overridden it."
+        "Read back from the running server.", "Configured, but not reported by the server.",
+        "Configured, but overridden by the server."
     };
     if (!settings_are_known(settings))
         return;
 
     document_add(document, BLOCK_PARAGRAPH,
-                 "The nodes had these settings when the cluster had started. Their names and "
-                 "units are the system's own.");
+                 "The nodes had these settings after the cluster started. Names and units are "
+                 "those of the system.");
     document_add(document, BLOCK_TABLE, "Setting of the system\tValue\tNodes\t~Source");
     for (enum setting_source source = 0; source < SOURCE_DERIVED; source++) {
         struct server_setting setting;

@@ -26,7 +26,8 @@ void sandbox_customize_phrases(struct report_phrases *phrases) {
     meaning[SETTING_CONFIG] = "The tester's own configuration files.";
     meaning[SETTING_HOP] = "The delay that the test bench added to each packet.";
     meaning[SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.";
-    meaning[SETTING_SWITCHOVER_FIRST] = "The first node was to hand over before the clients began.";
+    meaning[SETTING_SWITCHOVER_FIRST] =
+        "Whether the first node was asked to hand over leadership before the clients started.";
 
     phrases->setting_comment[SETTING_FAILOVER] =
         "This is the time allowed for a failover, not a measurement.";
@@ -62,8 +63,8 @@ static const char *const effects[SYSTEM_COMMAND_NONE] = {
     [SYSTEM_COMMAND_STOP_SERVER] = "had only the server shut down gracefully",
     [SYSTEM_COMMAND_PAUSE_MANAGER] = "had only the manager paused",
     [SYSTEM_COMMAND_PAUSE_SERVER] = "had only the server paused",
-    [SYSTEM_COMMAND_CALL] = "received the request to run this action of the system's adapter",
-    [SYSTEM_COMMAND_BLOCK] = "got a firewall rule that stopped these packets",
+    [SYSTEM_COMMAND_CALL] = "received a request to run this action of the system's adapter",
+    [SYSTEM_COMMAND_BLOCK] = "got a firewall rule that blocked these packets",
     [SYSTEM_COMMAND_UNBLOCK] = "had this firewall rule removed",
 };
 

@@ -49,7 +49,7 @@ static void describe_service(const struct trace_header *header, struct text *out
     text_appendf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
                  set_count(instances), set_count(instances) == 1 ? "y" : "ies",
                  header->programs.command, short_names(instances).data);
-    text_appendf(out, " The store of their lock ran on %s.", short_names(store).data);
+    text_appendf(out, " Their lock store ran on %s.", short_names(store).data);
 }
 
 static void define_metrics(const char *definition[]) {
@@ -71,17 +71,18 @@ static void define_store_metrics(const char *definition[]) {
         "The total time in which no write of the test bench's own clients succeeded durably.";
     definition[SUMMARY_SPLIT_BRAIN] =
         "The total time in which two leaders of the store both acknowledged their writes.";
-    definition[SUMMARY_LOST_WRITES] =
-        "Their acknowledged writes that were missing later. This fails only with --max-lost.";
+    definition[SUMMARY_LOST_WRITES] = "Acknowledged writes of these clients that were later "
+                                      "missing. This fails the test only with --max-lost.";
 }
 
 static const char *precision_note(const struct system_setup *setup) {
     if (setup->works[0] != '\0')
-        return "Work was measured, not belief: an instance works while it prints lines that match "
-               "--works. The times are only as exact as these lines are frequent.";
+        return "Actual work was measured: an instance counts as working while it prints lines that "
+               "match --works. The precision of the times depends on how often these lines are "
+               "printed.";
 
-    return "Belief was measured, not work: an instance counts as working from --begins to --ends, "
-           "even while it is blocked.";
+    return "Claimed work was measured: an instance counts as working from --begins to --ends, even "
+           "while it is blocked.";
 }
 
 static void explain_settings(const char *meaning[]) {
@@ -96,18 +97,19 @@ static void explain_settings(const char *meaning[]) {
         "The test fails if a working instance that reaches the store is replaced.";
     meaning[SETTING_WAIT_TIMEOUT] =
         "The run ends if it has to wait longer than this for an instance to work.";
-    meaning[SETTING_TIMEOUTS] = "Whether the store's own timeouts were shortened. Those of the "
-                                "service were left as they are.";
+    meaning[SETTING_TIMEOUTS] =
+        "Whether the store's timeouts were shortened. The service's timeouts were not changed.";
 
     meaning[SETTING_STORE] = "The store that held the instances' lock.";
     meaning[SETTING_STORE_NODES] =
         "The number of store nodes. Their names follow those of the instances.";
     meaning[SETTING_CLIENT] = "The command that wrote to the store and read the writes back.";
     meaning[SETTING_MAX_LOST] = "The test fails if the store loses more writes than this.";
-    meaning[SETTING_WORKS] = "Each line of the service that matched this was a piece of work.";
+    meaning[SETTING_WORKS] =
+        "Each output line of the service that matched this pattern counted as work.";
     meaning[SETTING_BEGINS] = "A matching line marked the start of an instance's work.";
     meaning[SETTING_ENDS] = "A matching line marked the end of an instance's work.";
-    meaning[SETTING_EVERY] = "The period in which the service was to run one job.";
+    meaning[SETTING_EVERY] = "The service was expected to run one job in each such period.";
     meaning[SETTING_IDLE] =
         "An instance that printed no work line for this long counted as stopped.";
 }
@@ -131,7 +133,7 @@ static void customize_phrases(const struct trace_header *header, struct report_p
     if (setup->groups.has_job) {
         phrases->check[PROPERTY_AT_MOST_ONCE] = "no job is finished twice";
         phrases->check[PROPERTY_AT_LEAST_ONCE] =
-            "each period has its job, unless a fault prevents it";
+            "a job runs in each period, unless a fault prevents it";
         phrases->check[PROPERTY_SINGLE_LEADER] =
             "two instances do not run the same job at the same time for longer than --overlap";
         phrases->definition[SUMMARY_SPLIT_BRAIN] =
@@ -141,7 +143,7 @@ static void customize_phrases(const struct trace_header *header, struct report_p
     phrases->prerequisites =
         "The service and its store must be installed. The test needs user namespaces, not root.";
     if (setup->store[0] == '\0') {
-        phrases->irreproducible_reason = "A trace does not have the --store of this service.";
+        phrases->irreproducible_reason = "The trace does not record the --store of this service.";
         phrases->missing_option = (struct parsed_option){ "store", "STORE", .has_value = true };
     }
 }
@@ -172,8 +174,8 @@ static void add_notes(struct document *document, const struct summary *summary,
     add_jobs(document, summary);
     if (summary->is_split_instantaneous)
         document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG,
-                               "A single piece of work of one instance fell within the work of "
-                               "another. Such an overlap has no length.");
+                               "One instance printed a single work line while another instance was "
+                               "working. Such an overlap has zero length.");
     document_add(document, BLOCK_NOTE, "%s", precision_note(system_setup(header)));
 }
 
@@ -265,8 +267,9 @@ static void describe_result(const struct finished_run *run, struct text *notes,
         if (work->overlap_count > 1)
             text_appendf(notes, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
         work_describe_overlap(work, &worst, notes);
-        text_append(notes,
-                    run->exit_code == EXIT_PASS ? ". To fail on that, give --overlap 0.\n" : ".\n");
+        text_append(notes, run->exit_code == EXIT_PASS
+                               ? ". To treat that as a failure, use --overlap 0.\n"
+                               : ".\n");
     }
     if (work_needs_fencing(work, &worst))
         text_append(notes, WORK_FENCING_ADVICE "\n");

@@ -42,12 +42,12 @@
 
 #define POLL_US (200 * US_PER_MS) /* role polling interval */
 #define POLLING_DELAY_NOTE                                                                         \
-    "Each node was asked for its role five times a second. A change of role is therefore seen up " \
-    "to 0.2 s late"
+    "Each node's role was polled five times a second. A change of role is therefore seen up to "   \
+    "0.2 s late"
 
 #define ROLES_BY_WORK_NOTE                                                                         \
-    "A node counted as the leader while its lines showed that it worked. The times are only as "   \
-    "exact as these lines."
+    "A node counted as the leader while its output showed that it was working. The precision of "  \
+    "the times depends on that output."
 
 /* ---- phrases ---- */
 
@@ -84,7 +84,7 @@ static void define_metrics(const struct trace_header *header, struct report_phra
     phrases->precision = POLLING_DELAY_NOTE ".";
     if (!system_setup(header)->has_clients) {
         definition[SUMMARY_LOST_WRITES] =
-            "Acknowledged writes that are missing later. Measuring this takes clients.";
+            "Acknowledged writes that are missing later. Measuring this requires clients.";
         return;
     }
 
@@ -102,8 +102,8 @@ static void define_metrics(const struct trace_header *header, struct report_phra
             : "Writes that were acknowledged, but were missing when they were read back.";
 
     phrases->harmless_overlap =
-        "The clients of this test never had writes acknowledged by both, so "
-        "that does not count as a split brain. Other clients might have.";
+        "Only one of them acknowledged writes from this test's clients, so this does not count as "
+        "a split brain. Other clients might have reached both.";
 }
 
 static void explain_settings(const struct system_setup *setup, const char *meaning[]) {
@@ -112,43 +112,46 @@ static void explain_settings(const struct system_setup *setup, const char *meani
     meaning[SETTING_KINDS] = "The purpose of these nodes. Only members were expected to lead.";
     meaning[SETTING_LEADERS] = "With many, every node that accepted writes counted as a leader.";
 
-    meaning[SETTING_STATE] = "The command that asked each node for its role.";
+    meaning[SETTING_STATE] = "The command that queried each node's role.";
     meaning[SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.";
-    meaning[SETTING_EXTERNAL_CLIENT] = "Whether a client also ran on a machine that was no member.";
+    meaning[SETTING_EXTERNAL_CLIENT] =
+        "Whether a client also ran on a machine outside the cluster.";
     meaning[SETTING_LOOKUP] = "Whether the clients also read, to find stale reads.";
     meaning[SETTING_MAX_STALE] = "The test fails if a client has stale reads for longer than this.";
     meaning[SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.";
 
     meaning[SETTING_APP] = "The application that ran outside the cluster.";
-    meaning[SETTING_WORKS] = "The application was served whenever it printed such a line.";
+    meaning[SETTING_WORKS] =
+        "The application counted as served whenever it printed a matching line.";
     meaning[SETTING_BEGINS] = "A matching line marked the start of a job of the application.";
     meaning[SETTING_ENDS] = "A matching line marked the end of a job.";
     meaning[SETTING_MAX_LOST_JOBS] = "The test fails if more jobs than this never end.";
     meaning[SETTING_MAX_DUPLICATE_JOBS] = "The test fails if more jobs than this end twice.";
     meaning[SETTING_JOB_TIMEOUT] =
-        "Jobs that were still open this long after the recovery counted as lost.";
-    meaning[SETTING_REQUEST] = "The application was served whenever this command succeeded.";
-    meaning[SETTING_IDLE] = "A longer time without being served was an outage of the application.";
+        "Jobs that were still unfinished this long after the recovery counted as lost.";
+    meaning[SETTING_REQUEST] = "The application counted as served whenever this command succeeded.";
+    meaning[SETTING_IDLE] =
+        "The application had an outage if it was not served for longer than this.";
 
     meaning[SETTING_TIMEOUTS] =
         setup_has_server_config(setup)
             ? "This applies only to timeouts that the configuration does not set."
         : text_equal(setup->timeouts, "short")
-            ? "Long timeouts were shortened where possible, to make the test quick. With the "
-              "default ones, the times and the losses can be much larger."
+            ? "Long timeouts were shortened where possible, to speed up the test. With the default "
+              "timeouts, the times and the losses can be much larger."
             : "The system ran with its default timeouts, unless an option changed them.";
     if (setup->system_version[0] != '\0')
-        meaning[SETTING_PROGRAM] = "The test bench's name for its setup of this system, and after "
-                                   "it any options that the tester gave.";
+        meaning[SETTING_PROGRAM] = "The test bench's name for its setup of this system, followed "
+                                   "by any options that the tester specified.";
 }
 
 static void set_work_phrases(const struct system_setup *setup, struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
-    meaning[SETTING_WORKS] = "A node worked as the leader while it printed such lines.";
+    meaning[SETTING_WORKS] = "A node counted as the leader while it printed matching lines.";
     meaning[SETTING_BEGINS] = "A matching line marked the start of a node's work as the leader.";
     meaning[SETTING_ENDS] = "A matching line marked the end of a node's work.";
     meaning[SETTING_IDLE] = "A node that printed no work line for this long counted as stopped.";
-    meaning[SETTING_EVERY] = "The period in which the leader was to run one job.";
+    meaning[SETTING_EVERY] = "The leader was expected to run one job in each such period.";
     meaning[SETTING_OVERLAP] = "The test fails if two nodes work at the same time for longer than "
                                "this in total between two faults.";
     phrases->check[PROPERTY_SINGLE_LEADER] =
@@ -180,17 +183,17 @@ static void customize_phrases(const struct trace_header *header, struct report_p
     if (programs_print_work(&header->programs))
         set_work_phrases(setup, phrases);
 
-    phrases->prerequisites =
-        "The system must be installed; for those that come with ringleader, `ringleader list "
-        "systems` says how. The test needs user namespaces, not root.";
+    phrases->prerequisites = "The system must be installed; for the built-in systems, `ringleader "
+                             "list systems` shows how. The test needs user namespaces, not root.";
     const bool is_command_missing = setup->has_roles_by_work
                                         ? setup->has_clients && setup->client_command[0] == '\0'
                                         : setup->state_command[0] == '\0';
     if (header_is_custom_system(header) && is_command_missing)
         phrases->irreproducible_reason =
-            "A trace does not have the --state and --client commands of this service.";
+            "The trace does not record the --state and --client commands of this system.";
     if (setup->has_app && setup_count_app_commands(setup) == 0)
-        phrases->irreproducible_reason = "A trace does not have the --app and --request commands.";
+        phrases->irreproducible_reason =
+            "The trace does not record the --app and --request commands.";
 }
 
 /* ---- sections ---- */
@@ -349,17 +352,17 @@ static const char *advice_for_overlap(const struct work_overlap *overlap) {
         [OVERLAP_SINCE_STARTUP] = "make sure that the nodes find each other ($PEERS, --names), and "
                                   "that only the leader prints such lines",
         [OVERLAP_NEW_IN_MINORITY] = "let a node work only while it is in contact with a majority",
-        [OVERLAP_OLD_IN_MINORITY] = "let a node work only while a majority replies to it, and stop "
-                                    "before the others elect a new leader",
-        [OVERLAP_TWO_MAJORITIES] =
-            "let a leader need the votes of a majority, and each node vote for only one at a time",
+        [OVERLAP_OLD_IN_MINORITY] = "let a node work only while a majority replies to it, and make "
+                                    "it stop before the others elect a new leader",
+        [OVERLAP_TWO_MAJORITIES] = "require the votes of a majority to become leader, and let each "
+                                   "node vote for only one candidate at a time",
         [OVERLAP_NO_PARTITION] = "",
     };
 
     if (!overlap->after_pause)
         return of_kind[overlap->kind];
-    return overlap->length_us > 0 ? "let a leader check by the clock, before each piece of work, "
-                                    "when a majority last replied to it"
+    return overlap->length_us > 0 ? "before each piece of work, have the leader check how long ago "
+                                    "a majority last replied to it"
                                   : "";
 }
 

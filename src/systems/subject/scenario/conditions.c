@@ -79,7 +79,7 @@ static void explain_fencing(const struct condition_query *query,
         text_append(out, "its selector matches no node");
     else if (system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED) &&
              first != NODE_NONE)
-        text_appendf(out, "%s has fenced %s",
+        text_appendf(out, "%s fenced %s",
                      node_name(system_state(query->state)->node[first].fenced_by),
                      node_name(first));
     else
@@ -155,9 +155,9 @@ static void explain_search(const struct condition_query *query, const struct con
     if (number == 0)
         text_append(out, "its selector matches no node");
     else if (search->number > number)
-        text_append(out, "another search has ended this one");
+        text_append(out, "the search was canceled by a later one");
     else if (search->number < number)
-        text_append(out, "there was no time to search");
+        text_append(out, "the search did not start in time");
     else
         log_search_describe(search, out);
 }
@@ -196,11 +196,11 @@ static void explain_action(const struct condition_query *query, const struct con
     const struct node_set running = set_minus(call->nodes, call->ended);
 
     if (set_is_empty(call->nodes))
-        text_append(out, "no action has been called");
+        text_append(out, "no action was called");
     else if (!set_is_empty(running))
-        text_appendf(out, "it still runs on %s", short_names(running).data);
+        text_appendf(out, "it is still running on %s", short_names(running).data);
     else if (expects_failure(query) && !set_is_empty(call->succeeded))
-        text_appendf(out, "it has succeeded on %s", short_names(call->succeeded).data);
+        text_appendf(out, "it succeeded on %s", short_names(call->succeeded).data);
     else
         text_append(out, call->result_text);
 }
@@ -271,9 +271,9 @@ static void explain_streak(const struct condition_query *query, const struct con
     else if (system_watch(watch)->streak.first_us == TIME_NEVER)
         text_append(out, steady_unserved_text(query->state));
     else if (awaits_app(query))
-        text_append(out, "your application has not recovered");
+        text_append(out, "your application did not recover");
     else
-        text_append(out, "it has not held for long enough");
+        text_append(out, "it did not hold long enough");
 }
 
 static const struct condition_evaluator streak_evaluator = { .poll = poll_streak,
@@ -281,12 +281,15 @@ static const struct condition_evaluator streak_evaluator = { .poll = poll_streak
 
 /* ---- the table ---- */
 
-#define STREAKS_HAVE_NO_FOR "it must hold for a few seconds in any case, and has no `for`"
+#define STREAKS_HAVE_NO_FOR                                                                        \
+    "this condition always has to hold for a few seconds, and does not accept `for`"
 #define NO_FENCING "only a real system whose adapter has `# fencing: yes` can fence a node"
 #define NO_APP "only a real system with --app has an application"
-#define NO_JOBS "only a service with a group `job` or with --every has jobs"
+#define NO_JOBS "only a service with a capture group `job` or with --every has jobs"
 #define NO_ACTIONS "only a real system whose adapter has `# actions:` can run actions"
-#define LOGS_HAVE_NO_FOR "logs have no `for`: `log` waits `within` a time, and `no log` looks back"
+#define LOGS_HAVE_NO_FOR                                                                           \
+    "log conditions do not accept `for`: `log` waits `within` a time, and `no log` checks past "   \
+    "lines"
 
 const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_WRITES] = {
@@ -391,7 +394,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_APP_SETTLED] = {
         .keyword = "app settled",
         .syntax = "app settled",
-        .help = "the application has recovered from the last fault, or its deadline has passed, or the cluster does not serve either",
+        .help = "the application recovered from the last fault, or its deadline passed, or the cluster is unavailable too",
         .arguments = ARGUMENTS_NOTHING,
         .evaluator = &app_evaluator,
         .lag_us = 2 * WRITES_LAG_US,
@@ -400,10 +403,10 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_JOB] = {
         .keyword = "job",
         .syntax = "job",
-        .help = "an instance of a scheduled service begins a job, and so is `leader`",
+        .help = "an instance of a scheduled service begins a job, which makes it the `leader`",
         .arguments = ARGUMENTS_NOTHING,
         .evaluator = &job_evaluator,
-        .for_error = "the start of a job is an instant, so it has no `for`",
+        .for_error = "the start of a job is an instant, so `job` does not accept `for`",
         .unsupported_message = NO_JOBS,
     },
     [SYSTEM_CONDITION_SERVED] = {
@@ -449,8 +452,9 @@ const char *system_condition_unsupported_reason(const struct condition *conditio
     if (condition_property(condition) == PROPERTY_HEALTHY_MEMBERS)
         return "this property is checked after the last line; try `expect role`";
     if (condition_property(condition) == PROPERTY_RISING_TOKENS)
-        return setup->groups.has_token ? NULL
-                                       : "this property is checked only with a group `token`";
+        return setup->groups.has_token
+                   ? NULL
+                   : "this property is checked only with a capture group `token`";
     if (condition_property(condition) == PROPERTY_STORE_DURABILITY)
         return header_checks_lost_writes(run) ? NULL
                                               : "this property is checked only with `max-lost`";

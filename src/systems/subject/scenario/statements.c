@@ -34,7 +34,7 @@
 #define NO_NODE_PROTOCOL                                                                           \
     "a real system does not use the node protocol; try `shutdown`, or `ringleader exec`"
 #define CANNOT_HOLD                                                                                \
-    "the packets of a real system cannot be held; after a `cut`, TCP sends them again"
+    "the packets of a real system cannot be held; use `cut`, after which TCP retransmits them"
 
 /* ---- adapter capabilities ---- */
 
@@ -86,9 +86,8 @@ static bool check_component(const struct system_setup *setup, const struct comma
 
     if (command_component(command) == COMPONENT_MANAGER)
         return statement_fail(
-            error, 1,
-            "%s has no separate manager: that needs an adapter with `# manager:`; try `%s`", system,
-            alternative);
+            error, 1, "%s has no separate manager (its adapter has no `# manager:`); try `%s`",
+            system, alternative);
 
     return statement_fail(error, 1, "the adapter of %s names no server with `# server:`; try `%s`",
                           system, alternative);
@@ -103,7 +102,7 @@ static bool check_target(const struct statement *self, const struct system_setup
         return !is_required ||
                statement_fail(
                    error, 1,
-                   "`%s` needs a target, as B is in `call %s A to B` and `call %s B on A`", action,
+                   "`%s` needs a target, such as B in `call %s A to B` or `call %s B on A`", action,
                    action, action);
 
     const bool has_only_names =
@@ -149,10 +148,10 @@ static const char *unsupported_reason(const struct statement *statement,
     const struct system_setup *setup = system_setup(run);
 
     if (command->kind == COMMAND_CLOCK && !setup->movable_clocks)
-        return "clocks can jump only in a cluster that was started for it: `:movable-clocks` "
-               "starts one";
+        return "clock jumps must be enabled when the cluster starts: `:movable-clocks` starts such "
+               "a cluster";
     if (command->kind == COMMAND_DRIFT)
-        return "the clocks of a real system run at this machine's rate; `clock` makes one jump";
+        return "the clocks of a real system cannot drift; use `clock` to make one jump";
     if (command->kind == COMMAND_DISK && command->is_full && sizeof(void *) < sizeof(uint64_t))
         return "a full disk needs a 64-bit machine";
     if (command_changes_firewall(command) && system_command(command)->filter.with_external &&
@@ -171,7 +170,7 @@ static bool validate_system_statement(const struct statement *statement,
     const struct system_setup *setup = system_setup(run);
 
     if (needs_clients(statement) && !setup->has_clients)
-        return statement_fail(error, 1, "no client writes: give --client COMMAND");
+        return statement_fail(error, 1, "this run has no clients: use --client COMMAND");
     if (command_targets_component(command))
         return check_component(setup, command, error);
     if (command_action(command) != NULL)
@@ -210,9 +209,9 @@ static bool validate_service_statement(const struct statement *statement,
                               short_names(header_store_nodes(run)).data);
     if (store_nodes == 1 && needs_replicas(command))
         return statement_fail(
-            error, 1, "a store of one node has no switchover and no manager; see --store-nodes");
+            error, 1, "a single-node store has no switchover and no manager; see --store-nodes");
     if (system_condition_is(&statement->condition, SYSTEM_CONDITION_NO_STALE_READS))
-        return statement_fail(error, 1, "the clients of a store do not look for stale reads");
+        return statement_fail(error, 1, "the clients of a store do not check for stale reads");
 
     return validate_system_statement(statement, run, error);
 }
@@ -243,7 +242,7 @@ static const char *unmet_reason(enum requirement requirement, const struct trace
         { REQUIRES_ONE_LEADER, programs_are_multi_primary(&run->programs),
           "several members of this system lead at the same time" },
         { REQUIRES_QUORUM, !is_service && setup->quorum == SYSTEM_QUORUM_NONE,
-          "this system gives each side of a partition a leader" },
+          "this system elects a leader on each side of a partition" },
         { REQUIRES_EQUAL_VOTERS, is_service || !has_equal_voters(run),
           "not every node of this cluster can both vote and lead" },
         { REQUIRES_NO_PREEMPTION, !is_service && setup->preempts,
@@ -254,7 +253,7 @@ static const char *unmet_reason(enum requirement requirement, const struct trace
         { REQUIRES_PARTITION_RECOVERY, !is_service && needs_operator(setup, "partition"),
           "this system needs an operator after a partition" },
         { REQUIRES_OUTAGE_RECOVERY, needs_operator(setup, "kill-all"),
-          "this system needs an operator once all nodes have been down" },
+          "this system needs an operator after all nodes were down" },
     };
 
     for (size_t i = 0; i < COUNT_OF(obstacles); i++) {

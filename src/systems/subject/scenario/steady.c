@@ -149,12 +149,12 @@ int64_t steady_window_us(const struct state *state, int64_t overlap_us) {
 const char *steady_unserved_text(const struct state *state) {
     const struct system_state *system = system_state(state);
     if (state_store_is_unavailable(state))
-        return "the store did not serve";
+        return "the store was unavailable";
     if (state_is_measured_by_work(state))
         return system->has_store ? "no reachable instance kept working"
                                  : "no reachable node kept working";
     if (!system->has_clients)
-        return "no reachable node led";
+        return "no reachable node was the leader";
     return system->writes.has_external_client ? "the external client was not served"
                                               : "no client was served";
 }
@@ -167,13 +167,13 @@ static const char *worker_problem(const struct state *state, uint8_t node, int64
     const char *role = state->node[node].role_name;
 
     if (!set_has(state_running(state), node))
-        return "does not run";
+        return "is not running";
     if (role[0] == '\0' || text_equal(role, ROLE_NAME_STARTING))
         return "is still starting";
     if (set_has(work_split_brain_nodes(work, now_us), node))
-        return "is not the only one that works";
+        return "is not the only one working";
     return work->instance[node].store_wait_since_us != TIME_NEVER
-               ? "waits for a reply from the store"
+               ? "is waiting for a reply from the store"
                : NULL;
 }
 

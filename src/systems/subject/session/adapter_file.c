@@ -238,7 +238,7 @@ enum err adapter_file_format_command(const struct adapter_file *file, const char
     if (file->is_class || !text_equal(verb, "version"))
         scoped_options_append_common(file->options, &text);
     if (err == ERR_NONE && text.truncated)
-        return err_describe(info, ERR_USAGE, "the command is too long, with $TMPDIR in it");
+        return err_describe(info, ERR_USAGE, "the command is too long after expanding $TMPDIR");
     return err;
 }
 
@@ -278,8 +278,7 @@ static enum err await_verb(struct process *process, const char *key, struct verb
     out->status = process_shell_status(process->wait_status);
 
     if (!has_ended) {
-        text_appendf(&reason, "it has not ended within %s",
-                     short_seconds(VERB_TIMEOUT_NS / 1000).data);
+        text_appendf(&reason, "timed out after %s", short_seconds(VERB_TIMEOUT_NS / 1000).data);
     } else if (out->status != 0) {
         process_append_error_line(process, &reason);
     } else if (!process->is_out_of_memory) {
@@ -326,7 +325,7 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
     text_append(&command, call);
     text_append(&command, more_options);
     if (command.truncated)
-        return err_describe(info, ERR_USAGE, "--config: there are too many files");
+        return err_describe(info, ERR_USAGE, "--config: too many files");
 
     *out = (struct verb_result){ .lines = text_cache_find(command.data) };
     if (out->lines != NULL)
@@ -362,7 +361,7 @@ static enum err run_class_verb(const struct adapter_file *file, const char *verb
     if (result.status == EXIT_USAGE)
         return err_describe(info, ERR_USAGE, "%s: %s", name, result.reason);
     if (result.lines == NULL)
-        return err_describe(info, ERR_USAGE, "%s fails on the verb `%s`: %s", name, verb,
+        return err_describe(info, ERR_USAGE, "%s failed on the verb `%s`: %s", name, verb,
                             result.reason);
 
     *lines = result.lines;
@@ -408,8 +407,7 @@ static enum err register_secrets(const struct adapter_file *file, struct err_inf
         if (!adapter_file_next_value(&at, "secret", &secret))
             return ERR_NONE;
         if (!redact_register(secret.data))
-            return err_describe(info, ERR_USAGE,
-                                "--config: there are too many passwords and keys to redact");
+            return err_describe(info, ERR_USAGE, "--config: too many passwords and keys to redact");
     }
 }
 
@@ -438,7 +436,7 @@ enum err adapter_file_load(struct adapter_file *file, const struct program_confi
         return err_describe(info, ERR_USAGE,
                             "--config needs a system or a store that ringleader configures "
                             "(ringleader list systems)");
-    return err_describe(info, ERR_USAGE, "--config: %s takes no configuration file",
+    return err_describe(info, ERR_USAGE, "--config: %s does not accept a configuration file",
                         adapter_file_value(file, "system").data);
 }
 
@@ -511,8 +509,8 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
             strstr(file->options, "programs=") != NULL ? text_temp(" (%.150s)", result.reason) : "",
             install.data);
 
-    return err_describe(info, ERR_USAGE, "%s reports no `version` (%.150s)%s%s", title.data,
-                        result.reason[0] != '\0' ? result.reason : "it prints nothing",
+    return err_describe(info, ERR_USAGE, "%s did not report a `version` (%.150s)%s%s", title.data,
+                        result.reason[0] != '\0' ? result.reason : "no output",
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 
@@ -540,7 +538,8 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
         struct text node_options = text_local(PROGRAM_BYTES);
         scoped_options_append_for_node(file->options, set_pop(&nodes), &node_options);
         if (strstr(node_options.data, "upgrade-to=") != NULL)
-            return err_describe(info, ERR_USAGE, "the option upgrade-to is for all nodes");
+            return err_describe(info, ERR_USAGE,
+                                "the option upgrade-to cannot be set for individual nodes");
 
         /* Nodes that run the same programs share one cached call. */
         const bool has_own_programs =

@@ -44,7 +44,7 @@ static enum err read_names(const struct adapter_file *file, const char *key, cha
 
         text_appendf(&out, "%s%s", count > 0 ? " " : "", name);
         if (count == ACTIONS_MAX || out.truncated)
-            return reject(file, key, "there are too many names", info);
+            return reject(file, key, "too many names", info);
     }
 
     return ERR_NONE;
@@ -163,7 +163,7 @@ enum err adapter_verbs_read(const struct adapter_file *file, struct program_conf
     for (int i = 0; i < names.count; i++) {
         if (action_is_listed(reserved_verbs, names.name[i]))
             return reject(file, "actions",
-                          text_temp("ringleader itself calls `%s`; an action needs another name",
+                          text_temp("`%s` is a reserved verb; choose another name for the action",
                                     names.name[i]),
                           info);
     }

@@ -24,9 +24,9 @@ enum { CONFIG_BYTES_MAX = 1 << 20 };
 static const char *read_text(const char *path, char *text) {
     struct stat status;
     if (stat(path, &status) != 0)
-        return errno == ENOENT ? "there is no such file" : strerror(errno);
+        return errno == ENOENT ? "no such file" : strerror(errno);
     if (S_ISDIR(status.st_mode))
-        return "this is a directory; give --config once for each file";
+        return "this is a directory; use --config once for each file";
     if (!S_ISREG(status.st_mode))
         return "this is a pipe or a device; save the text in a file, so that the run can be "
                "repeated";
@@ -41,8 +41,8 @@ static const char *read_text(const char *path, char *text) {
     if (error != 0)
         return strerror(error);
     if (length > CONFIG_BYTES_MAX)
-        return "a configuration file may have at most 1 MiB";
-    return strlen(text) < length ? "this is not a text file in UTF-8" : NULL;
+        return "a configuration file must not exceed 1 MiB";
+    return strlen(text) < length ? "this is not a UTF-8 text file" : NULL;
 }
 
 /* Sets *out to the file's contents, cached at the first call. */
@@ -79,8 +79,7 @@ static enum err copy_file(const char *path, int number, struct text *out, struct
     err = programs_extract_file(&file, "", &copy, info);
     text_append(out, number > 1 ? "\n" : "");
     text_append(out, copy.data);
-    return out->truncated ? err_describe(info, ERR_USAGE, "--config: there are too many files")
-                          : err;
+    return out->truncated ? err_describe(info, ERR_USAGE, "--config: too many files") : err;
 }
 
 enum err config_files_copy(const char *paths, const char *home, struct text *out,

@@ -51,9 +51,9 @@ static enum err check_dir(struct log_dir logs, const char *path, struct err_info
 
     const char *log = logs.force ? NULL : next_log(dir);
     if (log != NULL)
-        err = err_describe(info, ERR_USAGE,
-                           "%.200s has %.60s already; name another directory, or add --force", path,
-                           log);
+        err = err_describe(
+            info, ERR_USAGE,
+            "%.200s already contains %.60s; choose another directory, or add --force", path, log);
 
     closedir(dir);
     return err;

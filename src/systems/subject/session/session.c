@@ -151,7 +151,7 @@ static void apply_shared_defaults(struct run_draft *draft) {
                              text_equal(system_setup(draft->options)->timeouts, "short");
     if (wants_short && !text_equal(setup->timeouts, "short"))
         diagnostics_add(draft->diagnostics, EXIT_PASS, 0, 0,
-                        "this system has no short timeouts, so it runs with its default ones");
+                        "this system has no short timeouts, so its default timeouts are used");
 }
 
 static void apply_defaults(struct run_draft *draft) {
@@ -229,7 +229,7 @@ static void find_pending_work(const struct state *state, struct pending_work *ou
     if (app->has_outage)
         describe_app_problem(app, state->now_us, out);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
-        out->result_description = "your application's open jobs to end (--set job-timeout)";
+        out->result_description = "your application's pending jobs to end (--set job-timeout)";
     else if (app_deadline_us(app, 0) != TIME_DISTANT_PAST &&
              app_cluster_is_available(app, state->now_us))
         out->result_description = "your application to recover";

@@ -99,8 +99,10 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 #define HEADING_SYSTEM "For a real system (ringleader help systems)"
 #define HEADING_SERVICE "For a service with a lock (ringleader help locks)"
 #define HEADING_APP "For your application on a real system (ringleader help applications)"
-#define APP_IN_FILE "an application is given on the command line: ringleader ... --app COMMAND"
-#define PATTERN_IN_FILE "a pattern is given on the command line: ringleader ... --works REGEX"
+#define APP_IN_FILE                                                                                \
+    "an application must be specified on the command line: ringleader ... --app COMMAND"
+#define PATTERN_IN_FILE                                                                            \
+    "a pattern must be specified on the command line: ringleader ... --works REGEX"
 
 #define ROW(symbol) (SETTING_##symbol - SETTING_CUSTOM)
 #define SETUP_MEMBER(member) SETTING_PRIVATE_MEMBER(struct system_setup, member)
@@ -123,7 +125,7 @@ static const struct setting_info rows[] = {
                       "call the client with `lookup`, too, and count stale reads", VALUE_CHOICE,
                       SETUP_MEMBER(lookup), .heading = HEADING_SYSTEM, .choices = yes_or_no },
     [ROW(TIMEOUTS)] = { "timeouts", "WHICH",
-                        "`default`, which are the real system's own, or `short`", VALUE_CHOICE,
+                        "`default` (the real system's own timeouts) or `short`", VALUE_CHOICE,
                         SETUP_MEMBER(timeouts), .is_option = true, .heading = HEADING_SYSTEM,
                         .choices = short_or_default },
     [ROW(FAILOVER)] = { "failover", "DUR",
@@ -160,20 +162,20 @@ static const struct setting_info rows[] = {
                          SETUP_MEMBER(max_stale_us), .heading = HEADING_SYSTEM,
                          .property = "fresh-reads" },
     [ROW(STORE)] = { "store", "STORE",
-                     "where your service, which follows --, takes its lock: redis, etcd, postgres "
+                     "the lock store of your service (the command after --): redis, etcd, postgres "
                      "...",
                      VALUE_COMMAND, SETUP_MEMBER(store), .is_option = true,
                      .heading = HEADING_SERVICE, .expected = "a store, such as redis",
-                     .unsupported_message =
-                         "a store is chosen on the command line: ringleader ... --store STORE" },
+                     .unsupported_message = "a store must be specified on the command line: "
+                                            "ringleader ... --store STORE" },
     [ROW(STORE_NODES)] = { "store-nodes", "N",
-                           "number of the store's nodes; -n counts the instances of the service",
+                           "number of store nodes; -n is the number of service instances",
                            VALUE_OTHER, SETUP_MEMBER(store_node_count), .is_option = true,
                            .heading = HEADING_SERVICE, .read = read_store_nodes,
                            .print = print_store_nodes },
     [ROW(WORKS)] = { "works", "REGEX",
                      "a line that the leader prints for each piece of work; it may have the "
-                     "groups lock, job and token (repeatable)",
+                     "capture groups lock, job and token (repeatable)",
                      VALUE_PATTERN, SETUP_MEMBER(works), .is_option = true,
                      .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
     [ROW(BEGINS)] = { "begins", "REGEX",
@@ -185,14 +187,13 @@ static const struct setting_info rows[] = {
                     SETUP_MEMBER(ends), .is_option = true, .heading = HEADING_SERVICE,
                     .unsupported_message = PATTERN_IN_FILE },
     [ROW(IDLE)] = { "idle", "DUR",
-                    "an instance or application without work for this long has stopped",
+                    "an instance or application that does no work for this long counts as stopped",
                     VALUE_TIMER, SETUP_MEMBER(idle_timeout_us), .heading = HEADING_SERVICE },
     [ROW(CONFIG)] = { "config", "FILE", "a configuration file, or B:FILE for one node (repeatable)",
                       VALUE_PATHS, SETUP_MEMBER(config_paths), .is_option = true,
                       .heading = HEADING_SYSTEM,
-                      .unsupported_message =
-                          "a configuration file is named on the command line: ringleader "
-                          "... --config FILE" },
+                      .unsupported_message = "a configuration file must be specified on the "
+                                             "command line: ringleader ... --config FILE" },
     [ROW(APP)] = { "app", "COMMAND", "a process of your application (repeatable)", VALUE_COMMANDS,
                    SETUP_MEMBER(app), .is_option = true, .heading = HEADING_APP,
                    .unsupported_message = APP_IN_FILE, .property = "application" },
@@ -201,7 +202,8 @@ static const struct setting_info rows[] = {
                        SETUP_MEMBER(request_command), .is_option = true, .heading = HEADING_APP,
                        .unsupported_message = APP_IN_FILE },
     [ROW(EVERY)] = { "every", "DUR",
-                     "the period of a scheduled job; with a group `job`, each period must have one",
+                     "the period of a scheduled job; with a capture group `job`, one must run in "
+                     "each period",
                      VALUE_TIMER, SETUP_MEMBER(every_us), .is_option = true,
                      .heading = HEADING_SERVICE, .property = "at-least-once" },
     [ROW(MAX_LOST_JOBS)] = { "max-lost-jobs", "N", "fail if more of its jobs begin and never end",
@@ -212,7 +214,7 @@ static const struct setting_info rows[] = {
                                   .heading = HEADING_APP, .read = read_max_duplicate_jobs,
                                   .print = print_max_duplicate_jobs },
     [ROW(JOB_TIMEOUT)] = { "job-timeout", "DUR",
-                           "how long to wait for its open jobs after it has recovered", VALUE_TIMER,
+                           "how long to wait for its pending jobs after it recovers", VALUE_TIMER,
                            SETUP_MEMBER(job_timeout_us), .heading = HEADING_APP },
     { .name = NULL },
 };
@@ -222,7 +224,7 @@ static const struct setting_info rows[] = {
 static void append_wait_timeout_default(struct text *out) {
     const struct trace_header typical = { .subject = &subject_system,
                                           .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
-    text_appendf(out, ": %s where `failover` is %s; it grows with that",
+    text_appendf(out, ": %s if `failover` is %s, and longer if that is longer",
                  short_duration(header_wait_timeout_us(&typical)).data,
                  short_duration(SYSTEM_FAILOVER_US).data);
 }
@@ -231,7 +233,7 @@ static void append_wait_timeout_default(struct text *out) {
 static void append_default(enum setting setting, bool is_replaced, struct text *out) {
     switch ((int)setting) {
     case SETTING_NODES:
-        text_appendf(out, "%s for a real system mostly %d", out->length > 0 ? ";" : ":",
+        text_appendf(out, "%s for a real system usually %d", out->length > 0 ? ";" : ":",
                      SYSTEM_NODES);
         break;
     case SETTING_ENGINE:
@@ -240,14 +242,14 @@ static void append_default(enum setting setting, bool is_replaced, struct text *
         break;
     case SETTING_OVERLAP:
         text_appendf(out,
-                     "; for a real system as its adapter says, or else %s if it has no client; two "
+                     "; for a real system set by its adapter, or else %s if it has no client; two "
                      "instances of a service may overlap for %s, and 0 fails on any overlap",
                      short_duration(SYSTEM_OVERLAP_US).data,
                      short_duration(WORK_DEFAULT_OVERLAP_US).data);
         break;
     case SETTING_FAILOVER:
         text_appendf(out,
-                     ": as its adapter says, or else %s; for a service --lease and twice --every",
+                     ": set by the adapter, or else %s; for a service, --lease plus twice --every",
                      short_duration(SYSTEM_FAILOVER_US).data);
         break;
     case SETTING_LEASE:

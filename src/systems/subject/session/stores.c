@@ -31,9 +31,8 @@ enum { COMMON_STORES = COUNT_OF(stores_common) - 1 };
 static void append_common_stores(struct text *out) {
     for (size_t i = 0; i < COMMON_STORES; i++)
         text_appendf(out, "%s, ", stores_common[i]);
-    text_append(out,
-                "any of `ringleader list systems`, or an adapter file. For a program that elects "
-                "over its own sockets, leave --store out");
+    text_append(out, "any of `ringleader list systems`, or an adapter file. If your program runs "
+                     "its own election, omit --store");
 }
 
 /* Returns the built-in adapter with this name or alias, or NULL. */
@@ -63,7 +62,8 @@ enum err stores_find(const char *command, struct adapter_file *out, struct err_i
     struct text text = text_init(info->text, sizeof info->text);
     const char *suggestion = text_closest_match(word.data, stores_common, COMMON_STORES);
     if (strstr(word.data, "://") != NULL)
-        text_append(&text, "--store takes no address, since ringleader starts a store of its own");
+        text_append(&text,
+                    "--store does not accept an address, because ringleader starts its own store");
     else if (strchr(word.data, '/') != NULL)
         text_appendf(&text, "--store: %s is not a file with a line `# system:`", word.data);
     else
@@ -71,7 +71,7 @@ enum err stores_find(const char *command, struct adapter_file *out, struct err_i
 
     if (suggestion != NULL)
         text_appendf(&text, "; did you mean `%s`?", suggestion);
-    text_append(&text, suggestion != NULL ? " There are " : ". There are ");
+    text_append(&text, suggestion != NULL ? " Choose from " : ". Choose from ");
     append_common_stores(&text);
     return ERR_USAGE;
 }
@@ -104,7 +104,7 @@ static enum err choose_store_node_count(const struct adapter_file *file,
     if (setup->assignment.proxy_port != 0)
         return err_describe(
             info, ERR_USAGE,
-            "--config: a store cannot have a proxy node, so it takes no haproxy.cfg");
+            "--config: a store cannot have a proxy node, so haproxy.cfg is not supported");
 
     const long default_count = strtol(list.data, NULL, 10);
     if (default_count < 1 || default_count > NODES_MAX - NODES_MIN)
@@ -118,7 +118,7 @@ static enum err choose_store_node_count(const struct adapter_file *file,
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
     struct text text = text_init(info->text, sizeof info->text);
-    text_appendf(&text, "--store-nodes %u: the number of this store's nodes must be ",
+    text_appendf(&text, "--store-nodes %u: the number of nodes for this store must be ",
                  setup->store_node_count);
     for (const char *at = list.data; *at != '\0'; at++)
         text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%.1s", at));
@@ -131,14 +131,13 @@ static enum err choose_store_node_count(const struct adapter_file *file,
 enum err stores_check_patterns(struct system_setup *setup, struct err_info *info) {
     const bool has_works = setup->works[0] != '\0', has_begins = setup->begins[0] != '\0';
     if (!has_works && !has_begins)
-        return err_describe(
-            info, ERR_USAGE,
-            "a service is checked by what it prints: give a part of the line that it "
-            "prints for each piece of work, as in --works 'processing batch'");
+        return err_describe(info, ERR_USAGE,
+                            "a service is checked by its output: specify part of the line that it "
+                            "prints for each piece of work, as in --works 'processing batch'");
     if (has_works && has_begins)
         return err_describe(info, ERR_USAGE,
-                            "give either --works, for a line with each piece of work, or --begins "
-                            "and --ends, for a long or silent job");
+                            "use either --works, if a line is printed for each piece of work, or "
+                            "--begins and --ends, for a long or silent job");
     if (has_begins && setup->ends[0] == '\0')
         return err_describe(
             info, ERR_USAGE,
@@ -190,7 +189,8 @@ enum err stores_add_nodes(const struct adapter_file *file, struct settings *sett
         return err;
     if (settings->nodes + setup->store_node_count > NODES_MAX)
         return err_describe(
-            info, ERR_USAGE, "%u instances and the store's %u node%s are more than %d nodes: -n %d",
+            info, ERR_USAGE,
+            "%u instances and %u store node%s exceed the limit of %d nodes: use -n %d",
             settings->nodes, setup->store_node_count, plural(setup->store_node_count), NODES_MAX,
             NODES_MAX - setup->store_node_count);
 

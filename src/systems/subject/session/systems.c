@@ -134,7 +134,7 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
     const struct trace_header header = header_of(settings);
 
     struct wait_handle waiting =
-        waiting_begin("the adapter to show whether it has a client", PROBE_TIMEOUT_NS / 1000);
+        waiting_begin("the check whether the adapter has a client", PROBE_TIMEOUT_NS / 1000);
     const struct probe_options options = { .node = set_first(header_system_nodes(&header)),
                                            .timeout_ns = PROBE_TIMEOUT_NS };
     const bool ignores =
@@ -178,7 +178,7 @@ static enum err choose_client_option(const struct adapter_file *file,
                                                 : programs_setup(chosen)->external_client,
                       "yes");
     if (*out && is_adapter_client && file->builtin != NULL && !settings_have(&declared, setting))
-        return err_describe(info, ERR_USAGE, "`%s yes`: the client for %s cannot do that",
+        return err_describe(info, ERR_USAGE, "`%s yes` is not supported by the client for %s",
                             setting_name(setting), adapter_file_value(file, "system").data);
 
     return ERR_NONE;
@@ -213,7 +213,7 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
     setup->has_clients = has_client(file, settings);
     if (setup->max_lost.is_specified && !setup->has_clients)
         return err_describe(info, ERR_USAGE,
-                            "--max-lost needs a %s with a client, and this run has none",
+                            "--max-lost needs a %s with a client, but this run has none",
                             programs_are_service(&settings->programs) ? "store" : "system");
 
     enum err err = identify_client(file, setup, info);
@@ -232,7 +232,7 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
 
     if (!setup->has_clients && (setup->has_external_client || setup->has_lookups))
         return err_describe(
-            info, ERR_USAGE, "`%s yes` needs a client: give --client COMMAND",
+            info, ERR_USAGE, "`%s yes` needs a client: use --client COMMAND",
             setting_name(setup->has_lookups ? SETTING_LOOKUP : SETTING_EXTERNAL_CLIENT));
     if (setup->max_stale_us > 0 && !setup->has_lookups)
         return err_describe(info, ERR_USAGE,
@@ -257,7 +257,7 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
                             "--every is the period of a service's jobs, so it needs --works or "
                             "--begins, and no --app");
     if (!setup->has_app && (has_request || setup->idle_timeout_us > 0))
-        return err_describe(info, ERR_USAGE, "%s needs your application: give --app COMMAND",
+        return err_describe(info, ERR_USAGE, "%s needs your application: use --app COMMAND",
                             has_request ? "--request" : "`idle`");
     if (!setup->has_app)
         return ERR_NONE;
@@ -266,9 +266,10 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
         return err_describe(info, ERR_USAGE,
                             "--begins needs --ends, for the line that marks a finished job");
     if (!has_request && !has_lines)
-        return err_describe(info, ERR_USAGE,
-                            "--app needs --works REGEX, for a line that it prints whenever it was "
-                            "served, or --request COMMAND, which succeeds when it is");
+        return err_describe(
+            info, ERR_USAGE,
+            "--app needs either --works REGEX, matching a line that it prints after each "
+            "successful operation, or --request COMMAND, which succeeds when it is served");
 
     return patterns_check(setup, info);
 }
@@ -280,8 +281,9 @@ static enum err check_job_limits(const struct system_setup *setup, struct err_in
             info, ERR_USAGE, "`%s` needs --app, with --begins and --ends",
             setting_name(setup->job_timeout_us > 0 ? SETTING_JOB_TIMEOUT : SETTING_MAX_LOST_JOBS));
     if (setup->max_duplicate_jobs > 0 && (!setup->has_app || !setup->groups.has_job))
-        return err_describe(info, ERR_USAGE,
-                            "`max-duplicate-jobs` needs --app, and a pattern with a group `job`");
+        return err_describe(
+            info, ERR_USAGE,
+            "`max-duplicate-jobs` needs --app, and a pattern with a capture group `job`");
     return ERR_NONE;
 }
 
@@ -293,9 +295,10 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
             info, ERR_USAGE,
             "a pattern needs the command of your program, after --: ringleader ... -- ./server");
     if (adapter_file_find(settings->programs.command, &file))
-        return err_describe(info, ERR_USAGE,
-                            "this system's adapter reports the leader, so a pattern is for your "
-                            "application: give --app COMMAND (ringleader help applications)");
+        return err_describe(
+            info, ERR_USAGE,
+            "this system's adapter already reports the leader, so a pattern can only apply to your "
+            "application: use --app COMMAND (ringleader help applications)");
 
     setup->has_roles_by_work = setup->state_command[0] == '\0';
     const enum err err = stores_check_patterns(setup, info);
@@ -303,7 +306,7 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
         !text_equal(setup->client_command, "none"))
         return err_describe(
             info, ERR_USAGE,
-            "a run counts either jobs or writes: leave out --client, or the group `job`");
+            "a run counts either jobs or writes: omit --client or the capture group `job`");
     return err;
 }
 
@@ -332,7 +335,7 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
     if (err == ERR_NONE)
         err = check_job_limits(setup, info);
     if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
-        err = err_describe(info, ERR_USAGE, "--engine sim is not for a real system or a service");
+        err = err_describe(info, ERR_USAGE, "--engine sim cannot run a real system or a service");
     if (err == ERR_NONE)
         err = check_host_names(settings->programs.names, info);
     if (err == ERR_NONE)

@@ -37,8 +37,8 @@ static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_
         const size_t name = length > 2 && at[1] == '=' ? 2 : 0;
         const enum kind kind = kind_by_name(at + name, length - name);
         if (kind == KIND_COUNT)
-            is_valid =
-                statement_fail(&error, 1, "expected " KIND_NAMES_TEXT ", or such as D=witness");
+            is_valid = statement_fail(
+                &error, 1, "expected " KIND_NAMES_TEXT ", or an assignment such as D=witness");
         else
             supported[kind] = true;
 
@@ -211,9 +211,10 @@ static enum err choose_node_count(const struct adapter_file *file, const struct 
     const uint8_t listed = system_setup(settings)->assignment.node_count;
     const bool uses_list = listed > 0 && !has_chosen_count(settings);
     if (uses_list && listed > NODES_MAX)
-        return err_describe(info, ERR_USAGE,
-                            "--config lists %d members, and at most %d can run: choose with -n",
-                            listed, NODES_MAX);
+        return err_describe(
+            info, ERR_USAGE,
+            "--config lists %d members, but at most %d can run: choose a number with -n", listed,
+            NODES_MAX);
 
     if (!settings_have(settings, SETTING_NODES))
         settings->nodes = named > 0 ? (uint8_t)named : uses_list ? listed : declared->nodes;
@@ -231,8 +232,9 @@ static enum err choose_node_count(const struct adapter_file *file, const struct 
                             "; the number of nodes includes all kinds: -n %d",
                             node_name(needed - 1), node_name(settings->nodes - 1), needed);
     if (set_equal(kinds_non_members(kinds), set_all(settings->nodes)))
-        return err_describe(info, ERR_USAGE,
-                            "kinds: no node is left to be a member, which can lead");
+        return err_describe(
+            info, ERR_USAGE,
+            "kinds: at least one node must be a regular member that can become the leader");
 
     return ERR_NONE;
 }
@@ -260,8 +262,8 @@ enum err topology_apply_defaults(const struct adapter_file *file, struct setting
     if (programs->checks_stability && programs_are_multi_primary(programs)) {
         *bad_setting = SETTING_STABLE;
         return err_describe(info, ERR_USAGE,
-                            "`stable` watches a single leader, and this system has many; try "
-                            "`expect stable for 10s` in a scenario");
+                            "`stable` requires a single leader, but this system is multi-primary; "
+                            "try `expect stable for 10s` in a scenario");
     }
 
     programs->kinds.declared[KIND_PROXY] =
@@ -324,7 +326,7 @@ static enum err assign_proxy_files(const struct adapter_file *file, struct setti
 
     const struct metadata_value supported = adapter_file_value(file, "kinds");
     const char *other_kind = text_temp(
-        ", or say that a node holds no data, as in --set kinds=%s=%.*s",
+        ", or declare a node that holds no data, as in --set kinds=%s=%.*s",
         node_name(out->proxy_server_count), (int)strcspn(supported.data, " "), supported.data);
     return err_describe(info, ERR_USAGE,
                         "--config: the haproxy.cfg has %d server%s, but %d members would run, and "
@@ -356,13 +358,13 @@ enum err topology_assign_files(const struct adapter_file *file, const struct tra
 
     for (const char *at = file->metadata; next_node_line(&at, "without-file", members, &line);) {
         if (!set_is_empty(line.nodes) && !has_chosen_count(settings))
-            return err_describe(
-                info, ERR_USAGE,
-                "--config: each %s is for one node, but %d would run, and none is left for %s. "
-                "Add --config %s:FILE, or make that node a witness or the like with --set kinds, "
-                "or choose the number with -n; any nodes beyond the files then get the last one",
-                line.text, set_count(nodes), short_names(line.nodes).data,
-                node_name(set_first(line.nodes)));
+            return err_describe(info, ERR_USAGE,
+                                "--config: each %s configures one node, but %d nodes would run, so "
+                                "there is no file for %s. Add --config %s:FILE, or change that "
+                                "node's kind (such as witness) with --set kinds, or choose the "
+                                "number with -n, in which case extra nodes get the last file",
+                                line.text, set_count(nodes), short_names(line.nodes).data,
+                                node_name(set_first(line.nodes)));
     }
 
     const enum err err =

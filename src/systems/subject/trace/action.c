@@ -85,12 +85,12 @@ static void describe_component(const struct event *event, struct text *out) {
     static const char *const changes[COMPONENT_CHANGE_COUNT] = {
         [COMPONENT_KILLED] = "is killed",
         [COMPONENT_NOT_KILLED] = "cannot be killed",
-        [COMPONENT_STARTED] = "starts again",
-        [COMPONENT_EXITED] = "exits by itself",
+        [COMPONENT_STARTED] = "restarts",
+        [COMPONENT_EXITED] = "exits unexpectedly",
         [COMPONENT_PAUSED] = "is paused",
         [COMPONENT_NOT_PAUSED] = "cannot be paused",
         [COMPONENT_RESUMED] = "resumes",
-        [COMPONENT_STOPPED] = "has shut down",
+        [COMPONENT_STOPPED] = "shuts down",
         [COMPONENT_NOT_STOPPED] = "cannot be shut down",
     };
 

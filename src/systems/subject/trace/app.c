@@ -479,7 +479,7 @@ static void describe_status(const struct event *event, struct text *out) {
     const char *error = app_status(event)->error;
     text_append(out, "your application is monitored");
     if (!set_is_empty(app_status(event)->connections.blocked))
-        text_appendf(out, "; it waits on %s",
+        text_appendf(out, "; it is waiting on %s",
                      short_names(app_status(event)->connections.blocked).data);
     if (error[0] != '\0')
         text_appendf(out, "; %s: %s",
@@ -505,7 +505,7 @@ void app_describe_event(const struct event *event, struct text *out) {
                          ? " again"
                          : "");
     else if (kind == SYSTEM_EVENT_APP_EXIT)
-        text_appendf(out, " has exited with status %u, and is started again%s%s",
+        text_appendf(out, " exited with status %u and is being restarted%s%s",
                      (unsigned)payload->exit_status, event->custom_text[0] != '\0' ? ": " : "",
                      event->custom_text);
     else

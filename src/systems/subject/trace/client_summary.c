@@ -176,7 +176,7 @@ void summary_describe_client_anomalies(const struct summary *self, const char *p
     }
 
     if (clients->client_restarts > 0)
-        text_appendf(out, "%s%s client%s exited and had to be started again\n", prefix,
+        text_appendf(out, "%s%s client%s exited and had to be restarted\n", prefix,
                      short_count(clients->client_restarts).data, plural(clients->client_restarts));
     if (clients->slow_writes > 0)
         text_appendf(out, "%s%s write%s kept a client waiting for more than %s\n", prefix,

@@ -73,8 +73,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_CRASH_MANAGER] = {
         .keyword = "crash-manager",
         .syntax = "crash-manager WHO...",
-        .help = "only a real system's manager, such as Patroni, gets SIGKILL; `revive` starts it "
-                "again",
+        .help = "only a real system's manager, such as Patroni, gets SIGKILL; `revive` restarts it",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
@@ -116,7 +115,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_CALL] = {
         .keyword = "call",
         .syntax = "call ACTION WHO... [to WHO]",
-        .help = "runs an action of a real system's adapter inside the node, and waits for its end",
+        .help = "runs an action of a real system's adapter inside the node, and waits for it to end",
         .shape = SHAPE_CUSTOM,
         .traits = HAS_TARGET | NEEDS_LIVE_NODE,
         .read = read_call,
@@ -162,7 +161,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_SEARCH_LOG] = {
         .keyword = "search-log",
         .syntax = "search-log WHO... \"TEXT\" [so-far|lately]",
-        .help = "used by `expect log`: the trace gets the first line that has TEXT",
+        .help = "used by `expect log`: records the first line that contains TEXT in the trace",
         .shape = SHAPE_CUSTOM,
         .traits = IS_PASSIVE | IS_UNLISTED,
         .read = read_search,

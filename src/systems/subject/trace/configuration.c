@@ -161,7 +161,7 @@ void server_settings_handle_event(struct server_settings *self, const struct eve
 
 void server_settings_describe_event(const struct event *event, struct text *out) {
     static const char *const verbs[SETTING_SOURCE_COUNT] = { "reports", "was started with",
-                                                             "has overridden", "needs" };
+                                                             "overrode", "needs" };
     const bool is_version = system_event_kind(event) == SYSTEM_EVENT_VERSION;
     text_appendf(out, "%s %s %s", node_name(event->node),
                  is_version ? "runs" : verbs[system_event(event)->setting_source],

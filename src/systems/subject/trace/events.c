@@ -37,7 +37,7 @@ static void describe_repeated(const struct event *event, struct text *out) {
 }
 
 static void describe_client_exit(const struct event *event, struct text *out) {
-    text_appendf(out, "%s exits with %d, and is started again%s%s",
+    text_appendf(out, "%s exits with status %d and is restarted%s%s",
                  client_name(client_of_node(event->node)).data, system_event(event)->exit_status,
                  event->custom_text[0] != '\0' ? ": " : "", event->custom_text);
 }
@@ -133,7 +133,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_READ] = {
         .name = "read",
         .traits = IS_CLUSTER_WIDE,
-        .help = "clients have read back the acknowledged writes",
+        .help = "clients read back the acknowledged writes",
         .fields = FIELDS(FIELD("readers", SET, payload.readers, ALWAYS),
                          POSITIVE_TIME("until_us", payload.checked_until_us, ALWAYS),
                          NUMBER("lookups", payload.read_count, SET)),
@@ -173,7 +173,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_REPEATED] = {
         .name = "repeated",
         .traits = IS_CLUSTER_WIDE,
-        .help = "writes were carried out more than once",
+        .help = "writes were applied more than once",
         .fields = FIELDS(NUMBER("count", payload.write_count, ALWAYS)),
         .describe = describe_repeated,
     },
@@ -191,7 +191,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_SERVER_EXIT] = {
         .name = "server_exit",
-        .help = "a server exited by itself; its node stays up unless its disk has failed",
+        .help = "a server exited unexpectedly; its node stays up unless its disk failed",
         .fields = FIELDS(NODE,
                          RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
                          FIELD("line", TEXT, event.custom_text, SET)),
@@ -199,7 +199,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_CLIENT_EXIT] = {
         .name = "client_exit",
-        .help = "a client ended by itself, and is started again",
+        .help = "a client exited unexpectedly and is restarted",
         .fields = FIELDS(CLIENT,
                          RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
                          FIELD("line", TEXT, event.custom_text, SET)),
@@ -207,13 +207,13 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_CLIENT_SILENT] = {
         .name = "client_waits",
-        .help = "a client has had no reply to a write for 15 s",
+        .help = "a client got no reply to a write within 15 s",
         .fields = FIELDS(CLIENT),
         .describe = describe_client_silent,
     },
     [SYSTEM_EVENT_EXEC] = {
         .name = "exec",
-        .help = "`ringleader exec` began a command inside a node of a real system",
+        .help = "`ringleader exec` started a command inside a node of a real system",
         .fields = FIELDS(NODE, FIELD("command", TEXT, event.custom_text, ALWAYS)),
         .describe = describe_exec,
     },
@@ -250,7 +250,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_FENCE] = {
         .name = "fence",
-        .help = "a real system has switched the power of one of its nodes",
+        .help = "a real system powered one of its nodes off or on",
         .fields = FIELDS(NODE,
                          FIELD("by", NODE, payload.fenced_by, ALWAYS),
                          WORD("action", payload.fence_action, fence_action_names, , ALWAYS)),
@@ -267,7 +267,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_LOG] = {
         .name = "log",
         .traits = IS_ROUTINE,
-        .help = "a line of a node's log that a rule matches, or else one of its last lines",
+        .help = "a line of a node's log that matches a rule, or else one of its last lines",
         .fields = FIELDS(NODE,
                          FIELD("line", TEXT, logged.text, ALWAYS),
                          NUMBER("count", payload.line_count, ALWAYS),
@@ -298,7 +298,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_WORK] = {
         .name = "work",
         .traits = IS_ROUTINE,
-        .help = "a service printed a line of work, or of its beginning or end",
+        .help = "a service printed a line that matches --works, --begins or --ends",
         .fields = FIELDS(NODE,
                          WORD("matches", payload.work_kind, work_kinds, , ALWAYS),
                          POSITIVE_TIME("printed_us", payload.printed_us, ALWAYS),
@@ -314,7 +314,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_EXIT] = {
         .name = "exit",
         .traits = ENDS_PROCESS,
-        .help = "a service ended by itself, and is started again",
+        .help = "a service exited unexpectedly and is restarted",
         .fields = FIELDS(NODE,
                          RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
                          POSITIVE_TIME("exited_us", payload.printed_us, ALWAYS),
@@ -332,8 +332,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_APP_SERVED] = {
         .name = "app_served",
         .traits = IS_ROUTINE,
-        .help = "a process of the application (0 to 7) printed lines of --works or --ends, or a "
-                "--request (8) succeeded",
+        .help = "a process of the application (0 to 7) printed lines that match --works or --ends, or a --request (8) succeeded",
         .fields = FIELDS(APP_SOURCE,
                          NUMBER("count", payload.app_count, ALWAYS),
                          POSITIVE_TIME("served_us", payload.printed_us, ALWAYS)),
@@ -383,7 +382,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_APP_EXIT] = {
         .name = "app_exit",
         .traits = IS_CLUSTER_WIDE,
-        .help = "a process of the application ended by itself, and is started again",
+        .help = "a process of the application exited unexpectedly and is restarted",
         .fields = FIELDS(APP_SOURCE,
                          RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
                          POSITIVE_TIME("exited_us", payload.printed_us, ALWAYS),

@@ -88,7 +88,7 @@ bool service_matches_header(const struct trace_header *header) {
 const char *system_check_header(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     if (setup->store_node_count >= header->elect.nodes)
-        return "`store_nodes` must be fewer than the nodes";
+        return "`store_nodes` must be less than the number of nodes";
     if ((setup->has_external_client || setup->has_lookups) && !setup->has_clients)
         return "`outside_client` and `lookups` need `clients`";
     return NULL;

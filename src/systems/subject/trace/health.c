@@ -218,10 +218,10 @@ static void append_difference(const struct member_health *member, struct text *o
 
 static void append_comparison(const struct member_health *member, struct text *out) {
     static const char *const phrases[COMPARISON_RESULT_COUNT] = {
-        [COMPARISON_PENDING] = "has to be compared with the leader again",
+        [COMPARISON_PENDING] = "must be compared with the leader again",
         [COMPARISON_IN_SYNC] = "is in sync, according to the system's replication status",
         [COMPARISON_NO_DATA] = "is not expected to hold the writes",
-        [COMPARISON_FAILED] = "fails the replica check",
+        [COMPARISON_FAILED] = "failed the replica check",
     };
 
     if (member->result == COMPARISON_EQUAL)
@@ -258,7 +258,7 @@ void health_describe(const struct state *state, uint8_t node, int64_t now_us, st
     if (is_running && has_exited(state, node) && member->exit_count > 0) {
         append_exit(member, out);
     } else if (is_running && has_exited(state, node)) {
-        text_append(out, "'s server has exited");
+        text_append(out, "'s server exited");
     } else if (append_component(state, node, out)) {
         return;
     } else if (unready != NULL) {

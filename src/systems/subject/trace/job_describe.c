@@ -43,7 +43,7 @@ static void append_skipped(const struct job_skip *self, struct text *out) {
     else if (self->count == 1)
         text_appendf(out, "the job that was due at %s", due.data);
     else
-        text_appendf(out, "%s jobs from %s on", short_count((uint64_t)self->count).data,
+        text_appendf(out, "%s jobs starting from %s", short_count((uint64_t)self->count).data,
                      first.name[0] != '\0' ? text_temp("`%s`", first.name) : due.data);
 
     work_append_lock_name(first.lock, out);
@@ -59,11 +59,11 @@ void job_skip_describe(const struct job_skip *self, struct text *out) {
 
     append_skipped(self, out);
     if (self->periods == 0)
-        text_appendf(out, ": %s began it, and no node finished it", node_name(self->node));
+        text_appendf(out, ": %s began it, but no node finished it", node_name(self->node));
     else
         text_appendf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
     if (self->exemption != EXEMPTION_NONE)
-        text_appendf(out, " (no failure, since %s)", exemptions[self->exemption]);
+        text_appendf(out, " (not a failure, because %s)", exemptions[self->exemption]);
 }
 
 void jobs_describe(const struct jobs *self, struct text *out) {
@@ -97,9 +97,9 @@ static void describe_job_group_advice(const struct work *work, struct text *out)
     if (is_alternating || work->every_us > 0 ||
         (!work->nodes_elect_leader && work_lock_is_intermittent(work, 0)))
         text_appendf(out,
-                     "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
-                     "done once.",
-                     is_alternating ? "The instances take turns. If they share out jobs,"
+                     "%s add a capture group `job` to %s, as in 'tick (?P<job>\\d+)', to check "
+                     "that each job runs once.",
+                     is_alternating ? "The instances take turns. If they share jobs,"
                                     : "Jobs were not counted:",
                      work->uses_begin_end ? "--begins and --ends" : "--works");
 }
@@ -115,9 +115,9 @@ void jobs_describe_caveat(const struct jobs *self, const struct work *work, stru
     if (!work->groups.has_job)
         describe_job_group_advice(work, out);
     else if (self->every_us == 0)
-        text_append(out, "To find skipped jobs, too, give --every.");
+        text_append(out, "To also detect skipped jobs, use --every.");
     else if (has_more_jobs_than_periods(self, work))
         text_append(out, "There were more jobs than periods, which can hide repeated and skipped "
-                         "ones. A job must have the same name on every instance, and each schedule "
-                         "its own value of a group `lock`.");
+                         "jobs. A job must have the same name on every instance, and each schedule "
+                         "needs its own value of the capture group `lock`.");
 }

@@ -21,12 +21,12 @@ void log_search_set_result(struct log_search *self, const struct event *event) {
 
 void log_search_describe(const struct log_search *self, struct text *out) {
     if (self->result == SEARCH_FOUND)
-        text_appendf(out, "%s has logged: %s", node_name(self->node), self->line);
+        text_appendf(out, "%s logged: %s", node_name(self->node), self->line);
     else if (self->result == SEARCH_INCOMPLETE)
         text_appendf(out, "part of %s's log was discarded; --keep saves all of it",
                      node_name(self->node));
     else if (self->result == SEARCH_ABSENT)
-        text_append(out, "no such line has been logged");
+        text_append(out, "no such line was logged");
     else
         text_append(out, "no such line was seen since the last command");
 }

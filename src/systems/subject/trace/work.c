@@ -841,17 +841,18 @@ static void describe_election_overlap(const struct work_overlap *self, const cha
         text_appendf(out, "two or more of %s worked at the same time for %s",
                      short_names(self->nodes).data, time);
     else if (self->after_pause)
-        text_appendf(out, "%s resumed and went on working alongside %s for %s", old, new_holder,
+        text_appendf(out, "%s resumed and continued to work alongside %s for %s", old, new_holder,
                      time);
     else if (self->kind == OVERLAP_NEW_IN_MINORITY)
         text_appendf(out, "%s began to work without a majority, and overlapped with %s for %s",
                      new_holder, old, time);
     else if (self->kind == OVERLAP_OLD_IN_MINORITY)
-        text_appendf(out, "%s went on working without a majority, and overlapped with %s for %s",
+        text_appendf(out, "%s continued to work without a majority, and overlapped with %s for %s",
                      old, new_holder, time);
     else if (self->kind == OVERLAP_TWO_MAJORITIES)
         text_appendf(out,
-                     "%s and %s each reached a majority but not each other, and both worked for %s",
+                     "%s and %s were each connected to a majority but not to each other, and both "
+                     "worked for %s",
                      old, new_holder, time);
     else
         text_appendf(out, "%s began to work alongside %s, and both worked for %s", new_holder, old,
@@ -889,11 +890,11 @@ void work_describe_overlap_by_lock_name(const struct work_overlap *self, const c
         text_appendf(out, "%s %sstill believed for %s that it held the lock,", old_holder,
                      self->after_pause ? "resumed and " : "", length.data);
     else if (self->after_pause)
-        text_appendf(out, "%s resumed and went on working for %s", old_holder, length.data);
+        text_appendf(out, "%s resumed and continued to work for %s", old_holder, length.data);
     else
-        text_appendf(out, "%s went on working for %s", old_holder, length.data);
+        text_appendf(out, "%s continued to work for %s", old_holder, length.data);
 
-    text_appendf(out, " after %s had begun to work", node_name(self->new_holder));
+    text_appendf(out, " after %s began to work", node_name(self->new_holder));
     work_append_lock_name(lock_name, out);
 }
 
@@ -911,13 +912,14 @@ void work_describe_method(const struct work *self, struct text *out) {
     const char *worker = self->nodes_elect_leader ? "node" : "copy";
     if (self->uses_begin_end)
         text_appendf(out,
-                     "Belief was checked, not work: a %s counts as working from --begins to "
-                     "--ends, even while it is blocked.",
+                     "Claimed work was checked: each %s counts as working from --begins to --ends, "
+                     "even while it is blocked.",
                      worker);
     else
-        text_appendf(
-            out, "Work was checked: a %s works while its lines are at most %s apart (--set idle).",
-            worker, short_seconds(max_us).data);
+        text_appendf(out,
+                     "Actual work was checked: each %s counts as working while its lines are at "
+                     "most %s apart (--set idle).",
+                     worker, short_seconds(max_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
         text_append(out, i == 0 ? " The metrics are the worst of the locks " : "");
@@ -938,10 +940,10 @@ void work_describe_event(const struct event *event, struct text *out) {
         text_appendf(out, "%s %s", node, verbs[payload->work_kind]);
         work_append_lock_name(event->custom_name, out);
     } else if (kind == SYSTEM_EVENT_EXIT) {
-        text_appendf(out, "the service on %s has exited with status %u, and is started again", node,
+        text_appendf(out, "the service on %s exited with status %u and is being restarted", node,
                      (unsigned)payload->exit_status);
     } else if (event->has_ended) {
-        text_appendf(out, "%s no longer waits for a reply from the store, after %s", node,
+        text_appendf(out, "%s stopped waiting for a reply from the store after %s", node,
                      short_seconds(event->t_us - event->span_from_us).data);
     } else {
         text_appendf(out, "%s waits for a reply from the store", node);

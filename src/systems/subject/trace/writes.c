@@ -564,7 +564,7 @@ void writes_describe_loss(const struct writes *self, struct text *out) {
 }
 
 void writes_describe_repeated(uint64_t count, struct text *out) {
-    text_appendf(out, "%s %s carried out more than once", short_count(count).data,
+    text_appendf(out, "%s %s applied more than once", short_count(count).data,
                  count == 1 ? "write was" : "writes were");
 }
 

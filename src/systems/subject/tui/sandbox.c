@@ -71,7 +71,7 @@ void sandbox_offer_faults(const struct fault_menu *menu) {
     offer_actions(menu);
     if (!system_setup(&menu->view->header)->movable_clocks)
         fault_menu_add_prompt(menu, setting_name(SETTING_MOVABLE_CLOCKS),
-                              "start a new cluster, whose clocks can jump");
+                              "start a new cluster that allows clock jumps");
 }
 
 bool sandbox_undo_fault(const struct command *fault, struct command *out) {

@@ -217,7 +217,7 @@ static void add_store(struct panel *panel) {
     if (runs && text_equal(role, ROLE_NAME_STARTING))
         add_line(panel, STYLE_PLAIN, "starting");
     if (runs && text_equal(role, ROLE_NAME_UNKNOWN))
-        add_line(panel, STYLE_WARN, "does not answer");
+        add_line(panel, STYLE_WARN, "no response");
 
     const char *version = system_state(panel->view->state)->settings.version[node];
     add_line(panel, STYLE_PLAIN,
@@ -317,7 +317,7 @@ static int work_cell(const struct view *view, uint8_t node, int64_t from_us, int
 
 void service_describe_bars(const struct view *view, struct bars *out) {
     const struct work *work = &system_state(view->state)->work;
-    const char *works = work->uses_begin_end ? "says it works" : "works";
+    const char *works = work->uses_begin_end ? "claims work" : "works";
     const char *two = work->lock_count > 1 ? "two under one lock" : "two work";
     const char *none = work->lock_count > 1 ? "none under a lock" : "none works";
 
@@ -407,8 +407,8 @@ const struct subject_tui service_tui = {
     .phrases[PHRASE_ELECTION] = "takeover",
     .phrases[PHRASE_BECOMES_LEADER] = "works, and so is the leader",
     .phrases[PHRASE_NO_LEADER_TO_KILL] = "nobody works; k kills the selected node",
-    .phrases[PHRASE_NONE_ELECTED] = "nobody has begun to work",
-    .phrases[PHRASE_NONE_ELECTABLE] = "nobody has begun to work",
+    .phrases[PHRASE_NONE_ELECTED] = "nobody started to work",
+    .phrases[PHRASE_NONE_ELECTABLE] = "nobody started to work",
     .phrases[PHRASE_PARTITION] = "cut it from the store",
     .phrases[PHRASE_PARTITION_NEXT] = "partition the next lock holder?",
     .phrases[PHRASE_OTHER_CLUSTER] = "another service...",
