@@ -67,9 +67,9 @@ awk '
     }
     FILENAME !~ /^tests/ {
         code = code_of($0)
-        if (code ~ /(^|[^a-z])(stood|signatures?|signers?|duty|beat|roster|chooser|complaints|rooms?)([^a-z]|$)/ &&
+        if (code ~ /(^|[^a-z])(stood|signatures?|signers?|duty|beat|roster|chooser|complaints|rooms?|(un)?judged?|told|patience|stretch|gallery|world|anew)([^a-z]|$)/ &&
             code !~ /X[(]/)
-            report("nonstandard name: use pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity")
+            report("nonstandard name: use pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity, checker, describe, timeout, interval, examples, cluster, again")
         gsub(/put(s|c|char)[(]([^",]+[?] "" : )?""/, "literal(", code)
         if (code ~ any_call) # prefilter: awk recompiles a regex whenever it changes
             for (i = 2; i <= rules; i++)

@@ -25,6 +25,15 @@ REPLACED = {
     r"(came|comes) home|abstains|(?-i:(LEADER|ELECTION) token)": "heartbeat, pre-vote, vote",
     r"struck off": "removed from the membership",
     r"dead": "down",
+    r"patience": "timeout",
+    r"anew": "again",
+    r"mend(s|ed|ing)?|cure[sd]?": "fix, repair",
+    r"strikes?|struck": "affect, target",
+    r"stretch(es)?": "interval",
+    r"galler(y|ies)": "examples",
+    r"stor(y|ies)": "incident summary",
+    r"remed(y|ies)": "advice",
+    r"folders?": "directory",
     r"(^ *|to )look:|^ *again:": "to replay:, to repeat:",
 }
 
