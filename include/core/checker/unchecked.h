@@ -38,7 +38,7 @@ enum unchecked_reason {
 #define X(symbol, ...) UNCHECKED_##symbol,
     UNCHECKED_REASONS(X)
 #undef X
-        UNCHECKED_CUSTOM, /* see unchecked.custom */
+    UNCHECKED_CUSTOM, /* see unchecked.custom */
     UNCHECKED_COUNT
 };
 

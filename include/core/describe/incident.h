@@ -112,7 +112,7 @@ enum incident_step_kind {
 #define X(symbol, ...) INCIDENT_##symbol,
     INCIDENT_KINDS(X)
 #undef X
-        INCIDENT_CUSTOM /* the first subject-defined kind; see subject_describe.steps */
+    INCIDENT_CUSTOM /* the first subject-defined kind; see subject_describe.steps */
 };
 
 struct sentence;

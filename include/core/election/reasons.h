@@ -28,7 +28,7 @@
     X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken")                   \
     X(VOTE_STILL_VALID, 3, "it does not vote: its vote for another node is still valid")           \
     X(LOW_TERM, 3, "it does not vote: the term is not higher than its own")                        \
-    X(HOP_TIMEOUT, 7, "the previous node did not answer")                                          \
+    X(HOP_TIMEOUT, 7, "the node before did not answer")                                            \
     X(CLOCK_RATE_CHANGED, 5, "the rate of its clock has changed")                                  \
     X(RESIGNED, 9, "it was asked to resign")                                                       \
     X(YIELDS_AFTER_RESIGNING, 9, "it has resigned, so any other candidate goes first")             \

@@ -83,7 +83,7 @@ enum condition_kind {
 #define X(symbol, ...) CONDITION_##symbol,
     CONDITIONS(X)
 #undef X
-        CONDITION_CUSTOM, /* defined by a subject; see condition.custom_info */
+    CONDITION_CUSTOM, /* defined by a subject; see condition.custom_info */
 };
 
 extern const struct condition_info {

@@ -65,7 +65,7 @@ enum setting {
 #define X(symbol, ...) SETTING_##symbol,
     SETTINGS(X)
 #undef X
-        SETTING_CUSTOM, /* first subject-defined setting; see scenario/subject_settings.h */
+    SETTING_CUSTOM, /* first subject-defined setting; see scenario/subject_settings.h */
     SETTINGS_MAX = 64   /* so that a set fits in a uint64_t */
 };
 

@@ -104,7 +104,7 @@ enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
     COMMANDS(X)
 #undef X
-        COMMAND_CUSTOM, /* subject-defined; see command.custom_info */
+    COMMAND_CUSTOM, /* subject-defined; see command.custom_info */
     COMMAND_COUNT
 };
 

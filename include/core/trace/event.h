@@ -64,7 +64,7 @@ enum event_kind {
 #define X(symbol, ...) EVENT_##symbol,
     EVENTS(X)
 #undef X
-        EVENT_CUSTOM, /* subject-defined; see event.custom_info */
+    EVENT_CUSTOM, /* subject-defined; see event.custom_info */
     EVENT_COUNT
 };
 

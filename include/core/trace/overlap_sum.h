@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 /* Part of the message for a violation by several overlaps; "more than 1 s" follows. */
-#define OVERLAP_SUM_TEXT ", and the overlaps since the last fault add up to"
+#define OVERLAP_SUM_TEXT ", and with no fault between them the overlaps add up to"
 
 /* Zero-initialized. */
 struct overlap_sum {

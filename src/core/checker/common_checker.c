@@ -56,7 +56,7 @@ static void compact_slots(struct channel_checker *self) {
 static void check_send(struct monitor *monitor, const struct event *event) {
     struct channel_checker *self = &monitor->channel;
     if (event->id <= self->last_id) {
-        report_message(monitor, event, "has an ID that is not greater than all earlier IDs");
+        report_message(monitor, event, "has an id that is not above all earlier ones");
         return;
     }
 
@@ -64,8 +64,7 @@ static void check_send(struct monitor *monitor, const struct event *event) {
     if (self->in_flight_count + self->ended_count == IN_FLIGHT_MAX)
         compact_slots(self);
     if (self->in_flight_count == IN_FLIGHT_MAX) {
-        report_message(monitor, event,
-                       "exceeds the number of messages in flight that can be checked");
+        report_message(monitor, event, "is one more in flight than can be checked");
         return;
     }
 
@@ -99,11 +98,10 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
 
     struct in_flight_message *message = &self->in_flight[low];
     if (low == end || message->id != event->id || message->ended) {
-        report_message(
-            monitor, event,
-            delivered
-                ? "was delivered, but is not in flight: never sent, or already delivered or dropped"
-                : "was dropped, but is not in flight: never sent, or already delivered or dropped");
+        report_message(monitor, event,
+                       delivered
+                           ? "was delivered, but is not in flight: never sent, or already ended"
+                           : "was dropped, but is not in flight: never sent, or already ended");
         return;
     }
 
@@ -118,10 +116,10 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
             report_message(monitor, event, "was delivered across a partition");
         else if (monitor->state.cuts.generation[from][to] != message->generation)
             report_message(monitor, event,
-                           "was delivered although its link was cut after it was sent");
+                           "was delivered although its link was cut since it was sent");
         /* Messages held back by `reorder` are exempt from the order check. */
         if (!message->reordered && event->id < *last)
-            report_message(monitor, event, "was delivered out of order");
+            report_message(monitor, event, "was overtaken on its link");
         else if (!message->reordered)
             *last = event->id;
     }

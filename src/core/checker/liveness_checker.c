@@ -165,7 +165,7 @@ static void check_recover_limit(struct monitor *monitor) {
         self->bound_us = self->recover_us;
         self->recovery_deadline_us = TIME_NEVER;
         violations_add_overdue(&monitor->found, self->leader_due_us, PROPERTY_RECOVERY,
-                               "a quorum is connected, but no leader was elected within %s",
+                               "a quorum is connected, but has no leader within %s",
                                short_time(self->recover_us).data);
     }
 }
@@ -194,8 +194,8 @@ static enum property lost_leader_property(const struct liveness_checker *self) {
 static void finish_lost_leader_report(struct liveness_checker *self, struct text *text) {
     text_appendf(text, " although %s",
                  self->is_partial_partition
-                     ? "no fault occurred and a quorum is connected in both directions"
-                     : "the only disturbances were revivals and kills of followers");
+                     ? "nothing disturbed the ring and a quorum is connected both ways"
+                     : "nothing but revivals and kills of followers disturbed the ring");
     self->stable_leader = NODE_NONE;
 }
 
@@ -223,19 +223,19 @@ void liveness_checker_handle_time(struct monitor *monitor) {
         if (!self->is_partial_partition) {
             violations_add_overdue(
                 found, deadline_us, PROPERTY_RECOVERY,
-                "%s formed a fault-free quorum for %s, but did not agree on a leader",
+                "%s have had a quorum and no fault for %s, but do not agree on a leader",
                 short_set(quorum_group(&monitor->state)).data, bound.data);
         } else if (self->stable_leader == NODE_NONE) {
             violations_add_overdue(found, deadline_us, PROPERTY_RECOVERY,
-                                   "a quorum was fault-free and connected in both directions for "
-                                   "%s, but has no leader",
+                                   "some nodes have had a quorum and no fault for %s and reach "
+                                   "each other both ways, but nobody leads",
                                    bound.data);
         }
     }
 
     if (violations_is_overdue(found, self->first_election_deadline_us)) {
         violations_add_overdue(found, self->first_election_deadline_us, PROPERTY_FIRST_ELECTION,
-                               "no leader %s after all nodes started",
+                               "nobody leads %s after the common start",
                                short_time(self->first_election_deadline_us).data);
         self->first_election_deadline_us = TIME_NEVER;
     }

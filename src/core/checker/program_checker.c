@@ -126,7 +126,7 @@ static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
                 ? violations_add_overdue(found, node->confirm_at_us, PROPERTY_ELECTION_SAFETY, "%s",
                                          node_name(leader))
                 : violations_add(found, PROPERTY_ELECTION_SAFETY, "%s", node_name(leader));
-        text_appendf(&text, " leads term %s, but %s already led that term", short_term(term).data,
+        text_appendf(&text, " leads in term %s, in which %s has led", short_term(term).data,
                      node_name(i));
     }
 }
@@ -188,18 +188,18 @@ static bool looks_like_leader_role(const char *role) {
 static void report_term_regression(struct monitor *monitor, const struct event *event) {
     const struct program_checker_node *node = &monitor->programs.node[event->node];
     struct text text = violations_add(
-        &monitor->found, PROPERTY_VOTE_AND_TERM, "%s's term decreased from %s to %s",
+        &monitor->found, PROPERTY_VOTE_AND_TERM, "%s fell from term %s to %s",
         node_name(event->node), short_term(node->min_term).data, short_term(event->term).data);
     if (!node->restarted)
         return;
 
-    text_append(&text, ": it was restarted");
+    text_append(&text, ": it was revived");
     if (!monitor->state.subject->speaks_node_protocol)
-        text_append(&text, " without losing its disk");
+        text_append(&text, ", and had not lost its disk");
     else if (node->disk_failed)
-        text_append(&text, " and had stored nothing since its disk failed");
+        text_append(&text, ", and had stored nothing since its disk failed");
     else if (node->has_stored)
-        text_append(&text, " and did not restore the term from its stored state");
+        text_append(&text, " and did not restore the term from what it had stored");
     else
         text_append(&text, " and had stored nothing");
 }
@@ -306,8 +306,8 @@ static void check_lease(struct monitor *monitor, uint8_t holder) {
             continue;
 
         violations_add(&monitor->found, PROPERTY_SINGLE_LEADER,
-                       "%s holds a lease while %s's lease is valid for another %s",
-                       node_name(holder), node_name(i),
+                       "%s holds a lease while %s's runs for another %s", node_name(holder),
+                       node_name(i),
                        short_time(state->node[i].lease_until_us - state->now_us).data);
         mark_overlap(&monitor->programs, holder, i);
     }
@@ -437,15 +437,14 @@ static struct overlap_limit overlap_limit_of(const struct monitor *monitor, uint
 
 static void report_split_brain(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
     struct program_checker *self = &monitor->programs;
-    struct text text =
-        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
-                               "%s and %s are both leaders", node_name(b), node_name(a));
+    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
+                                              "%s and %s lead at once", node_name(b), node_name(a));
     const bool is_sum = deadline_us - overlap_since_us(monitor, a, b) < self->max_overlap_us;
     if (self->max_overlap_us != OVERLAP_FORBIDDEN_US)
         text_appendf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_TEXT : " for",
                      short_time(self->max_overlap_us).data);
     if (monitor->state.is_multi_primary)
-        text_append(&text, ", and cannot reach each other");
+        text_append(&text, ", and do not reach each other");
 
     self->overlap.is_reported = true;
     self->overlap_was_partitioned |= !set_has(cuts_two_way_peers(&monitor->state.cuts, a), b);
@@ -456,12 +455,11 @@ static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
     const struct state *state = &monitor->state;
     const uint8_t older = older_leader(state, a, b), newer = older == a ? b : a;
 
-    violations_add_overdue(
-        &monitor->found, deadline_us, PROPERTY_RECOVERY,
-        "%s is still leader in term %s more than %s after %s became leader in term %s",
-        node_name(older), short_term(state->node[older].lease_term).data,
-        short_time(monitor->header.programs.recover_us).data, node_name(newer),
-        short_term(state->node[newer].lease_term).data);
+    violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY,
+                           "%s still leads in term %s, for more than %s beside %s in term %s",
+                           node_name(older), short_term(state->node[older].lease_term).data,
+                           short_time(monitor->header.programs.recover_us).data, node_name(newer),
+                           short_term(state->node[newer].lease_term).data);
 }
 
 static void check_overlaps(struct monitor *monitor) {
@@ -531,14 +529,14 @@ static void report_claim(struct monitor *monitor, const struct follow_claim *cla
     if (claim->term == TERM_NONE) {
         text_append(&text, ", which never had the role `leader`");
         if (claim->other_leader != NODE_NONE)
-            text_appendf(&text, ", although %s is leader and can reach it",
+            text_appendf(&text, ", although %s leads and reaches it",
                          node_name(claim->other_leader));
         return;
     }
 
     text_appendf(&text, " in term %s, in which ", short_term(claim->term).data);
     if (claim->other_leader != NODE_NONE)
-        text_appendf(&text, "%s was leader and %s was not", node_name(claim->other_leader),
+        text_appendf(&text, "%s has led and %s has not", node_name(claim->other_leader),
                      node_name(claim->leader));
     else
         text_appendf(&text, "%s never had the role `leader`", node_name(claim->leader));
@@ -816,10 +814,10 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
     record_suspected_non_voters(monitor, deadline_us);
     record_partition_kind(&monitor->programs, &monitor->state.cuts);
     struct text text =
-        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY, "no leader");
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY, "nobody leads");
     const struct node_set leaders = state_running_leaders(&monitor->state, deadline_us + 1);
     if (!set_is_empty(leaders)) {
-        text_appendf(&text, " except %s, which has no two-way link to a majority of the %s,",
+        text_appendf(&text, " but %s, which lacks a two-way link with most %s,",
                      short_set(leaders).data,
                      voters_are_specified(&monitor->state.voters) ? "voters" : "nodes");
     }
@@ -830,7 +828,7 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
     else if (monitor->programs.last_fault_us + recover_us == deadline_us)
         since = "the last fault";
     else if (monitor->programs.can_elect_since_us + recover_us == deadline_us)
-        since = "the voter change";
+        since = "the change of the voters";
     text_appendf(&text, " %s after %s", short_time(recover_us).data, since);
 }
 

@@ -66,7 +66,7 @@ static void check_vote(struct safety_checker *self, const struct event *event, u
     struct safety_checker_node *node = &self->node[event->node];
     const uint32_t term = event->term;
     if (term < node->term) {
-        violations_add(out, PROPERTY_VOTE_AND_TERM, "%s's term decreased from %u to %u",
+        violations_add(out, PROPERTY_VOTE_AND_TERM, "%s fell from term %u to %u",
                        node_name(event->node), node->term, term);
     }
 
@@ -86,7 +86,7 @@ static void check_vote(struct safety_checker *self, const struct event *event, u
 
     if (voted != NODE_NONE && earlier != NODE_NONE) {
         violations_add(out, PROPERTY_VOTE_AND_TERM,
-                       "%s voted for %s in term %u, but had already voted for %s in that term",
+                       "%s votes for %s in term %u, in which it had voted for %s",
                        node_name(event->node), node_name(voted), term, node_name(earlier));
     }
 
@@ -115,8 +115,7 @@ static void check_grant(struct safety_checker *self, const struct event *event,
     for (uint8_t i = 0; competitors.bits >> i != 0; i++) {
         if (!set_has(competitors, i))
             continue;
-        violations_add(out, PROPERTY_ELECTION_SAFETY,
-                       "%s was granted term %u, in which %s was already leader",
+        violations_add(out, PROPERTY_ELECTION_SAFETY, "%s was granted term %u, which %s had led",
                        node_name(event->node), event->term, node_name(i));
     }
 }
@@ -132,14 +131,14 @@ static void check_certificate(const struct safety_checker *self, const struct ev
             continue;
 
         violations_add(out, PROPERTY_QUORUM_CERTIFICATE,
-                       "%s's lease for term %u counts a vote that %s never cast", holder,
+                       "%s's lease of term %u counts a vote that %s never gave for it", holder,
                        event->term, node_name(i));
     }
 
     if (self->policy == QUORUM_ACTIVE && event->membership_version != self->membership_version) {
         violations_add(
             out, PROPERTY_QUORUM_CERTIFICATE,
-            "%s's lease was granted under membership version %u, but the current version is %u",
+            "%s's lease was counted by membership version %u, but the membership is at version %u",
             holder, event->membership_version, self->membership_version);
     }
 
@@ -148,7 +147,7 @@ static void check_certificate(const struct safety_checker *self, const struct ev
 
     const uint8_t votes = set_count(event->votes);
     violations_add(out, PROPERTY_QUORUM_CERTIFICATE,
-                   "%s's lease for term %u has only %u vote%s (%s); a quorum requires %u", holder,
+                   "%s's lease of term %u rests on %u vote%s (%s); a quorum takes %u", holder,
                    event->term, votes, plural(votes), short_set(event->votes).data,
                    quorum_size(self->policy, self->node_count, self->members));
 }
@@ -175,11 +174,10 @@ static void check_lease_within_votes(struct safety_checker *self, struct violati
             continue;
 
         leader->is_uncovered_reported = true;
-        violations_add(
-            out, PROPERTY_LEASE_WITHIN_VOTES,
-            "%s's lease is valid for another %s, but only the votes of %s last that long",
-            node_name(holder), short_time(leader->lease_until_us - out->now_us).data,
-            short_set(covering).data);
+        violations_add(out, PROPERTY_LEASE_WITHIN_VOTES,
+                       "%s's lease runs for another %s, but only the votes of %s last as long",
+                       node_name(holder), short_time(leader->lease_until_us - out->now_us).data,
+                       short_set(covering).data);
     }
 }
 
@@ -222,7 +220,7 @@ static void check_lease(struct safety_checker *self, const struct event *event,
         holder->reported_overlaps = set_with(holder->reported_overlaps, i);
         other->reported_overlaps = set_with(other->reported_overlaps, event->node);
         violations_add(out, PROPERTY_SINGLE_LEADER,
-                       "%s holds a lease for term %u while %s's lease is valid for another %s",
+                       "%s holds a lease of term %u while %s's lease runs for another %s",
                        node_name(event->node), event->term, node_name(i),
                        short_time(other->lease_until_us - event->t_us).data);
     }
@@ -240,7 +238,7 @@ static void check_heartbeat(struct safety_checker *self, const struct event *eve
             term_set_add(announced, event->term);
     } else if (!term_set_may_have(announced, event->term)) {
         violations_add(out, PROPERTY_KNOWN_LEADER,
-                       "%s forwarded a heartbeat of %s in term %u that the origin never sent",
+                       "%s passes on a heartbeat of %s in term %u, which it never sent",
                        node_name(event->from), node_name(event->origin), event->term);
     }
 }
@@ -251,7 +249,7 @@ static void check_follow(const struct safety_checker *self, const struct event *
         term_set_has(&self->node[event->leader].heartbeat_terms, event->term))
         return;
     violations_add(out, PROPERTY_KNOWN_LEADER,
-                   "%s follows %s in term %u, but that node sent no heartbeat in that term",
+                   "%s acknowledges %s in term %u, in which it sent no heartbeat",
                    node_name(event->node), node_name(event->leader), event->term);
 }
 
@@ -265,7 +263,7 @@ static void check_leader_write(struct safety_checker_node *node, const struct ev
                        node_name(event->node), event->term);
     } else if (node->lease_term != event->term) {
         violations_add(out, PROPERTY_FENCING,
-                       "%s writes with fencing token %u, but its lease is for term %u",
+                       "%s writes with fencing token %u, but its lease is of term %u",
                        node_name(event->node), event->term, node->lease_term);
     }
 }
@@ -276,7 +274,7 @@ static void check_write(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
     if (!term_set_may_have(&self->node[event->node].write_terms, event->term)) {
         violations_add(out, PROPERTY_FENCING,
-                       "%s's write has fencing token %u, which that node never used",
+                       "%s's write shows fencing token %u, with which it never wrote",
                        node_name(event->node), event->term);
     }
 
@@ -295,7 +293,7 @@ static void check_write(struct safety_checker *self, const struct event *event,
         out, PROPERTY_FENCING, "a write with fencing token %u was accepted after one with %u",
         event->term, self->fence_token);
     if (shared)
-        text_appendf(&text, " from %s", node_name(self->fence_node));
+        text_appendf(&text, " of %s", node_name(self->fence_node));
 }
 
 void safety_checker_handle_event(struct safety_checker *self, const struct event *event,

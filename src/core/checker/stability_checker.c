@@ -605,8 +605,8 @@ static void check_leader(struct monitor *monitor) {
     /* If the leader still claims its role, the sentence begins with another node. */
     const bool still_claims = monitor->state.node[self->leader].role == ROLE_LEADER;
     violations_add(&monitor->found, PROPERTY_STABILITY,
-                   "%s, although %s had been connected to a fault-free majority for %s (%s)",
-                   loss.data, still_claims ? node_name(self->leader) : "it",
+                   "%s, although %s had reached a majority without a fault for %s (%s)", loss.data,
+                   still_claims ? node_name(self->leader) : "it",
                    short_time(monitor->state.now_us - self->supported_since_us).data,
                    short_names(self->supporters).data);
     disturb_all(monitor);

@@ -952,7 +952,7 @@ static void explain_leader(const struct condition *self, const struct condition_
     const struct node_set among = resolve(self, AMONG, watch, state, now_us);
     const struct node_set stale = set_intersect(set_intersect(leaders, among), anchor->stale);
     if (!set_is_empty(stale))
-        text_appendf(out, "; %s was already a leader before the fault", short_set(stale).data);
+        text_appendf(out, "; %s led already before the fault", short_set(stale).data);
 
     const uint8_t old = set_first(set_minus(anchor->node, among));
     if (self->selectors.selectors[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed ||
@@ -965,12 +965,12 @@ static void explain_leader(const struct condition *self, const struct condition_
                                   now_us > watch->started_us && state->node[old].live &&
                                   state->node[old].revived_us != TIME_DISTANT_PAST;
     if (set_has(leaders, old))
-        text_append(out, "; the old leader regained leadership, which is correct only if "
+        text_append(out, "; the old leader has taken the lead back, which is right only where "
                          "preemption is intended");
     else if (has_stepped_down)
         text_appendf(
             out,
-            "; the new leader stepped down after the old leader %s returned, as with preemption",
+            "; the new leader gave up after the old leader %s had returned, as with preemption",
             node_name(old));
 }
 
@@ -1022,7 +1022,7 @@ void condition_explain(const struct condition *self, const struct condition_watc
                      selectors_have_empty_minority(&context, &self->selectors) ? NO_MINORITY_HINT
                                                                                : "");
     else if (is_unelectable_group(self, state, among))
-        text_appendf(out, "; this tests nothing, because %s cannot lead", short_names(among).data);
+        text_appendf(out, "; this tests nothing, as %s cannot lead", short_names(among).data);
     if (self->kind == CONDITION_AGREEMENT)
         agreement_append_reasons(state, among, now_us, out);
     agreement_append_dissenting_non_voters(state, among, self->among, now_us, out);

@@ -90,7 +90,7 @@ bool command_warn_on_drift(const struct command *command, uint32_t bound_ppm, st
     const int64_t ppm = command->drift_ppm;
     if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
         return false;
-    text_appendf(out, "a drift of %s exceeds the bound of %s: two leaders may overlap",
+    text_appendf(out, "a drift of %s is beyond the bound of %s: two may lead at once",
                  short_percent(ppm).data, short_percent(bound_ppm).data);
     return true;
 }

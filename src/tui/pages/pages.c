@@ -8,7 +8,7 @@ static const struct page *const list[] = {
 #define X(name) &name##_page,
     PAGES(X)
 #undef X
-        NULL,
+    NULL,
 };
 
 const struct page_set dashboard_pages = { list, key_bindings_full, key_bindings_global };

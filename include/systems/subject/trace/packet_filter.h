@@ -17,7 +17,7 @@ enum packet_match {
 #define X(symbol, word, name) MATCH_##symbol,
     PACKET_MATCHES(X)
 #undef X
-        MATCH_ALL,
+    MATCH_ALL,
 };
 
 /* For BLOCK_INBOUND and BLOCK_OUTBOUND, packet_filter.port is the destination port.  For
