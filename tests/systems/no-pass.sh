@@ -27,7 +27,7 @@ END
 
 case $LEADERS in
 ABC) reasons='split brain|same term|one leader|at once|token|job' ;;
-A) reasons='took over|no leader within|expectation|no run came to a verdict' ;;
+A) reasons='took over|no leader within|expectation|no run reached a verdict' ;;
 *) reasons='no node leads|no line|no leader|not recover|expectation' ;;
 esac
 

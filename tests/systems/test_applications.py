@@ -260,7 +260,7 @@ def test_an_idle_connection_to_the_old_primary_is_named(cli):
     assert done.returncode == PASS
     assert STAYS_SUBSCRIBED in " ".join(done.stdout.split())
     assert "your application" in done.stdout.splitlines()[-1]
-    assert "lost writes: Those of ringleader's own clients" in done.stdout
+    assert "lost writes: Counts writes by ringleader's own clients" in done.stdout
 
 
 def test_twin_a_subscriber_that_moves_passes(cli):
@@ -313,7 +313,7 @@ def test_an_application_without_a_timeout_stays_on_the_old_primary(cli):
 
     assert run["summary"]["app_downtime_goes_on"]
     assert run["app"]["exits"] == 0
-    assert "your application did not recover, although the cluster served for 10 s" in text
-    assert re.search("It still waits on its connection to ., the old primary. Set timeouts", text)
+    assert "your application did not recover, although the cluster was available for 10 s" in text
+    assert re.search("It is still waiting on its connection to ., the old primary. Set timeouts", text)
     assert "App downtime" in cli.read("report.html")
     assert "application down or degraded" in cli.read("report.html")

@@ -89,15 +89,15 @@ def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, no_data):
     with cli.start(f"run s.ring -n 2 --client 'sh faulty' --trace t.jsonl -- {no_data}") as process:
         wait_for(lambda: "ready to go" in cli.read("stdout"))
         cli.write("go", "")
-        wait_for(lambda: "outside client has been waiting" in cli.read("stdout"))
+        wait_for(lambda: "external client has been waiting" in cli.read("stdout"))
         cli.write("seen", "")
         assert process.wait() == PASS
 
     text = cli.read("stdout")
     assert "B's client exits with 5, and is started again: I give up" in text
     assert "the downtime was measured with your own client (--client)" in text
-    assert "1 write was carried out more than once" in text
-    assert "1 client exited and had to be started again" in text
+    assert "1 write was applied more than once" in text
+    assert "1 client exited and had to be restarted" in text
     assert "1 write kept a client waiting for more than 15.0 s" in text
 
     (run,) = json.loads(cli.explain("t.jsonl", "--format json"))["runs"]

@@ -39,7 +39,7 @@ def test_a_broken_python_is_reported(cli):
     cli.write("bin/python3", "#!/bin/sh\necho 'SyntaxError: invalid syntax' >&2; exit 1\n")
     done = cli("run leader-dies -- etcd", PATH=f"{cli.directory}/bin:{os.environ['PATH']}")
 
-    assert "etcd fails on the verb `describe`: SyntaxError: invalid syntax" in done.stderr
+    assert "etcd failed on the verb `describe`: SyntaxError: invalid syntax" in done.stderr
 
 
 @pytest.mark.slow

@@ -37,7 +37,7 @@ def test_a_holder_that_works_without_its_store_is_a_split_brain(cli, store):
     assert run["exit"] == FAIL
     assert run["reason"] == "split brain of A and B"
     assert run["summary"]["split_brain_us"] > 0
-    assert re.search("A went on working for .* after B had begun", cli.explain(run.trace, "-q"))
+    assert re.search("A continued to work for .* after B had begun", cli.explain(run.trace, "-q"))
 
 
 @pytest.mark.parametrize("store", ["redis", "etcd"])

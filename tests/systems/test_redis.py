@@ -162,7 +162,7 @@ def test_the_server_and_sentinel_stop_and_start_separately(cli):
     assert run["exit"] == PASS
     assert "B's manager cannot be shut down: no process has `[sentinel]`" in summary
     for process in "server", "manager":
-        assert f"B's {process} has shut down" in summary
+        assert f"B's {process} shuts down" in summary
         assert f"B's {process} starts again" in summary
 
 

@@ -67,7 +67,7 @@ int main(void) {
     unlink(config);
     mkfifo(config, 0600);
     starts(plain);
-    shows("it is not a file", "a pipe does not block it");
+    shows("not a regular file", "a pipe does not block it");
     ends();
 
     unlink(config);

@@ -66,7 +66,7 @@ tap_result $? "and exit with ringleader"
 tm kill-session -t it
 
 tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sleep $long; echo ended \$?; exec sleep 600"
-within 20 are 3 && tm send-keys -t it q && see 'ended 0' && ! shows 'broke the protocol'
+within 20 are 3 && tm send-keys -t it q && see 'ended 0' && ! shows 'violated the protocol'
 tap_result $? "keys are handled while programs start"
 within 20 are 0
 tap_result $? "and nothing of them is left"

@@ -42,7 +42,7 @@ class Trial:
         metrics, span = self.metrics, cell.removesuffix("+")
         goes_on = {"downtime": metrics.is_certainly_down, "split brain": metrics.is_certainly_split}.get(name, bool)()
         if span != cell:
-            return METRICS.verdict(f"{name} {span} (still going on when the run ended)", metrics)
+            return METRICS.verdict(f"{name} {span} (ongoing when the run ended)", metrics)
         if cell == "0":
             return self.rank(name) == 0 and not goes_on
         return METRICS.verdict("no failover" if cell == "none" else f"{name} {cell}", metrics) and not goes_on

@@ -62,7 +62,7 @@ def outage_began(metrics, printed, name, cause):
         " stepped down": lambda m: m.node[name].role != "leader",
         "'s lease expired": lambda m: name in m.claimants() - m.leaders(),
         " lost its majority": lambda m: name in m.acting(),
-        " began to lead without a majority": lambda m: name in m.acting() - must_commit(m) and m.t_us == metrics.first_us,
+        " became leader without a majority": lambda m: name in m.acting() - must_commit(m) and m.t_us == metrics.first_us,
     }
     return cause in tests and cluster.ever(printed, lambda m: name in m.acting() or name in m.claimants()) and \
         cluster.ever(printed, tests[cause])
@@ -108,7 +108,7 @@ VIOLATIONS = Sentences(
     (r"election safety: <node> (?:leads in|was granted) term <term>, (?:in )?which <node> ha[sd] led",
      lambda s, one, term, other: has_led(s, one, term) and has_led(s, other, term)),
     (r"single leader: <node> holds a lease(?: of term \d+)? while <node>'s(?: lease)? runs for another <span>", leases_overlap),
-    (r"single leader: <nodes> acknowledge writes at once for more than <span>",
+    (r"single leader: <nodes> acknowledge writes at the same time for more than <span>",
      lambda s, _, span: Metrics(s.cluster, s.event["t_us"]).split_brain()[1] > span_range(span)[0]),
     (r"single leader: <node> and <node> lead at once for more than <span>",
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting())),
@@ -201,8 +201,8 @@ def described_by(event):
         count = f" ({event['processes']} processes)" if event.get("processes", 0) > 1 else ""
         change = {"killed": "is killed" + count, "missed": "cannot be killed", "started": "starts again",
                   "paused": "is paused" + count, "not_paused": "cannot be paused", "resumed": "resumes",
-                  "stopped": "has shut down" + count, "not_stopped": "cannot be shut down",
-                  "exited": f"exits by itself with status {event.get('status', 0)}"}[event["change"]]
+                  "stopped": "shuts down" + count, "not_stopped": "cannot be shut down",
+                  "exited": f"exits unexpectedly with status {event.get('status', 0)}"}[event["change"]]
         description = f"{event['node']}'s {event['event']} {change}"
     return f"{description}: {event['line']}" if "line" in event else description
 
@@ -248,7 +248,7 @@ EVENTS = Sentences(
     (r"(.*): (met|not met)", lambda s, text, met: is_expectation(s, text, met == "met")),
     (r"((?:kill|revive|pause|resume|resign|tell|partition|isolate|heal|cut|hold|delay|loss|duplicate|reorder|drift|disk|"
      r"shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|clock|call)\b.*)", is_command),
-    (r"<node> (starts|is revived)(?:, term <term>)?(?:; it had voted for <node>, and (?:is free to vote at once|votes for nobody else for <span>))?",
+    (r"<node> (starts|is revived)(?:, term <term>)?(?:; it had voted for <node>, and (?:is free to vote immediately|votes for nobody else for <span>))?",
      lambda s, name, how, term, voted, span: s.is_a("start", name, term=term, voted=voted, revived=how != "starts") and
      (not span or matches_duration(span, s.left_us("vote_until_us")))),
     (r"([A-J] (?:fences|powers on) .*)", lambda s, text: s.event["event"] == "fence" and text == described_by(s.event)),
@@ -258,7 +258,7 @@ EVENTS = Sentences(
     (r"<node> waits for its disk", lambda s, name: s.is_a("hang", name)),
     (r"<node> starts a pre-vote", lambda s, name: s.is_a("pre_vote", name)),
     (r"<node> does not answer", lambda s, name: s.is_a("role", name, role="unknown")),
-    (r"<node> leads until it says otherwise", lambda s, name: s.is_a("lease", name) and s.now.node[name].lease_until_us == FOREVER),
+    (r"<node> leads until it reports otherwise", lambda s, name: s.is_a("lease", name) and s.now.node[name].lease_until_us == FOREVER),
     (r"<node> leads" + TERM, leads),
     (r"<node> requests votes" + TERM, lambda s, name, term: s.is_a("role", name, role="candidate", term=term)),
     (r"<node> is free to vote: <node> has resigned", lambda s, name, leader: s.is_a("release", name, leader=leader)),

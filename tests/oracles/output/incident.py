@@ -815,14 +815,14 @@ def reads_are_stale(line):
 
 
 BREACHES = {
-    "term has 2 leaders": "S1", "overlap too long": "S2", "wrong vote or term": "S3", "lease lacks votes": "S4",
+    "term has 2 leaders": "S1", "overlap too long": "S2", "wrong vote or term": "S3", "too few votes": "S4",
     "lease is too long": "S5", "follows non-leader": "S6", "impossible message": "S7", "fencing failed": "S8",
     "recovery too slow": "L1", "first leader late": "L2", "leader disturbed": "L3", "outage is too long": "O1",
     "reads are stale": "R1", "two nodes have led in one term": "S1",
 }
 
 
-@sentence(f"(?P<breach>{'|'.join(BREACHES)})(?:: several nodes have led at once for longer than is allowed)?", based_on="violation")
+@sentence(f"(?P<breach>{'|'.join(BREACHES)})(?:: several nodes have led concurrently for longer than is allowed)?", based_on="violation")
 def is_violated(line):
     return any(event["property"] == BREACHES[line.breach] and line.first_us <= event.get("began_us", event["t_us"]) <= line.last_us
                for event in line.cluster.violations)

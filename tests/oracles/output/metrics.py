@@ -9,7 +9,7 @@ from failovers import failovers
 from sentences import Sentences, matches_duration, number
 from cluster import FOREVER
 
-GOES_ON = r" \(still going on when the run ended\)"
+GOES_ON = r" \(ongoing when the run ended\)"
 WRITE_GAP_US = 500_000  # a gap between writes up to this is no downtime
 WRITE_LAG_US = 1_500_000  # by then an acknowledged write is in the trace
 

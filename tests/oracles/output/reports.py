@@ -79,7 +79,7 @@ def ascii_timeline_errors(sketch, from_us, until_us, cluster):
         else:
             yield from event_errors(cluster, printed, label)
 
-    for rate in re.findall(r"up to (\d+) acknowledged writes a second", sketch):
+    for rate in re.findall(r"up to (\d+) acknowledged writes per second", sketch):
         clients = len(cluster.with_client()) + bool(cluster.header.get("outside_client"))
         yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes a second")
 

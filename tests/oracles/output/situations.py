@@ -66,24 +66,24 @@ def keeps_later_vote(now, _, event):
 SITUATIONS = {
     "a leader was elected with a node down": lambda cluster: any(cluster.before(event["seq"]).down() for event in takeovers(cluster)),
     "the lease of a leader in a minority partition expired": at_some("role", expires_in_minority),
-    "a leader was kept although some links worked one way only": at_some("lease", outlasts_one_way_cuts),
-    "two nodes were candidates at once": ever(lambda now: len(now.where(lambda node: node.role == "candidate")) > 1),
+    "a leader stayed in place although some links worked one way only": at_some("lease", outlasts_one_way_cuts),
+    "two nodes were candidates at the same time": ever(lambda now: len(now.where(lambda node: node.role == "candidate")) > 1),
     "a node got a lease before the old leader noticed that its own had expired":
         at_some("lease", lambda now, name, _: any(has_lapsed(now, other) for other in now.claimants() - {name})),
     "a message returned to its sender and had no effect": dropped(
         "not-follower", "voted-meanwhile", "gave-way", "no-quorum", "not-leading", "other-term", "spent-term", "too-late", "overtaken"),
-    "a better node discarded a worse candidate": dropped("worse"),
+    "a higher-priority node discarded a lower-priority candidate": dropped("worse"),
     "a candidate gave up without a quorum":
         at_some("role", lambda now, name, event: now.node[name].role == "candidate" and "too few nodes voted" in event["why"]),
     "a node that was free to vote asked for a higher term": at_some("role", lambda now, name, event: "needs a higher term" in event["why"]),
-    "a lease rested on the votes of just a quorum, not of all":
+    "a lease was granted by a bare quorum":
         at_some("lease", lambda now, name, event: len(event["votes"]) == now.quorum() < len(now.node)),
-    "a change of the membership had to wait": at_some("membership", lambda now, name, event: event["pending"]),
+    "a membership change had to wait": at_some("membership", lambda now, name, event: event["pending"]),
     "the membership was empty": ever(lambda now: not now.members),
     "a revived node rejoined the membership":
         at_some("membership", lambda now, _, event: any(now.node[name].incarnation > 1 for name in set(event["members"]) - now.members)),
-    "all nodes were down at once": ever(lambda now: now.down() == set(now.node)),
-    "the resource refused a late write": at_some("write", lambda now, name, event: not event["accepted"]),
+    "all nodes were down at the same time": ever(lambda now: now.down() == set(now.node)),
+    "the resource rejected a late write": at_some("write", lambda now, name, event: not event["accepted"]),
     "a leader paused between checking its lease and writing":
         at_some("pause", lambda now, name, _: now.cluster.of("leader_write", node=name, from_us=now.t_us, until_us=now.t_us)),
     "a paused leader resumed after its lease had expired": at_some("resume", lambda now, name, _: has_lapsed(now, name)),
@@ -93,7 +93,7 @@ SITUATIONS = {
     "a message was delivered after a later one": has_overtaking,
     "a link lost a message": dropped("loss"),
     "a message was lost to a partition or a cut link": dropped("partition"),
-    "a running node was skipped because it did not answer": at_some("skip", lambda now, _, event: event["skipped"] in now.running()),
-    "a newer message replaced one still waiting": dropped("superseded"),
+    "a running node was skipped because it did not reply": at_some("skip", lambda now, _, event: event["skipped"] in now.running()),
+    "a newer message replaced a pending one": dropped("superseded"),
     "a lease was granted while one clock ran fast and another slow": at_some("lease", has_fast_and_slow),
 }

@@ -15,11 +15,11 @@ BREACHES = {
     "a node voted twice, or a term went backwards": "S3",
     "a node led without the votes of a quorum": "S4",
     "a lease outlasted the votes for it": "S5",
-    "a node followed one that was not the leader": "S6",
+    "a node followed a node that was not the leader": "S6",
     "fencing did not stop a stale write": "S8",
     "the cluster did not recover in time": "L1",
     "the first election took too long": "L2",
-    "a healthy leader was disturbed": "L3",
+    "a healthy leader was deposed": "L3",
     "reads were stale for longer than the limit": "R1",
     "the cluster did not elect its first leader in time": "O1",
 }
@@ -93,7 +93,7 @@ REASONS = Sentences(
      len(expectations(m, False)) == 1 + int(more or 0)),
     (r"no violation, but no expectations were given",
      lambda m: all_are_met(m, None) and not m.cluster.violations and m.leader_is_lost()),
-    (r"no node ever led, and no expectations were given", lambda m: all_are_met(m, None) and m.first_us is None),
+    (r"no leader was ever elected, and no expectations were given", lambda m: all_are_met(m, None) and m.first_us is None),
     (r"a fault found no node to strike", lambda m: expectations(m, False) and not has_failed(m.cluster)),
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
     (r"an outage lasted longer than the limit of <span>",
@@ -104,7 +104,7 @@ REASONS = Sentences(
         event["property"] == "O1" and matches_duration(span, event["t_us"] - 1) and (m.first_us is None or m.first_us >= event["t_us"])
         for event in m.cluster.violations)),
     (r"the cluster never elected its first leader", lambda m: m.first_us is None),
-    (r"the program of node <node> (crashed or exited|broke the protocol)",
+    (r"the program of node <node> (crashed or exited|violated the protocol)",
      lambda m, name, how: any(error.get("ended", False) == how.startswith("crashed") for error in m.cluster.of("error", node=name))),
     *((reason, lambda m, name=name: violates(m, name)) for reason, name in BREACHES.items()),
 )
@@ -144,13 +144,13 @@ DETAILS = Sentences(
     (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
     (r"\S+:<count>:\d+: failed at <time>: .*",
      lambda m, line, printed: any(event["line"] == int(line) and is_at(printed, event["t_us"]) for event in expectations(m, False))),
-    (r"\S+:<count>:1: failed in the run: .*", lambda m, line: m.cluster.event(int(line) - 1).get("met") is False),
+    (r"\S+:<count>:1: failed in the recorded run: .*", lambda m, line: m.cluster.event(int(line) - 1).get("met") is False),
     (r"Kept in .* --at ([\d.]+)(ms|s)", shows_first_failure),
     (r"to repeat: .*|not checked: .*|\.\.\. and \d+ more", TRUE),
     (r"<count> of <count> expectations met, <count> violation<s>, \d+ election<s>, <count> event<s>, seed \d+", are_the_counts),
     (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: number(count) in map(len, m.failovers)),
     (r"longest outage <span> " + OUTAGE, lambda m, span, *began: is_longest_outage(m, span) and outage_began(m, *began)),
-    (r"(?:two nodes claimed to lead|(primaries were apart)) for <span>(?:, (but were not both|longer than both were) seen to acknowledge writes)?",
+    (r"(?:two nodes claimed to lead|(primaries were partitioned)) for <span>(?:, (but were not both|longer than both were) seen to acknowledge writes)?",
      are_the_claims),
     (r"warning: (`.*|[A-J]'s (?:manager|server) .*)", lambda m, text: text in map(described_by, m.cluster.of("action", "manager", "server"))),
     (r"writes: <count> acknowledged(?:, (none|[\d,]+) of them lost.*)?", lambda m, count, lost: writes_are_lost(m, lost or "none", count)),
@@ -209,7 +209,7 @@ def text_errors(output, metrics):
     yield from require((word == "FAIL") == has_failed(metrics.cluster), word)
     yield from REASONS.errors(reason, metrics)
     if metrics.claimed_us() - metrics.split_brain()[1] >= 1_000_000:
-        yield from require(re.match(r".*\n +(two nodes claimed|primaries were apart)", rest), "no word of two leaders below the numbers")
+        yield from require(re.match(r".*\n +(two nodes claimed|primaries were partitioned)", rest), "no word of two leaders below the numbers")
     yield from line_errors([line.removeprefix(" " * 6) for line in rest.splitlines()], metrics)
 
 

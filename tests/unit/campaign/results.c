@@ -79,9 +79,9 @@ TEST(the_median_is_the_worse_of_the_middle_two_and_any_busy_run_marks_it) {
         "  kill           30.0 s*  FAIL\n"
         "    worst of 4    >5.0 s\n"
         "  pause            4.0 s  SKIP\n"
-        "  The upper row has the medians.\n"
+        "  The upper row shows the medians.\n"
         "  >T: A lower bound: no failover had succeeded when the fault or the run ended.\n"
-        "  *: The machine was busy, which may have changed this time. Lower --jobs.\n");
+        "  *: The machine was busy, which may have affected this time. Lower --jobs.\n");
     results_free(&results);
 }
 
@@ -140,6 +140,6 @@ TEST(a_time_limit_leaves_a_gap_only_if_runs_were_left) {
                          &(struct campaign){ .ending = ENDING_TIME_LIMIT, .runs_remaining = 2 });
     results_conclude(&results, 0);
     assert_int_equal(results.exit_code, EXIT_INCONCLUSIVE);
-    assert_string_equal(results.reason, "the time was up, with 2 runs still to play; 9 states");
+    assert_string_equal(results.reason, "the time limit was reached, with 2 runs remaining; 9 states");
     results_free(&results);
 }

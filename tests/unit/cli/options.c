@@ -232,7 +232,7 @@ TEST(a_bad_command_line_is_rejected_with_the_reason) {
            "run x --seed           => [...]`--seed` needs a value[...]\n"
            "run x -n               => [...]`-n` needs a value[...]\n"
            "run                    => [...]`run` needs a scenario[...]\n"
-           "new a b                => [...]`b` is one word too many; usage: ringleader new[...]\n"
+           "new a b                => [...]`b`; usage: ringleader new[...]\n"
            "test a                 => [...]`a` is not a system[...]\n"
            "run --keys k x         => [...]--keys is for [...], not for `run`[...]\n"
            "test --repeat 3        => [...]not for `test`[...]\n");

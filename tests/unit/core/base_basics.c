@@ -89,12 +89,12 @@ TEST(every_error_has_a_text_and_an_exit_code) {
     struct text all = text_local(600);
     for (enum err err = 0; err < ERR_COUNT; err++)
         text_appendf(&all, "%d %s, ", (int)err_exit_code(err), err_text(err));
-    EXPECT_TEXT(all.data, "0 no error, 2 bad usage, 2 bad trace, 2 the nodes have not started, "
-                          "3 the trace was cut short, "
+    EXPECT_TEXT(all.data, "0 no error, 2 bad usage, 2 bad trace, 2 the nodes did not start, "
+                          "3 the trace is truncated, "
                           "3 budget exhausted, 3 the machine is too busy, "
                           "4 no file descriptors left, 4 cannot start a thread, "
                           "4 out of memory, 4 no usable terminal, 4 [...], 4 cannot read, "
-                          "4 cannot write, 0 the reader of our output went away, ");
+                          "4 cannot write, 0 the output pipe was closed, ");
 }
 
 TEST(a_violation_outranks_every_other_exit_code) {

@@ -387,8 +387,8 @@ TEST(recovery_a_leader_counts_while_most_nodes_reach_or_follow_it) {
 
 TEST(node_protocol_a_program_that_fails_fails_the_run) {
     programs(0);
-    SCRIPT(check_line, "1 A fails saying A ended by itself with status 1 => N1\n"
-                       "details => node protocol: A ended by itself with status 1\n");
+    SCRIPT(check_line, "1 A fails saying A exited unexpectedly with status 1 => N1\n"
+                       "details => node protocol: A exited unexpectedly with status 1\n");
     assert_int_equal(monitor.verdict.exit, 1);
 }
 
@@ -405,8 +405,8 @@ TEST(an_unchecked_property_is_named_with_the_reason) {
     }
 
     EXPECT_TEXT(text.data, "single leader: no node [...] a lease; known leader: no node "
-                           "[...] whom it follows; recovery: give --recover; "
-                           "stability: give --stable");
+                           "[...] whom it follows; recovery: requires --recover; "
+                           "stability: requires --stable");
 }
 
 TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {

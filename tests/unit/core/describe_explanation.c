@@ -105,7 +105,7 @@ TEST(a_node_has_an_explanation_at_each_stage_of_an_election) {
     unstarted(5, QUORUM_MAJORITY);
     SCRIPT(
         step,
-        "0 why A => A does not lead: it waits for the common start\n"
+        "0 why A => A does not lead: it waits for the other nodes to start\n"
         "0 ABCDE start\n"
         "0 why B => B does not lead yet: it is free to vote, and is about to start a pre-vote\n"
         "0 A campaigns\n"
@@ -216,10 +216,10 @@ TEST(a_vote_that_was_not_given_is_not_claimed) {
     five_without(RULE_VOTE_TIMEOUT);
     const struct event vote = event("500 D votes for C in term 2 until 490");
     explain_event(&vote, NULL, NULL);
-    assert_line(EXPLANATION_SUMMARY, "D votes for C in term 2 (the vote expires at once)");
+    assert_line(EXPLANATION_SUMMARY, "D votes for C in term 2 (the vote expires immediately)");
     assert_line(EXPLANATION_BROKEN,
-                "rule vote-timeout is broken: a vote for another node expires at once");
-    assert_line(EXPLANATION_EFFECT, "it is free to vote for another at once");
+                "rule vote-timeout is broken: a vote for another node expires immediately");
+    assert_line(EXPLANATION_EFFECT, "it is immediately free to vote for another node");
     fold(&vote);
     SCRIPT(step, "500 why D => [...]");
     assert_line(EXPLANATION_HELD,

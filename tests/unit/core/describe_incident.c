@@ -405,7 +405,7 @@ TEST(a_shutdown_is_no_kill_and_a_real_system_is_back_when_it_has_a_role) {
                  "1400 shutdown B\n"
                  "1600 kill B\n"
                  "1600 B stops\n"
-                 "story => 1000 A is asked to shut down; 1200 A has shut down; "
+                 "story => 1000 A is asked to shut down; 1200 A shuts down; "
                  "1400 B is asked to shut down; 1600 B is killed\n"
                  "2000 AB start\n"
                  "2000 A is starting\n"

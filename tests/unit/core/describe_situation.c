@@ -167,11 +167,11 @@ TEST(the_summary_of_a_split_brain_has_its_terms) {
         step,
         "100 A wins term 1 by AB\n"
         "200 C wins term 2 by CDE\n"
-        "200 summary => A (term 1) and C (term 2) hold valid leases at once (why)\n"
+        "200 summary => A (term 1) and C (term 2) hold valid leases concurrently (why)\n"
         "300 A wins term 2 by AB\n"
-        "300 summary => A (term 2) and C (term 2) hold valid leases at once (why)\n"
+        "300 summary => A (term 2) and C (term 2) hold valid leases concurrently (why)\n"
         "400 D wins term 2 by DE\n"
-        "400 summary => A (term 2), C (term 2) and D (term 2) hold valid leases at once (why)\n");
+        "400 summary => A (term 2), C (term 2) and D (term 2) hold valid leases concurrently (why)\n");
 }
 
 /* ---- programs ---- */
@@ -264,10 +264,10 @@ TEST(a_paused_program_is_shown_as_the_leader_only_while_there_is_no_other) {
 
 TEST(the_end_of_a_program_is_one_step_of_the_incident) {
     programs();
-    SCRIPT(step, "B fails saying B ended by itself with status 1\n"
+    SCRIPT(step, "B fails saying B exited unexpectedly with status 1\n"
                  "B stops\n"
                  "story => B has ended; A still leads\n");
-    EXPECT_TEXT(view.reported[B].error, "B ended by itself with status 1");
+    EXPECT_TEXT(view.reported[B].error, "B exited unexpectedly with status 1");
 }
 
 TEST(only_the_repeated_messages_of_a_steady_node_are_routine) {

@@ -157,7 +157,7 @@ TEST(an_unknown_or_missing_word_is_reported_with_the_valid_words) {
            "   # nothing => 1: " ENDS ALL_WORDS "\n"
            "ask => 4: " ENDS COMMAND_WORDS " or read\n"
            "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or read, not `expect`\n"
-           "until leader => 1: `until` stops the dashboard's clock; a scenario has `wait`\n"
+           "until leader => 1: `until` is a dashboard command; use `wait` in a scenario\n"
            "end now => 5: unexpected `now`: expected the end of the line\n"
            "note => 5: " ENDS "a text\n");
 }
@@ -168,7 +168,7 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
         "kill => 5: " ENDS ANY_SELECTOR "\n"
         "kill a => 6: node names are capital letters: `A`\n"
         "kill F => 6: there is no node `F`: the nodes are A to E\n"
-        "kill AB => 6: separate the names: `A B`\n"
+        "kill AB => 6: separate the node names with spaces: `A B`\n"
         "kill A A => 8: `A` is named twice\n"
         "kill laeder => 6: unknown word `laeder`; did you mean `leader`? expected " ANY_SELECTOR
         "\n"
@@ -197,7 +197,7 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
            "delay -4       => 7: `-4` is not a duration: it cannot be negative\n"
            "delay 4h       => 7: expected a duration such as 200ms or 1.5s, not `4h`\n"
            "delay 4p       => 7: expected a duration such as 200ms or 1.5s, not `4p`\n"
-           "delay 1000.1P  => 7: too long: expected at most 1000 of a timer\n"
+           "delay 1000.1P  => 7: too long: expected at most 1000 times a timer\n"
            "delay 1000001s => 7: too long: expected at most 1000000s\n"
            "loss 101       => 6: expected a percentage from 0 to 100, not `101`\n"
            "loss ten       => 6: expected a percentage from 0 to 100, not `ten`\n"
@@ -205,11 +205,11 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
            "clock A +5     => 9: a step has a sign, a number and a unit [...]\n"
            "clock A -2P    => 9: a step has a sign, a number and a unit [...]\n"
            "clock A +0s    => 9: a step of 0 does nothing; `resync` restores the true time\n"
-           "clock A -10001d => 9: too far: expected at most 10000d\n"
+           "clock A -10001d => 9: step too large: expected at most 10000d\n"
            "clock A        => 8: " ENDS "[...]resync or a step such as +1h or -90s\n"
            "drift 5        => 7: expected " ANY_SELECTOR ", not `5`\n"
            "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock error [...]\n"
-           "drift A 900001 => 9: [...] a clock error from -90% to 90%, not `900001`\n");
+           "drift A 900001 => 9: [...] a clock drift from -90% to 90%, not `900001`\n");
 }
 
 TEST(a_wrong_expectation_is_reported_at_its_column) {
@@ -245,9 +245,9 @@ TEST(bad_utf8_control_characters_and_bad_json_are_rejected) {
                     "note \x1B[2J => 6: a control character: \\u001b\n"
                     "note \xC2\x9B => 6: a control character: \\u009b\n"
                     "note a\rb => 7: a control character: \\u000d\n"
-                    "tell A {\"type\":\"x\",} => 20: this is not JSON: unexpected `}`\n"
-                    "tell A {\"type\":\"x\" => 19: this is not JSON: it ends too early\n"
-                    "tell A {\"type\":\"x\"} B => 21: this is not JSON: unexpected `B`\n"
+                    "tell A {\"type\":\"x\",} => 20: invalid JSON: unexpected `}`\n"
+                    "tell A {\"type\":\"x\" => 19: invalid JSON: unexpected end of line\n"
+                    "tell A {\"type\":\"x\"} B => 21: invalid JSON: unexpected `B`\n"
                     "tell A {\"kind\":\"x\"} => 8: the message needs a \"type\", such as [...]\n"
                     "tell A {\"type\":3} => 8: the message needs a \"type\", such as [...]\n");
 }
@@ -282,16 +282,16 @@ TEST(a_ring_that_is_too_small_for_a_statement_is_rejected) {
            "4 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to D\n"
            "3 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to C\n"
            "3 nodes: partition minority | majority => ok\n"
-           "2 nodes: partition minority | majority => 1: `minority` is nobody in a ring of 2[...]\n"
+           "2 nodes: partition minority | majority => 1: `minority` is empty in a ring of 2[...]\n"
            "2 nodes: expect no leader in minority within 1s => 1: `minority` is nobody [...]\n"
            "2 nodes: cut majority > minority => 1: `minority` is nobody [...]\n"
            "2 nodes: kill A minority => ok\n"
-           "5 nodes: partition others | next => 1: nobody is left for group 2: [...]\n"
+           "5 nodes: partition others | next => 1: no node is left for group 2: [...]\n"
            "5 nodes: partition others | next A => ok\n"
            "5 nodes: partition minority | leader => ok\n");
     SCRIPT(
         reprint,
-        "2 nodes: kill minority => 1: `minority` is nobody in a ring of 2 nodes; try `old-leader`");
+        "2 nodes: kill minority => 1: `minority` is empty in a ring of 2 nodes; try `old-leader`");
 }
 
 static void applies_to(const char *line, struct text *out) {
@@ -731,7 +731,7 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
         "ring A B A     => 1:10: `A` is named twice\n"
         "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
         "name .x        => 1:6: a name cannot begin with a dot\n"
-        "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
+        "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is specified twice; first on line 1\n"
         "nodes 3;0s kill A;seed 7 => 3:1: settings must come before the first [...]\n");
 }
 
@@ -767,7 +767,7 @@ TEST(for_each_is_expanded_for_all_nodes_and_a_run_gets_only_its_own_lines) {
 
 TEST(repeat_is_expanded_and_an_error_in_it_is_reported_once) {
     SCRIPT(file, "repeat 2;+1s kill A;+2s heal;done => +1s kill A;+2s heal;+1s kill A;+2s heal;\n"
-                 "repeat 2;+0s heal                 => 1:1: `repeat` needs a line `done` below it\n"
+                 "repeat 2;+0s heal                 => 1:1: `repeat` has no matching `done`\n"
                  "repeat 0                          => 1:8: [...]from 1 to 1000[...]\n"
                  "repeat 3;+0s kill D;done          => +0s kill D;+0s kill D;+0s kill D;\n");
     const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
@@ -776,7 +776,7 @@ TEST(repeat_is_expanded_and_an_error_in_it_is_reported_once) {
 
 TEST(an_error_in_for_each_is_reported_once) {
     SCRIPT(file,
-           "for each X;+0s kill X            => 1:1: `for each X` needs a line `done` below it\n"
+           "for each X;+0s kill X            => 1:1: `for each X` has no matching `done`\n"
            "for each Y                       => 1:10: [...]X[...]\n"
            "for each X;1s kill X;done        => 2:1: up to its `done`, [...] such as +1s\n"
            "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +1s\n"

@@ -99,7 +99,7 @@ TEST(events_of_the_election_are_read_written_and_described) {
     check("'start','node':'B','term':3,'voted':'C','vote_until_us':1770000,'revived':true",
           "B is revived, term 3; it had voted for C, and votes for nobody else for 270 ms");
     check("'start','node':'B','term':3,'voted':'C','vote_until_us':1500000,'revived':true",
-          "B is revived, term 3; it had voted for C, and is free to vote at once");
+          "B is revived, term 3; it had voted for C, and is free to vote immediately");
     check("'start','node':'B','term':0,'voted':null,'vote_until_us':0,'revived':false",
           "B starts, term 0");
     check("'stop','node':'B'", "B is down");
@@ -109,7 +109,7 @@ TEST(events_of_the_election_are_read_written_and_described) {
     check("'vote','node':'B','term':1,'leader':'B','vote_until_us':1770000",
           "B votes for itself in term 1 (valid for 270 ms)");
     check("'vote','node':'B','term':1,'leader':'A','vote_until_us':1490000",
-          "B votes for A in term 1 (the vote expires at once)");
+          "B votes for A in term 1 (the vote expires immediately)");
     check("'lease','node':'B','term':4,'until_us':1700000,'votes':['B','D','E'],'membership_"
           "version':2",
           "B holds the lease of term 4 for 200 ms, by the votes of BDE");
@@ -146,7 +146,7 @@ TEST(events_of_programs_and_systems_are_read_written_and_described) {
           "A > C ask");
     check("'role','node':'B','role':'looking','term':[3,'B'],'why':'no beat'",
           "B is looking, term 3/B: no beat");
-    check("'lease','node':'B','term':[3,null],'until_us':null", "B leads until it says otherwise");
+    check("'lease','node':'B','term':[3,null],'until_us':null", "B leads until it reports otherwise");
     check("'follow','node':'B','term':null,'leader':null", "B follows nobody");
     check("'alarm','node':'B'", "B's timer fires");
     check("'hang','node':'B'", "B waits for its disk");
@@ -271,7 +271,7 @@ TEST(a_line_that_is_cut_anywhere_is_rejected) {
     const char *line = json(HEADER);
     for (size_t length = 0; length < strlen(line); length++)
         assert_false(read_bytes(line, length));
-    EXPECT_TEXT(info.text, "the record ends in the middle; expected one JSON object per line");
+    EXPECT_TEXT(info.text, "the record is truncated; expected one JSON object per line");
 }
 
 TEST(an_unknown_type_or_event_is_rejected) {
@@ -319,14 +319,14 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                         "'write','node':'A','term':1,'count':1,'accepted':1,'highest':1 "
                         "=> field `accepted` is 1; expected true or false\n"
                         "'role','node':'A','role':'king','term':1,'why':'' "
-                        "=> field `role` is `king`, which is unknown\n"
+                        "=> field `role` is `king`\n"
                         "'role','node':'A','role':'leader','term':1,'why':'so' "
-                        "=> field `why` is `so`, which is unknown\n"
+                        "=> field `why` is `so`\n"
                         "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
-                        "'origin':'A' => field `message` is `HELLO`, which is unknown\n"
+                        "'origin':'A' => field `message` is `HELLO`\n"
                         "'drop','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
                         "'origin':'A','reason':'dog' "
-                        "=> field `reason` is `dog`, which is unknown\n"
+                        "=> field `reason` is `dog`\n"
                         "'membership','version':2,'members':['A'],'pending':['B'] "
                         "=> `pending` has `B`; expected +X or -X\n"
                         "'membership','version':2,'members':['A'],'pending':['+D'] "
@@ -336,8 +336,8 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                         "'command','text':'kill D' "
                         "=> field `text` is `kill D`, which is not a statement\n"
                         "'violation','property':'Z9','detail':'','expected':true "
-                        "=> field `property` is `Z9`, which is unknown\n"
-                        "'stop','node':'A','node':'B' => field `node` is there twice\n"
+                        "=> field `property` is `Z9`\n"
+                        "'stop','node':'A','node':'B' => field `node` appears twice\n"
                         "'clock','left_out_us':-1 "
                         "=> field `left_out_us` is -1; expected 0 to 2305843009213693951\n");
     SCRIPT(parse, "{'type':'event','t_us':-5,'seq':1,'event':'stop','node':'A'} "
@@ -400,14 +400,14 @@ TEST(a_header_is_read) {
 TEST(a_bad_header_is_rejected) {
     SCRIPT(parse_header,
            "'v':3 => header: schema version 3; this program reads version 2\n"
-           "'quorum':'most' => header: field `quorum` is `most`, which is unknown\n"
+           "'quorum':'most' => header: field `quorum` is `most`\n"
            "'engine':'steam' "
-           "=> header: field `engine` is `steam`, which is unknown\n"
+           "=> header: field `engine` is `steam`\n"
            "'broken':['luck'] => header: `broken` names the unknown rule `luck`\n"
            "'nodes':['A'],'ring':['A'] "
-           "=> header: `nodes` must name 2 to 10 nodes from A on\n"
+           "=> header: `nodes` must list 2 to 10 consecutive nodes, starting with A\n"
            "'nodes':['A','C'],'ring':['A','C'] "
-           "=> header: `nodes` must name 2 to 10 nodes from A on\n"
+           "=> header: `nodes` must list 2 to 10 consecutive nodes, starting with A\n"
            "'ring':['A','B','A'] => header: `ring` must name each node once\n"
            "'ring':['A','B'] => header: `ring` must name each node once\n"
            "'nodes':['A','B'],'ring':['A','C'] "

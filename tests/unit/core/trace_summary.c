@@ -202,7 +202,7 @@ TEST(the_first_election_is_no_downtime_and_a_lost_leader_differs_from_one_that_s
                  "200 numbers => no failover, no downtime, no split brain\n"
                  "200 A stops\n"
                  "250 numbers => no new leader, downtime 50 ms "
-                 "(still going on when the run ended), no split brain\n"
+                 "(ongoing when the run ended), no split brain\n"
                  "260 A starts\n"
                  "270 A leads term 2\n"
                  "300 numbers => no failover, downtime 70 ms, no split brain\n");
@@ -251,7 +251,7 @@ TEST(a_leader_with_a_lease_serves_until_that_expires) {
                  "100 isolate A\n"
                  "170 B leads term 2 until 300\n"
                  "350 numbers   => failover 70 ms, downtime 50 ms "
-                 "(still going on when the run ended), split brain 30 ms\n"
+                 "(ongoing when the run ended), split brain 30 ms\n"
                  "350 intervals => failover 100-170, downtime 300-350, split brain 170-200\n");
 }
 
@@ -331,7 +331,7 @@ TEST(an_interval_that_begins_as_the_run_ends_is_counted) {
                  "150 B leads\n"
                  "200 C leads\n"
                  "200 numbers => failover 50 ms, downtime 50 ms, "
-                 "split brain 0 s (still going on when the run ended)\n");
+                 "split brain 0 s (ongoing when the run ended)\n");
 }
 
 TEST(the_end_of_a_split_brain_is_no_failover) {
@@ -380,11 +380,11 @@ TEST(with_clients_a_claimant_that_acknowledges_nothing_is_no_split_brain) {
 TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {
     partition_a_system(6000);
     SCRIPT(step, "6000 numbers => failover 2.0 s, no downtime so far, split brain 2.5 s "
-                 "(still going on when the run ended), lost writes not measured\n");
+                 "(ongoing when the run ended), lost writes not measured\n");
     put_writes(SYSTEM_EVENT_LOST, 0, false, 1000, 6000);
     SCRIPT(step,
            "6000 numbers => failover 2.0 s, downtime 2.5 s, split brain 2.5 s "
-           "(still going on when the run ended), 10 lost writes\n"
+           "(ongoing when the run ended), 10 lost writes\n"
            "6000 intervals => failover 1000-3000, downtime 999-3500, split brain 3500-6000\n");
 }
 

@@ -67,7 +67,7 @@ TEST(the_table_is_followed_by_the_worst_metric_and_its_advice) {
                 "  fault      failover  downtime  split brain  lost writes  verdict\n"
                 "  partition     2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
                 "  unplug        2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
-                "  (T): The length of the fault. A longer one can lose more: --set fault-time.\n"
+                "  (T): Duration of the fault. A longer fault can lose more: --set fault-time.\n"
                 "FAIL  survey: a partition of 9 s lost 197 acknowledged writes; see "
                 "`min-replicas-to-write`\n");
     assert_int_equal(printed_exit, EXIT_VIOLATED);
@@ -181,7 +181,7 @@ TEST(only_verbose_output_has_notes_on_rows_that_pass) {
         EXPECT_TEXT(printed(RESULTS_TEXT, audience),
                     audience == FOR_VERBOSE
                         ? "[...]- kill: 3 stale reads.\n[...]"
-                        : "[...]SKIP\n  SKIP: The fault touched nothing.\nPASS[...]");
+                        : "[...]SKIP\n  SKIP: The fault had no effect.\nPASS[...]");
     }
 }
 
@@ -193,7 +193,7 @@ TEST(a_sum_of_outages_is_called_a_sum) {
     add_runs("kill 5 0 0 pass");
     results.entries[0]->metrics[SURVEY_OUTAGE_US] = 2 * US_PER_S;
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]downtime: The sum[...]5.0 s, a sum of outages of up to 2.0 s\n");
+                "[...]downtime: The sum[...]5.0 s, in several outages of up to 2.0 s\n");
 }
 
 TEST(the_table_of_a_store_has_only_rows_that_affected_it) {

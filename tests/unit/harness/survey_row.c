@@ -536,7 +536,7 @@ TEST(a_row_passes_only_if_clients_are_served_while_the_fault_lasts) {
     SCRIPT(describe_result,
            "db kill: B leads 2, K writes 2 => PASS\n"
            "db kill: A leads 47, K writes 47 => FAIL: no node took over within 46.0 s, and "
-           "the outside client was not served\n"
+           "the external client was not served\n"
            "db kill: B leads 2, K writes 47 => FAIL: B led, but after 46.0 s [...]\n"
            "db kill: B leads 2, K writes 2..4, K writes 47 => FAIL: [...]\n"
            "db kill: B leads 2, K limps 2, K writes 60 => FAIL: [...]\n"
@@ -556,7 +556,7 @@ TEST(the_same_leader_may_keep_serving_but_a_late_impact_is_detected) {
         "db reset: A leads 0, K writes 0 => PASS\n"
         "db reset: A leads 0, K writes 0..6 => FAIL: no node took over [...]\n"
         "db reset: A leads 0, K writes 0..6, K writes 50 => PASS\n"
-        "db switchover: A leads 0, K writes 0 => FAIL: the leadership did not move within 46.0 s\n"
+        "db switchover: A leads 0, K writes 0 => FAIL: leadership did not move within 46.0 s\n"
         "db switchover: B leads 1, K writes 0 => PASS\n");
 }
 
@@ -592,7 +592,7 @@ TEST(no_fault_is_injected_without_a_baseline) {
     SCRIPT(
         describe_result,
         "kill: B works -1 => FAIL: split brain of A and B[...]\n"
-        "db kill: C differs -1 => FAIL: there was no steady state within [...]: C lacks [...]\n");
+        "db kill: C differs -1 => FAIL: no steady state was reached within [...]: C lacks [...]\n");
     assert_true(row.fault_us == TIME_NEVER);
 }
 
@@ -668,7 +668,7 @@ TEST(load_exempts_a_member_that_is_syncing_but_not_one_that_stays_different) {
 TEST(load_exempts_neither_an_exit_nor_errors_while_others_are_served) {
     SCRIPT(
         describe_result,
-        "db kill: busy 0.9, B leads 2, K writes 2, A died 0 => FAIL: [...] A's server has exited\n"
+        "db kill: busy 0.9, B leads 2, K writes 2, A died 0 => FAIL: [...] A's server exited\n"
         "db kill: busy 0.9, B leads 2, B writes 2, K writes 60 => FAIL: [...] 46.0 s [...]\n");
 }
 
@@ -695,14 +695,14 @@ TEST(a_store_gets_the_time_to_shut_down_gracefully) {
     SCRIPT(describe_result,
            "store-restart: D lingers 0..4, A works 0, B succeeds 5 => PASS\n"
            "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS; the shutdown of D "
-           "took over 30.0 s, and was ended by force\n");
+           "took over 30.0 s, and was forced\n");
 }
 
 TEST(a_fault_without_effect_is_skipped_unless_the_service_fails) {
     SCRIPT(describe_result, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
                             "reset: void, A works 0, B succeeds 5 => SKIP\n");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]  SKIP: The fault touched nothing.\n[...]OPEN  "
+                "[...]  SKIP: The fault had no effect.\n[...]OPEN  "
                 "survey: nothing was tested\n");
 }
 
@@ -732,12 +732,12 @@ TEST(the_last_step_has_its_own_column) {
 TEST(a_split_brain_gets_advice_that_matches_the_observations) {
     SCRIPT(
         describe_result,
-        "partition: A works 0, B works 5 => FAIL: A went on working for 20.9 s after B had begun "
+        "partition: A works 0, B works 5 => FAIL: A continued to work for 20.9 s after B had begun "
         "to work; A never noticed that it had lost the lock, or ignored it > check the lock "
         "before each batch, and stop working when that fails\n"
 
         "partition: A works 0..20, A waits 0..20, B works 5, C succeeds 5 => FAIL: A went on "
-        "working for 15.0 s after B had begun to work; A waited 20.0 s for an answer from the "
+        "working for 15.0 s after B began to work; A waited 20.0 s for an answer from the "
         "store > give the client a timeout below the lease, counting the time between two "
         "renewals, and stop working when one fails\n"
 
@@ -747,7 +747,7 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "partition: A works 0, A ends 3, B works 5 => FAIL: [...]; A worked on after a line that "
         "matches --ends > stop the work itself when the lock is lost\n"
 
-        "partition: A limps 0, B works 5 => FAIL: A went on working for [...]\n"
+        "partition: A limps 0, B works 5 => FAIL: A continued to work for [...]\n"
 
         "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] begun to "
         "work > check the lock before each batch, and stop working when that fails\n"
@@ -757,7 +757,7 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "> " WORK_FENCING_ADVICE "\n"
 
         "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
-        "that was under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE
+        "that was under way when it was paused, after B began to work > " WORK_FENCING_ADVICE
         "\n"
 
         "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
@@ -765,7 +765,7 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
 
         "reset: A works 0, A ends 25, B works 5 => FAIL: [...] begun to work > check [...]\n"
 
-        "pause: B works 5..12, C works 8 => FAIL: B went on working for 4.0 s after C had begun "
+        "pause: B works 5..12, C works 8 => FAIL: B continued to work for 4.0 s after C had begun "
         "to work\n"
 
         "store-partition: loses, E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: "
@@ -785,16 +785,16 @@ TEST(work_that_stops_gets_advice_that_matches_the_observations) {
            "connections[...]\n"
            "store-kill: lease 5, B waits 2 => FAIL: [...]: B waits for an answer from the "
            "store[...] > give the client a timeout below the lease\n"
-           "store-restart: lease 5 => FAIL: [...]: no reachable copy kept working\n"
+           "store-restart: lease 5 => FAIL: [...]: no reachable instance kept working\n"
            "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
-           "copies exited 3 times after the repair, last with: READONLY; the store had lost "
+           "copies exited 3 times after the repair, the last time with: READONLY; the store had lost "
            "all its data > let the service create anew [...]\n");
 }
 
 TEST(a_wrong_token_is_blamed_on_the_store_only_if_the_store_lost_data) {
     SCRIPT(describe_result,
            "store-wipe: A works 0, A counts -1, B counts 0, B succeeds 5 => FAIL: B took over "
-           "with token 1 after A had used token 1; the store had lost all its data > take the "
+           "with token 1 after A had used token 1; the store lost all its data > take the "
            "tokens from [...]\n"
            "reset: A works 0, A counts -1, B counts 0, B succeeds 5 => FAIL: B took over with "
            "token 1 after A had used token 1\n");
@@ -814,9 +814,9 @@ TEST(the_last_step_finds_waiting_instances_that_are_broken) {
         describe_result,
         "store-kill: lease 5, A works 0 => FAIL: no copy took over within 50.0 s when the leader "
         "was crashed in the last step > give the lock a lease, [...]\n"
-        "kill: lease 5, B works 5 => FAIL: [...] > let a waiting copy keep asking for the lock\n"
+        "kill: lease 5, B works 5 => FAIL: [...] > make a waiting instance keep retrying the lock\n"
         "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
-        "50.0 s no reachable copy kept working\n"
+        "50.0 s no reachable instance kept working\n"
         "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked at "
         "once when the leader was crashed in the last step\n");
 }
@@ -833,25 +833,25 @@ TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
 
            "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
-           "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no copy worked for 5.0 s, and "
+           "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no instance worked for 5.0 s, and "
            "--max-downtime is 3.0 s > shorten the lease[...]\n"
 
            "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
-           "worked for 11.3 s after the store was back, and --max-downtime is 2.0 s; A waited 28.0 "
-           "s for an answer from the store > give the client a timeout below the lease\n");
+           "worked for 11.3 s after the store recovered, and --max-downtime is 2.0 s; A waited 28.0 "
+           "s for a response from the store > give the client a timeout below the lease\n");
 }
 
 TEST(a_passing_row_reports_an_unusual_cost) {
     SCRIPT(
         describe_result,
         "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was "
-        "under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE "\n"
+        "under way when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
 
-        "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A went on working for "
+        "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A continued to work for "
         "[...], which --overlap allows\n"
 
         "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
-        "fault by 11.3 s; A waited 28.0 s for an answer from the store > give the client a "
+        "fault by 11.3 s; A waited 28.0 s for a response from the store > give the client a "
         "timeout, since TCP tries less and less often\n"
 
         "shutdown: B works 5, C succeeds 5 => PASS > for a quicker handover[...]\n"
@@ -874,12 +874,12 @@ TEST(a_fault_that_is_too_short_never_passes) {
         "since a takeover took 30.0 s > [...] --lease DUR\n"
         "store-pause: lease 30, A works 0, B succeeds 30 => PASS\n"
         "partition: A works 0, B succeeds 0.1 => OPEN: no copy took over [...]\n"
-        "store-failover: lease 5, D leads 60, A works 0 => FAIL: [...] the store did not serve\n");
+        "store-failover: lease 5, D leads 60, A works 0 => FAIL: [...] the store was unavailable\n");
 }
 
 TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
     SCRIPT(describe_result,
-           "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => OPEN: no copy worked "
+           "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => OPEN: no instance worked "
            "[...], but waiting for a core can explain that > [...]\n"
            "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
            "partition: busy 0.7, A works 0, B works 5 => FAIL: [...]\n");
@@ -887,7 +887,7 @@ TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
 
 TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
     SCRIPT(describe_result,
-           "store-kill: lease 5, D starts 0 => OPEN: [...]: the store did not serve > to wait "
+           "store-kill: lease 5, D starts 0 => OPEN: [...]: the store was unavailable > to wait "
            "longer, give --set patience=DUR\n");
 }
 
@@ -983,10 +983,10 @@ TEST(the_text_has_each_piece_of_advice_once) {
                 "It, 3 nodes\n"
                 "  fault      failover  downtime  split brain  verdict\n"
                 "  kill          5.0 s     5.0 s            0  PASS\n[...]"
-                "- reset: A went on working for 3.0 s after B had begun to work.\n"
+                "- reset: A continued to work for 3.0 s after B began to work.\n"
                 "- partition: A never noticed that it had lost the lock, or ignored it.\n"
-                "- A lease of 10s was assumed. Give yours with --lease.\n"
-                "FAIL  survey: with a partition, A went on working for 20.9 s after B had begun to "
+                "- A lease of 10s was assumed. Specify yours with --lease.\n"
+                "FAIL  survey: with a partition, A continued to work for 20.9 s after B had begun to "
                 "work; check the lock before each batch, and stop working when that fails\n");
 }
 

@@ -278,10 +278,10 @@ TEST(a_file_that_is_not_a_log_is_rejected_with_the_reason) {
     SCRIPT(open_path, "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
                       "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
                       "e       => bad trace: e is empty\n"
-                      "w       => bad trace: w has no time stamp in a form that ringleader knows\n"
+                      "w       => bad trace: w has no timestamp in a supported format\n"
                       "b       => bad trace: b is not a log: it is not text\n"
                       "z       => bad trace: z is a damaged archive\n"
-                      "t       => bad trace: t is a tar archive: unpack it and name the directory\n"
+                      "t       => bad trace: t is a tar archive: extract it and pass the directory\n"
                       "n.csv   => bad trace: n.csv is not a log\n"
                       "none    => bad trace: none is a directory without logs\n"
                       "few     => bad trace: few/e is empty, and no other file is a log\n"
@@ -313,7 +313,7 @@ TEST(the_names_in_the_logs_have_a_limit) {
         assert_true(i < 1000);
         snprintf(header, sizeof header, "==> %050000d <==\n", i);
     }
-    EXPECT_TEXT(info.text, "with a.log, the names in the logs take more than 32 MiB: [...]");
+    EXPECT_TEXT(info.text, "with a.log, the names in the logs exceed 32 MiB: [...]");
 }
 
 TEST(the_writers_of_all_files_have_a_limit) {
@@ -323,7 +323,7 @@ TEST(the_writers_of_all_files_have_a_limit) {
         if (i % 100 == 0)
             input = log_input_open(reader, "b.log");
     }
-    EXPECT_TEXT(info.text, "with b.log, the logs have more than 10000 writers: [...]");
+    EXPECT_TEXT(info.text, "with b.log, the logs exceed 10000 writers: [...]");
 }
 
 TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
@@ -335,7 +335,7 @@ TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
     while (accepted < 600000 && accepts(AT "01 begins\n"))
         accepted++;
     assert_int_equal(accepted, 500000 - 2);
-    EXPECT_TEXT(info.text, "with a.log, the logs say more than 500000 things [...]");
+    EXPECT_TEXT(info.text, "with a.log, the logs exceed 500000 things [...]");
 }
 
 TEST(a_dir_is_read_recursively_and_each_file_once) {

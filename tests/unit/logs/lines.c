@@ -455,7 +455,7 @@ TEST(an_error_in_the_rules_is_reported_with_its_location) {
            "2s  x                 => 1:1: expected one of leader,[...]\n"
            ">a >b  x              => 1:4: a rule has one `>`[...]\n"
            "> a  x                => 1:1: expected a short name[...]\n"
-           "leader  é {trem}      => 1:11: there is no field {trem}; did you mean {term}?[...]\n"
+           "leader  é {trem}      => 1:11: unknown field {trem}; did you mean {term}?[...]\n"
            "leader  {me}...{term} => 1:9: a pattern needs some plain text[...]\n"
            "same  is {who}        => 1:7: `same` needs two names[...]\n"
            "= sahrds              => 1:3: unknown word `sahrds`; did you mean `shards`?[...]\n"

@@ -271,7 +271,7 @@ TEST(a_kill_mid_answer_comes_after_any_line_but_the_last) {
 
 TEST(unseeded_randomness_is_reported_once) {
     run_node(&first, NODE("seed=$$"), 1, LOCKSTEP_CHECK_DETERMINISM);
-    EXPECT_TEXT(errors(&first), "A is not repeatable: at [...] of its \"state\" was [...]");
+    EXPECT_TEXT(errors(&first), "A is not deterministic: at [...] of its \"state\" was [...]");
     assert_int_equal(count(&first, EVENT_ERROR), 1);
 }
 

@@ -121,7 +121,7 @@ TEST(a_killed_node_returns_with_what_it_has_stored) {
 
 TEST(an_exit_is_reported_with_its_last_line_even_if_children_hold_its_stdout) {
     start_a("ready; send B hello; sleep 1000 & setsid sleep 1000 & echo 'no luck' >&2; exit 3");
-    a_fails_with("A ended by itself with status 3; its last output: no luck");
+    a_fails_with("A exited unexpectedly with status 3; its last output: no luck");
     assert_true(event.has_ended);
     wait_for("A stop");
     struct text last = text_local(100), path = text_local(300);
@@ -130,13 +130,13 @@ TEST(an_exit_is_reported_with_its_last_line_even_if_children_hold_its_stdout) {
     assert_int_equal(access(path.data, R_OK), 0);
     submit("revive A");
     wait_for("A start again");
-    a_fails_with("A ended by itself with status 3; its last output: no luck");
+    a_fails_with("A exited unexpectedly with status 3; its last output: no luck");
 }
 
 TEST(a_program_that_ends_right_after_init_ok_has_not_started) {
     start_a("ready; echo 'no luck' >&2; exit 3");
     assert_rejected_with(
-        "the program cannot start: it ended with status 3; its last output: no luck");
+        "the program failed to start: it exited with status 3; its last output: no luck");
 }
 
 static atomic_int hints;
@@ -234,7 +234,7 @@ TEST(drift_does_not_affect_a_program_that_has_its_own_clock) {
     run_for(400 * US_PER_MS);
     submit("drift A B 0.01%");
     wait_for("drift B 0.01%");
-    wait_for("note [...]drift does not reach A[...]");
+    wait_for("note [...]drift does not affect A[...]");
 }
 
 TEST(a_speed_that_does_not_affect_all_programs_is_noted_once) {
@@ -243,7 +243,7 @@ TEST(a_speed_that_does_not_affect_all_programs_is_noted_once) {
     wait_for("C start");
     assert_false(cluster_has_own_clocks(cluster) && sys_now_ns() < settled_ns);
     cluster_set_speed(cluster, 500, TIME_NEVER, 0);
-    wait_for("note [...]speed does not reach A:[...]");
+    wait_for("note [...]speed does not affect A:[...]");
     assert_true(cluster_has_own_clocks(cluster));
     cluster_set_speed(cluster, 2000, TIME_NEVER, 0);
     run_for(500 * US_PER_MS);
@@ -288,7 +288,7 @@ TEST(a_node_that_reads_too_slowly_blocks_nobody) {
     start_nodes(3, "ready; while sleep 0.3; do dd bs=1 count=1 of=/dev/null; done",
                 "ready; fill='\"fill\":\"'$(printf %060000d 0)'\"'; send C ball\n"
                 "while read -r line; do send A much $fill; send C ball; done");
-    a_fails_with("A does not read its stdin: 8 MB are unread[...]");
+    a_fails_with("A is not reading its stdin: 8 MB are queued[...]");
     assert_b_and_c_continue();
     assert_int_equal(counts[EVENT_STOP][A], 0);
 }

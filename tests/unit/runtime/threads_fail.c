@@ -48,7 +48,7 @@ static struct err_info info;
  * failed. */
 TEST(each_thread_creation_and_each_allocation_may_fail) {
     static const char *const message[ERR_COUNT] = {
-        [ERR_NO_THREAD] = "cannot start the thread of [...]fewer nodes (-n)[...]",
+        [ERR_NO_THREAD] = "cannot start a thread for [...]fewer nodes (-n)[...]",
         [ERR_NO_MEMORY] = "out of memory for the cluster[...]ulimit -v[...]",
     };
     const struct trace_header header = header_of(4, QUORUM_ACTIVE, (struct timers){ 0 });
@@ -114,7 +114,7 @@ TEST(a_revival_without_a_thread_ends_the_run_and_loses_no_event) {
     submit("revive B");
     run_to(TIME_NEVER);
     assert_int_equal(cluster->network->err, ERR_NO_THREAD);
-    EXPECT_TEXT(cluster->network->info.text, "cannot start the thread of node B[...]");
+    EXPECT_TEXT(cluster->network->info.text, "cannot start a thread for node B[...]");
     assert_int_equal(TOTAL(EVENT_COMMAND), 2);
     assert_int_equal(counts[EVENT_START][B], 1);
     submit("revive B"); /* too late, and harmless */

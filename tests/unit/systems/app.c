@@ -238,7 +238,7 @@ TEST(an_outage_of_the_cluster_is_not_blamed_on_the_application) {
     run_for(stopped, 10000);
     start_leader(A);
     assert_int_equal(finish(fast), EXIT_VIOLATED);
-    assert_non_null(strstr(report(), "The cluster itself did not serve for 10."));
+    assert_non_null(strstr(report(), "The cluster itself was unavailable for 10."));
 }
 
 TEST(a_pause_of_the_cluster_does_not_end_the_wait_for_the_application) {

@@ -180,12 +180,12 @@ TEST(timeouts_are_advised_only_if_one_connection_was_blocked_for_most_of_the_out
     begin(false);
     DURING_OUTAGE block(A, t_ms);
     EXPECT_TEXT(report(TIME_NEVER),
-                "It still waits on its connection to A, the old primary. TIMEOUTS.");
+                "It is still waiting on its connection to A, the old primary. TIMEOUTS.");
 
     begin(false);
     DURING_OUTAGE block(A, t_ms % 3500);
     EXPECT_TEXT(report(TIME_NEVER),
-                "It waited on its connection to A, the old primary, though only for 3.0 s.");
+                "It waited on its connection to A, the old primary, but only for 3.0 s.");
 
     begin(false);
     DURING_OUTAGE {

@@ -259,7 +259,7 @@ TEST(lost_writes_are_downtime_of_the_client_that_made_them) {
     EXPECT_TEXT(downtimes(), "0.0 s; 0.0 s; 2.9 s; ");
     writes_describe(&writes, &report);
     EXPECT_TEXT(report.data,
-                "[...] 30 of them lost, written by the outside client from 2.1 s to 5.0 s");
+                "[...] 30 of them lost, written by the external client from 2.1 s to 5.0 s");
 }
 
 TEST(the_downtime_of_a_client_outlasts_the_spans_that_are_retained) {

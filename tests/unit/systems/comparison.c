@@ -148,6 +148,6 @@ TEST(a_change_of_role_withdraws_a_match) {
     begin(set_of(A));
     reply_all("13", "13", "13");
     comparison_handle_role_change(&comparison, B);
-    assert_string_equal(result[B], "B has to be compared with the leader again");
+    assert_string_equal(result[B], "B must be compared with the leader again");
     assert_true(set_equal(step(3000), set_all(2)));
 }

@@ -49,7 +49,7 @@ TEST(a_disk_fault_is_ineffective_until_a_call_on_its_node_hits_it) {
                  "2000 idle => none\n"
                  "3000 impact B calls-failed\n"
                  "3000 impact A packets-dropped\n"
-                 "3000 idle => warning: `disk A full` was not seen to hold up or fail [...]\n"
+                 "3000 idle => warning: `disk A full` did not appear to hold up or fail [...]\n"
                  "9000 impact A calls-failed\n"
                  "9000 disk A works\n"
                  "20000 idle => none\n");
@@ -60,7 +60,7 @@ TEST(an_impact_counts_just_after_its_fault_but_not_if_it_belongs_to_a_later_faul
     SCRIPT(step, "1000 disk A slow 1s\n2000 disk A works\n2900 impact A calls-held\n"
                  "5000 idle => none\n"
                  "5000 cut A > B\n6000 heal\n9000 isolate A\n9100 impact A packets-dropped\n"
-                 "12000 idle => warning: `cut A > B` was not seen to drop any packet between "
+                 "12000 idle => warning: `cut A > B` did not appear to drop any packet between "
                  "nodes, so it may have tested nothing\n"
                  "12000 disk C fails\n"
                  "14000 idle => warning: `cut A > B` [...]; likewise 1 later fault\n");
@@ -69,7 +69,7 @@ TEST(an_impact_counts_just_after_its_fault_but_not_if_it_belongs_to_a_later_faul
 TEST(a_blocked_port_is_ineffective_until_a_packet_to_or_from_its_node_is_dropped) {
     begin();
     SCRIPT(step, "1000 block A port 2381\n"
-                 "3000 idle => warning: `block A port 2381` was not seen to drop [...]\n"
+                 "3000 idle => warning: `block A port 2381` did not appear to drop [...]\n"
                  "4000 impact B packets-dropped\n"
                  "4000 idle => none\n");
 }

@@ -322,7 +322,7 @@ TEST(a_job_that_is_never_finished_is_skipped) {
            "1000 A begins 1\n"
            "1100 A shutdown\n"
            "2000 B runs 2 70\n"
-           "71500 reason => the job `1` was skipped: A began it, and nobody finished it\n");
+           "71500 reason => the job `1` was skipped: A began it, but no node finished it\n");
 
     begin_service(BEGINS);
     SCRIPT(service, "1000 A begins 1\n"
@@ -348,7 +348,7 @@ TEST(a_job_in_which_its_instance_hangs_is_skipped) {
            "42500 B ends 2\n"
            "43000 C runs 43 30\n"
            "72500 count => FAIL, no repeated job, 1 skipped job\n"
-           "72500 reason => the job `1` was skipped: A began it, and nobody finished it\n");
+           "72500 reason => the job `1` was skipped: A began it, but no node finished it\n");
 }
 
 TEST(more_jobs_than_periods_are_reported) {

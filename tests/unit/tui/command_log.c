@@ -83,7 +83,7 @@ TEST(an_outcome_that_is_not_guaranteed_is_only_a_comment) {
     open_ring("nodes 3\nquorum majority");
     SCRIPT(act, "loss 90   => # not guaranteed in this run: +0s expect agreement within [...]\n"
                 "loss 0    => +0s expect agreement within [...]\n"
-                "cut A > B => # hard to say: +0s expect agreement [...]\n");
+                "cut A > B => # uncertain: +0s expect agreement [...]\n");
     open_ring("nodes 2\nquorum none");
     type(":partition A | B\n");
     EXPECT_TEXT(written(), "[...]\n# not guaranteed in this run: +0s expect agreement in A [...]");
