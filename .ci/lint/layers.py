@@ -85,10 +85,10 @@ PURE_SYMBOLS = re.compile("|".join([
 ]))
 
 # Only src/systems knows these, and only src/web the browser.
-WORDS_OF_SYSTEMS = re.compile(r"namespace|sandbox|firewall|a service's|of a service|outside.client|stale.read", re.I)
+WORDS_OF_SYSTEMS = re.compile(r"namespace|sandbox|firewall|a service's|of a service|external.client|stale.read", re.I)
 WORDS_OF_WEB = re.compile(r"IN_BROWSER|__wasm__")
 
-# A name, and the only files that may use it.  A second run is the dashboard's --beside.
+# A name, and the only files that may use it.  A second run is the dashboard's --compare.
 RESERVED_NAMES = {
     "session_open": r"campaign/run\.c|tui/tui_main\.c|runtime/session/(session|comparison)\.[ch]",
     "struct options": r"cli/.*|web/web_main\.c",

@@ -68,12 +68,12 @@ static const struct saved_field head_fields[] = {
     { "shard", SAVED_COUNT, ALWAYS(results, shard.index) },
     { "shards", SAVED_COUNT, ALWAYS(results, shard.count) },
     { "ending", SAVED_ENUM, ALWAYS(results, ending), .names = ending_names },
-    { "played", SAVED_COUNT, ALWAYS(results, runs_executed) },
-    { "unplayed", SAVED_COUNT, IF_SET(results, runs_remaining) },
+    { "executed", SAVED_COUNT, ALWAYS(results, runs_executed) },
+    { "remaining", SAVED_COUNT, IF_SET(results, runs_remaining) },
     { "missing", SAVED_STRING, IF_SET(results, missing_shards) },
     { "setup", SAVED_LINES, IF_SET(results, setup) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },
-    { "kept", SAVED_LINES, IF_SET(results, saved_dirs) },
+    { "saved", SAVED_LINES, IF_SET(results, saved_dirs) },
     { "show", SAVED_STRING, IF_SET(results, show_command) },
     { 0 },
 };
@@ -124,7 +124,7 @@ static const struct saved_field display_summary_fields[] = {
     { "acknowledged_writes", SAVED_COUNT, IF_SET(summary, acknowledged_writes) },
     { "claimed_us", SAVED_COUNT, IF_SET(summary, claim_overlap_us) },
     { "split_nodes", SAVED_NODES, IF_SET(summary, split_brain_nodes) },
-    { "split_timeless", SAVED_FLAG, IF_SET(summary, is_split_instantaneous) },
+    { "split_instantaneous", SAVED_FLAG, IF_SET(summary, is_split_instantaneous) },
     { "failover_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_FAILOVER]) },
     { "downtime_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_DOWNTIME]) },
     { "split_brain_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_SPLIT_BRAIN]) },
@@ -132,7 +132,7 @@ static const struct saved_field display_summary_fields[] = {
     { "has_app", SAVED_FLAG, IF_SET(summary, app.is_measured) },
     { "has_app_jobs", SAVED_FLAG, IF_SET(summary, app.has_jobs) },
     { "app_downtime_busy", SAVED_FLAG, IF_SET(summary, app.is_busy) },
-    { "core_wait_us", SAVED_COUNT, IF_SET(summary, cpu_wait_us) },
+    { "cpu_wait_us", SAVED_COUNT, IF_SET(summary, cpu_wait_us) },
     { 0 },
 };
 
@@ -143,10 +143,10 @@ static const struct saved_field display_flags[] = {
 
 static const struct saved_field display_fields[] = {
     { "label", SAVED_STRING, IF_SET(entry, label) },
-    { "remarks", SAVED_LINES, IF_SET(entry, notes) },
+    { "notes", SAVED_LINES, IF_SET(entry, notes) },
     { "details", SAVED_LINES, IF_SET(entry, details) },
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
-    { "quotes", SAVED_LINES, IF_SET(entry, log_excerpts) },
+    { "log_excerpts", SAVED_LINES, IF_SET(entry, log_excerpts) },
     { "lines", SAVED_LINES, IF_SET(entry, incident) },
     { 0 },
 };
@@ -261,7 +261,7 @@ static void write_summary(struct writer *out, const struct summary *summary) {
 static void write_store(struct writer *out, const struct summary *store) {
     writer_begin(out, "store", '{');
     write_summary(out, store);
-    writer_begin(out, "told", '{');
+    writer_begin(out, "display", '{');
     write_fields(out, display_summary_fields, store);
     writer_end(out);
     writer_end(out);
@@ -283,7 +283,7 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
         writer_measured(out, kind->metric_keys[i], entry->metrics[i]);
     write_verbatim(out, entry->extra_json);
 
-    writer_begin(out, "told", '{');
+    writer_begin(out, "display", '{');
     write_fields(out, display_flags, entry);
     write_fields(out, display_summary_fields, &entry->summary);
     write_fields(out, display_fields, entry);
@@ -481,7 +481,7 @@ static const char *copy_object(struct results *results, const char *object) {
 /* `object` is the JSON object of an entry, or its "store" member. */
 static void read_summary(struct results_reader *self, const char *object, struct summary *out) {
     const char *summary = member_of(object, "summary");
-    read_fields(self, member_of(object, "told"), display_summary_fields, out);
+    read_fields(self, member_of(object, "display"), display_summary_fields, out);
     read_fields(self, summary, summary_fields, out);
     out->has_load_data = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
 }
@@ -493,8 +493,8 @@ static void read_entry(struct results_reader *self, const char *object) {
         return;
 
     read_fields(self, object, entry_fields, entry);
-    read_fields(self, member_of(object, "told"), display_flags, entry);
-    read_fields(self, member_of(object, "told"), display_fields, entry);
+    read_fields(self, member_of(object, "display"), display_flags, entry);
+    read_fields(self, member_of(object, "display"), display_fields, entry);
     read_summary(self, object, &entry->summary);
     entry->has_store_summary = json_type_of(member_of(object, "store")) == JSON_OBJECT;
     if (entry->has_store_summary)

@@ -321,7 +321,7 @@ static void write_unchecked(const struct unchecked *unchecked, struct writer *ou
             continue;
         writer_begin(out, NULL, '{');
         writer_put(out, "property", property_name(property));
-        writer_put(out, "why", unchecked_text(unchecked, unchecked->reason[property]));
+        writer_put(out, "reason", unchecked_text(unchecked, unchecked->reason[property]));
         writer_end(out);
     }
 
@@ -341,11 +341,11 @@ static void write_failures(const struct campaign_run *run, struct writer *out) {
     if (incident->count == 0)
         return;
 
-    writer_begin(out, "story", '[');
+    writer_begin(out, "incident", '[');
     for (int i = 0; i < incident->count; i++)
         incident_step_write_json(&incident->steps[i], out);
     writer_end(out);
-    writer_put(out, "story_left_out", incident->omitted_count);
+    writer_put(out, "incident_omitted", incident->omitted_count);
 }
 
 static void write_extra_json(const void *context, struct writer *out) {

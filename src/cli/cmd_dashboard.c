@@ -24,7 +24,7 @@ static const struct option_row dashboard_options[] = {
     SCENARIO_OPTION,
     { "at", "DUR", "start at this cluster time, such as 1.5s", .type = TAKES_DURATION },
     { "view", "PAGE", NULL, TAKES_CHOICE, .choice_at = reference_view_name },
-    { "beside", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
+    { "compare", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
     { "readonly", "", .help = "disable the keys that change the cluster" },
     { "trace", "FILE", "write all events to FILE", .needs = NEEDS(NEW_RUN) },
     { "keep", "DIR", "save a real system's node logs in DIR/NAME-logs",

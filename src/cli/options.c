@@ -77,7 +77,7 @@ struct tui_options options_tui(const struct options *self) {
         .begins_course = text_equal(self->command, cmd_course.name),
         .scenario_text = options_text(self, "scenario"),
         .settings = self->settings,
-        .compare = options_text(self, "beside"),
+        .compare = options_text(self, "compare"),
 
         .has_at = options_has(self, "at"),
         .at_us = options_duration_us(self, "at", 0),

@@ -14,7 +14,7 @@
 
 static const char *const tone_styles[] = { [TONE_PLAIN] = "plain",
                                            [TONE_GOOD] = "good",
-                                           [TONE_WARNING] = "open",
+                                           [TONE_WARNING] = "inconclusive",
                                            [TONE_BAD] = "bad",
                                            [TONE_STRONG] = "strong" };
 
@@ -136,7 +136,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
                     "</p>\n");
         break;
     case BLOCK_NOTE:
-        put_between(out, "<p class=\"remark\">", block->text, "</p>\n");
+        put_between(out, "<p class=\"note\">", block->text, "</p>\n");
         break;
     case BLOCK_ITEM:
         return put_list(out, block);

@@ -20,7 +20,7 @@
 static const struct lane_style default_styles[LANE_STATE_COUNT] = {
     [LANE_NONE] = { "none", " ", "", BAR_FULL },
     [LANE_LEADER] = { "leader", "█", "leader", BAR_FULL },
-    [LANE_STALE_LEADER] = { "powerless", "▒", "claims to lead, but cannot act", BAR_FULL },
+    [LANE_STALE_LEADER] = { "stale-leader", "▒", "claims to lead, but cannot act", BAR_FULL },
     [LANE_CANDIDATE] = { "candidate", "c", "candidate", BAR_MEDIUM },
     [LANE_PRE_CANDIDATE] = { "pre-candidate", "p", "pre-candidate", BAR_MEDIUM },
     [LANE_FOLLOWER] = { "follower", "─", "follower", BAR_LOW },

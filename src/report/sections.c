@@ -349,7 +349,7 @@ void sections_add_history(struct document *document, const struct run_record *re
     document_add(document, BLOCK_HEADING, "What was done");
     sections_add_actions(document, record);
 
-    document_add(document, BLOCK_HEADING, "Story");
+    document_add(document, BLOCK_HEADING, "Incident summary");
     add_incident(document, record);
 }
 

@@ -105,7 +105,7 @@ static struct table_layout lay_out(const struct block *head) {
 
 static void put_last_cell(struct cursor *self, const char *text, int column_cols) {
     /* A verdict stays in its row, even beyond the margin. */
-    if (column_cols <= text_columns("verdict")) {
+    if (column_cols <= text_columns("INCONCLUSIVE")) {
         put(self, text);
         end_line(self);
         return;
@@ -184,6 +184,7 @@ static void put_block(struct cursor *self, const struct block *block) {
         break;
     case BLOCK_RESULT:
         put(self, block->cell[0]);
+        put(self, " ");
         move_to(self, RESULT_COLS);
         put(self, block->cell[1]);
         end_line(self);

@@ -85,7 +85,7 @@ static int reject_without_terminal(const struct tui_options *options, const char
     return exit_code_report(ERR_NO_TERMINAL, &info);
 }
 
-/* Checks that the cluster of --beside can be opened next to the run with header `first`, and
+/* Checks that the cluster of --compare can be opened next to the run with header `first`, and
  * returns an exit code.  Only for the first run; later runs report errors on the screen. */
 static int check_comparison(const struct trace_header *first) {
     struct err_info error;
@@ -93,12 +93,12 @@ static int check_comparison(const struct trace_header *first) {
         return EXIT_PASS;
     if (first->subject->runs_in_real_time && next.command_line->is_replay)
         return setup_usage_error(
-            "--beside: this cluster cannot be simulated; see ringleader run --with");
+            "--compare: this cluster cannot be simulated; see ringleader run --with");
 
     /* A trial only; the dashboard opens its own. */
     struct comparison *trial = comparison_open(first, &next.comparison, &error);
     if (trial == NULL)
-        return setup_usage_error("--beside: %s", error.text);
+        return setup_usage_error("--compare: %s", error.text);
 
     comparison_close(trial);
     return EXIT_PASS;

@@ -253,7 +253,7 @@ void buttons_write(struct dashboard *d, struct writer *json) {
     const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     place_buttons(d, shown);
     const struct lesson_buttons lesson = adapt_to_lesson(d, shown);
-    writer_put(json, "asked", lesson.requested);
+    writer_put(json, "requested", lesson.requested);
     writer_put(json, "quiz", lesson.is_quiz);
     writer_begin(json, "buttons", '[');
 
@@ -268,7 +268,7 @@ void buttons_write(struct dashboard *d, struct writer *json) {
     writer_end(json);
     const bool covered = d->overlay_count > 0;
     writer_put(json, "course", covered ? "" : "C");
-    writer_put(json, "begun", progress_next_lesson() != 0);
+    writer_put(json, "started", progress_next_lesson() != 0);
     writer_begin(json, "more", '[');
 
     for (int i = 0; i < count; i++) {
@@ -427,7 +427,7 @@ void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct
         describe_top_page(d, &text);
     }
 
-    writer_begin(json, "says", '[');
+    writer_begin(json, "announcements", '[');
     /* An echo only repeats the command, which the incident already includes. */
     writer_put(json, NULL, d->status_is_echo ? "" : touch_adapt_hint(d->status_message).data);
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);

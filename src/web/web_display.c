@@ -95,15 +95,15 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
  *     lines     the rows, each a list of slices [TEXT, STYLE, FLAGS, COLUMNS]; a slice is
  *               ASCII, one character repeated, or foreign text.  FLAGS is 1 if clickable.
  *               COLUMNS is present only for foreign text
- *     looks     by STYLE, [FOREGROUND, BACKGROUND, ATTRIBUTES], as 0xRRGGBB and THEME_* bits
- *     keyLook   the STYLE of keys
+ *     styles    by STYLE, [FOREGROUND, BACKGROUND, ATTRIBUTES], as 0xRRGGBB and THEME_* bits
+ *     keyStyle  the STYLE of keys
  *     strokes   {CHARACTER: [WIDTH, PATH]} from screenshot_find_stroke()
  *     timeline  its row, or -1
  *     typing    a line is being edited
- *     wrong     the error in that line
+ *     error     the error in that line
  *     scrolls   the mouse wheel has an effect
  *     lesson    a lesson page is shown
- * "looks", "keyLook" and "strokes" are sent only if the theme has changed.  buttons_write() and
+ * "styles", "keyStyle" and "strokes" are sent only if the theme has changed.  buttons_write() and
  * screen_reader_write() add further members. */
 static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme_changed,
                         FILE *out) {
@@ -124,7 +124,7 @@ static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme
 
     writer_end(&json);
     if (is_theme_changed) {
-        writer_begin(&json, "looks", '[');
+        writer_begin(&json, "styles", '[');
 
         /* Each style has two entries: the even one is normal, the odd one reversed. */
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
@@ -137,7 +137,7 @@ static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme
         }
 
         writer_end(&json);
-        writer_put(&json, "keyLook", 2 * STYLE_KEY);
+        writer_put(&json, "keyStyle", 2 * STYLE_KEY);
         enum { LINES_FIRST = 0x2500, LINES_END = 0x25a0 }; /* Unicode's box drawing and blocks */
         writer_begin(&json, "strokes", '{');
 
@@ -159,7 +159,7 @@ static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme
 
     writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
     writer_bool(&json, "typing", page->kind == PAGE_INPUT);
-    writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
+    writer_put(&json, "error", page == &prompt_page ? prompt_error() : "");
     writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL);
     writer_put(&json, "lesson", dashboard_shows_lesson(d));
     buttons_write(d, &json);
@@ -190,7 +190,7 @@ struct display_traits display_traits(void) {
         .has_buttons = true,
         .has_fixed_width = true,
         .is_touch = prefers("touch"),
-        .reduces_motion = prefers("calm"),
+        .reduces_motion = prefers("reducedMotion"),
         .quit_hint = "close the tab to quit",
     };
 }
@@ -271,7 +271,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     const uint32_t content = content_hash(d);
     const bool is_only_animation =
         !was_key_pressed && !dashboard_time_is_stopped(d) && content == sent.content;
-    if (is_only_animation && prefers("calm") &&
+    if (is_only_animation && prefers("reducedMotion") &&
         d->real_now_us - sent.real_us < REDUCED_MOTION_FRAME_US)
         return true;
 

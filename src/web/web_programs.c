@@ -21,8 +21,8 @@
 /* Starts a program and returns its number, from 1. */
 JS_IMPORT("program_start") int page_program_start(void);
 /* Sends a line and returns the size of the response, which page_program_read() then fetches. */
-JS_IMPORT("program_tell") size_t page_program_write(int program, const char *line, size_t length);
-JS_IMPORT("program_hear") void page_program_read(char *out, size_t bytes);
+JS_IMPORT("program_write") size_t page_program_write(int program, const char *line, size_t length);
+JS_IMPORT("program_read") void page_program_read(char *out, size_t bytes);
 JS_IMPORT("program_end") void page_program_end(int program);
 
 /* The example programs, as name, title, text, its length and section; the page has their code.

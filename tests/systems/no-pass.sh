@@ -32,15 +32,15 @@ A) reasons='took over|no leader within|expectation|no run reached a verdict' ;;
 esac
 
 try() {
-    local options='--only kill --set fault-time=1s,failover=1s,patience=15s'
-    [ "$1" = survey ] || options='--seed 1 --set shrink=no,failover=1s,patience=15s'
+    local options='--only kill --set fault-time=1s,failover=1s,wait-timeout=15s'
+    [ "$1" = survey ] || options='--seed 1 --set shrink=no,failover=1s,wait-timeout=15s'
     [[ $1$2 != testjson* ]] || options='--seeds 1..3 --set shrink=no'
 
     eval "ringleader $1 -q -n 3 -j 1 --keep $directory/$2.kept $options $3" > "$directory/$2.said" 2>&1 < /dev/null
-    if [[ $? = [123] ]] && grep -qE "^(FAIL|OPEN|ERROR).*($reasons)|for a JSON node there is" "$directory/$2.said"; then
+    if [[ $? = [123] ]] && grep -qE "^(FAIL|INCONCLUSIVE|ERROR).*($reasons)|for a JSON node there is" "$directory/$2.said"; then
         echo "$2"
     else
-        echo "NOT $2: $(grep -E '^(PASS|FAIL|OPEN|ERROR|ringleader)' "$directory/$2.said" | tail -n 1)"
+        echo "NOT $2: $(grep -E '^(PASS|FAIL|INCONCLUSIVE|ERROR|ringleader)' "$directory/$2.said" | tail -n 1)"
     fi
 }
 

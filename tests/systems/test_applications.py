@@ -44,14 +44,14 @@ def inject(cli, fault, options):
 
 
 def passes(cli, fault, options):
-    row = inject(cli, fault, f"--set patience=180s {options}")
+    row = inject(cli, fault, f"--set wait-timeout=180s {options}")
     assert row["exit"] == PASS, row["reason"]
     assert row["app"]["recovered"]
     return row
 
 
 def fails(cli, fault, options, timeout_s=20):
-    row = inject(cli, fault, f"--set patience={timeout_s}s {options}")
+    row = inject(cli, fault, f"--set wait-timeout={timeout_s}s {options}")
     assert row["exit"] == FAIL, row["reason"]
     return row
 
@@ -254,7 +254,7 @@ STAYS_SUBSCRIBED = "idle connection to A, the old primary"
 
 def test_an_idle_connection_to_the_old_primary_is_named(cli):
     """Sentinel closes that connection in the end, so the application does recover."""
-    options = f"--set patience=180s {app('subscriber.py --stays')} --works received"
+    options = f"--set wait-timeout=180s {app('subscriber.py --stays')} --works received"
     done = cli(f"survey --only switchover {options} {REDIS}")
 
     assert done.returncode == PASS
@@ -269,7 +269,7 @@ def test_twin_a_subscriber_that_moves_passes(cli):
 
 
 def test_the_progress_shows_a_recurring_error_before_the_run_ends(cli):
-    options = f"--set patience=900s {app('counter.sh --pinned')} {SAVES}"
+    options = f"--set wait-timeout=900s {app('counter.sh --pinned')} {SAVES}"
     arguments = f"survey --only switchover {options} {REDIS}"
     with cli.start(arguments, RINGLEADER_NOTICE_AFTER="1s") as process:
         wait_for(lambda: "READONLY" in cli.read("stderr"), 300)

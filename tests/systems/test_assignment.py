@@ -115,7 +115,7 @@ def test_files_that_include_each_other_give_no_endless_loop():
 def test_quotes_do_not_hide_a_directive_from_the_rules(name):
     system = redis({"redis.conf": f"hz 5\n{name} /run/redis.pid"})
     assert server_lines(system) == ["hz 5"]
-    assert head_values(system, "left-out") == ["path\tredis.conf\tpidfile"]
+    assert head_values(system, "dropped") == ["path\tredis.conf\tpidfile"]
 
 
 def test_a_malformed_line_is_rejected_without_being_quoted():

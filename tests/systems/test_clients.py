@@ -27,7 +27,7 @@ while read -r n; do
     case $NODE$(test -e go && mkdir $NODE.once 2> /dev/null && echo !) in
     A!) echo $n >> numbers ;;
     B!) echo I give up >&2; exit 5 ;;
-    outside!) sleep 900 ;;
+    external!) sleep 900 ;;
     esac
     [ ! -e seen ] || echo seen >&2
     echo $n >> numbers; echo yes
@@ -39,7 +39,7 @@ done
 def no_data(cli):
     """A system that declares its client, has an external client, and stores no data."""
     lines = cli.read(NOTEBOOK).splitlines(keepends=True)
-    head = "# outside-client: yes\n# client: a pen\n# client-timeout: 300ms\n# stores-data: no\n"
+    head = "# external-client: yes\n# client: a pen\n# client-timeout: 300ms\n# stores-data: no\n"
     cli.write("slate.py", "".join([*lines[:2], head, *lines[2:]]))
     return "./slate.py"
 
@@ -54,23 +54,23 @@ def test_without_an_external_client_any_served_client_ends_the_downtime(cli):
 
 
 def test_the_external_client_sees_that_the_leader_is_isolated(cli):
-    run = cli.run(f"-n 2 --max-downtime 7s --set outside-client=yes -- {NOTEBOOK}", ISOLATE_LEADER)
+    run = cli.run(f"-n 2 --max-downtime 7s --set external-client=yes -- {NOTEBOOK}", ISOLATE_LEADER)
     downtime_us = run["clients"]["downtime_us"]
 
     assert run["exit"] == FAIL
     assert run.has_failure("downtime limit")
-    assert run["summary"]["downtime_us"] == downtime_us["outside"] > downtime_us["A"]
+    assert run["summary"]["downtime_us"] == downtime_us["external"] > downtime_us["A"]
 
 
 def test_fresh_reads_do_not_pass_if_no_lookup_is_answered(cli):
     cli.write("blind", BLIND_CLIENT)
-    client = "--client 'sh blind' --set outside-client=yes,lookup=yes,max-stale=0"
+    client = "--client 'sh blind' --set external-client=yes,lookup=yes,max-stale=0"
     run = cli.run(f"-n 2 {A_LEADS} {client} -- sleep 600", "1s end")
 
     assert run["exit"] == INCONCLUSIVE
     assert run["reason"] == "fresh reads is required, but could not be checked"
-    assert any("no `lookup` was answered" in entry["why"] for entry in run["not_checked"])
-    assert cli.read("variables") == "outside 10.77.0.100 no number, peers A B\n"
+    assert any("no `lookup` was answered" in entry["reason"] for entry in run["not_checked"])
+    assert cli.read("variables") == "external 10.77.0.100 no number, peers A B\n"
 
 
 def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, no_data):
@@ -101,7 +101,7 @@ def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, no_data):
     assert "1 write kept a client waiting for more than 15.0 s" in text
 
     (run,) = json.loads(cli.explain("t.jsonl", "--format json"))["runs"]
-    assert run["client"]["yours"]
+    assert run["client"]["custom"]
     assert run["summary"]["repeated_writes"] == run["clients"]["restarts"] == 1
     assert run["summary"]["downtime_us"] > 15 * SECOND_US
 

@@ -27,7 +27,7 @@ def test_the_result_lists_the_files_their_changes_and_the_settings(cli):
 
     assert config["files"] == ["main.conf", "my more.conf"]
     assert len(config["replaced"]) == 4
-    assert config["left_out"] == [{"file": "main.conf", "name": "notify", "reason": "command"}]
+    assert config["dropped"] == [{"file": "main.conf", "name": "notify", "reason": "command"}]
     timeout = {"name": "timeout", "value": "5 s", "source": "read", "nodes": ["A", "B"]}
     assert run["settings"][0] == timeout
 

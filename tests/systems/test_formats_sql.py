@@ -147,7 +147,7 @@ def test_the_shown_settings_replace_those_of_the_bootstrap():
     system = configured("patroni", files={"patroni.yml": member, "dynamic.yml": "ttl: 25"})
     assert system.dynamic["ttl"] == 25
     assert "failsafe_mode" not in system.dynamic
-    assert "peers\tpatroni.yml\tbootstrap.dcs" in head_values(system, "left-out")
+    assert "peers\tpatroni.yml\tbootstrap.dcs" in head_values(system, "dropped")
 
     with pytest.raises(UsageError, match="whole cluster"):
         configured("patroni", files={"B:dynamic.yml": "ttl: 25"})

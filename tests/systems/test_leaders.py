@@ -6,7 +6,7 @@ import re
 
 from lib import FAIL, INCONCLUSIVE, PASS
 
-TWO_LEADERS = "--set patience=2s --timeouts short -- tests/data/systems/two-leaders.py"
+TWO_LEADERS = "--set wait-timeout=2s --timeouts short -- tests/data/systems/two-leaders.py"
 RESTART = """
     0s  kill A
     +0s revive A
@@ -25,7 +25,7 @@ PARTITION = """
 
 def test_a_persistent_split_brain_ends_the_run_and_each_leader_is_read(cli):
     run = cli.run(f"{TWO_LEADERS} twins", RESTART)
-    missing = run["writes"]["lacks"]
+    missing = run["writes"]["missing_writes"]
     text = cli.explain(run.trace, "-q")
 
     assert run["exit"] == FAIL
@@ -36,7 +36,7 @@ def test_a_persistent_split_brain_ends_the_run_and_each_leader_is_read(cli):
 
 def test_nothing_is_lost_while_one_of_two_leaders_has_every_write(cli):
     run = cli.run(f"{TWO_LEADERS} deserted", RESTART)
-    missing = run["writes"]["lacks"]
+    missing = run["writes"]["missing_writes"]
 
     assert run["exit"] == INCONCLUSIVE
     assert missing["A"]["count"] > missing["B"]["count"] == run["writes"]["lost"] == 0

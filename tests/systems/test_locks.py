@@ -26,7 +26,7 @@ def isolate_the_holder(cli, store, mode):
 def run_with_sentinel(cli, scenario, options=""):
     """A works throughout, whatever happens to the store."""
     cli.write("a.sh", "[ $NODE = A ] || exec sleep 3600\nwhile echo batch; do sleep 0.1; done\n")
-    store = "--store redis --store-nodes 3 --set patience=3m"
+    store = "--store redis --store-nodes 3 --set wait-timeout=3m"
     return cli.run(f"{SERVICE} {store} {options} -- sh a.sh", scenario)
 
 
@@ -88,4 +88,4 @@ def test_writes_that_the_store_loses_are_reported_separately(cli):
     assert run["summary"]["split_brain_us"] == 0
     assert run["summary"]["lost_writes"] is None
     assert run["store"]["summary"]["lost_writes"] > 0
-    assert run["store"]["told"]["claimed_us"] > 0
+    assert run["store"]["display"]["claimed_us"] > 0

@@ -83,7 +83,7 @@ def test_an_inconclusive_row_quotes_its_undecided_phase(cli):
 
 @pytest.mark.needs("redis")
 def test_a_survey_shows_why_sentinel_gave_up_but_not_that_the_master_is_down(cli):
-    options = "--timeouts short --set patience=20s --max-lost 100000"
+    options = "--timeouts short --set wait-timeout=20s --max-lost 100000"
     done = cli(f"survey --only kill -q {options} -- redis --replica-priority 0 --appendonly yes")
     lines = done.stdout[done.stdout.index("FAIL  kill: no node took over") :].splitlines()
 

@@ -18,7 +18,7 @@ from lib import FAIL, USAGE
     ids=["config-disabled", "quorum-of-all"],
 )
 def test_an_outage_that_only_the_repair_ends_fails(cli, fault, file, evidence):
-    options = f"--timeouts short --set patience=30s --config tests/data/systems/{file}"
+    options = f"--timeouts short --set wait-timeout=30s --config tests/data/systems/{file}"
     row = cli.survey(fault, f"{options} -- redis")
 
     assert row["exit"] == FAIL
@@ -30,7 +30,7 @@ def test_an_outage_that_only_the_repair_ends_fails(cli, fault, file, evidence):
 def test_sentinels_with_one_id_keep_it_and_cannot_fail_over(cli):
     cli.write("same.conf", f"sentinel monitor shop 192.0.2.1 6379 2\nsentinel myid {'1' * 40}\n")
     files = " ".join(f"--config {node}:same.conf" for node in "ABC")
-    row = cli.survey("kill", f"--timeouts short --set patience=20s {files} -- redis")
+    row = cli.survey("kill", f"--timeouts short --set wait-timeout=20s {files} -- redis")
 
     assert row.phases()["failover"] == "failed"
     assert row["config"]["same_identity"] == [{"name": "sentinel myid", "nodes": [*"ABC"]}]

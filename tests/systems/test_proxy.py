@@ -154,7 +154,7 @@ def test_a_second_cluster_is_left_out():
     other = listen().replace("main", "other").replace("5000", "5001").replace("2.", "9.")
     adapter = configured("redis", files={"lb": listen() + other})
     assert head_values(adapter, "proxy-servers") == ["3"]
-    assert head_values(adapter, "left-out") == ["service\tlb\tlisten other"]
+    assert head_values(adapter, "dropped") == ["service\tlb\tlisten other"]
 
 
 def test_a_port_can_come_from_the_environment():

@@ -56,9 +56,9 @@ class TestPartition:
     def test_the_downtime_is_that_of_the_external_client(self, run):
         downtime_us = run["clients"]["downtime_us"]
 
-        assert run["clients"]["downtime_of"] == "outside"
-        assert run["summary"]["downtime_us"] == downtime_us["outside"] > 0
-        assert downtime_us["A"] > downtime_us["outside"]  # lost writes count as downtime
+        assert run["clients"]["downtime_of"] == "external"
+        assert run["summary"]["downtime_us"] == downtime_us["external"] > 0
+        assert downtime_us["A"] > downtime_us["external"]  # lost writes count as downtime
 
     def test_the_old_master_serves_stale_reads(self, run):
         assert run["clients"]["longest_stale"]["server"] == "A"
@@ -235,7 +235,7 @@ def test_a_switchover_loses_writes_and_needs_a_sentinel(cli):
 def test_a_replica_that_applies_no_write_fails_the_final_check(cli):
     """C does not know a command of its master, like an older version. Its link stays up."""
     system = "redis 'C:--rename-command=HINCRBY OTHERNAME'"
-    run = cli.run(f"--timeouts short --set patience=30s -- {system}", "expect ready A B within 90s")
+    run = cli.run(f"--timeouts short --set wait-timeout=30s -- {system}", "expect ready A B within 90s")
     again = cli(f"explain {run.trace}")
 
     assert run["expectations"] == {"met": 1, "failed": 0}

@@ -27,13 +27,13 @@ def test_a_violation_fails_the_row_its_trace_and_its_scenario(cli):
     row = cli.survey("kill-all", f"-n 2 -- {NOTEBOOK} forgetful")
 
     assert row["exit"] == FAIL
-    assert row["told"]["advice"] == ["keep the file"]
-    assert "remedy: keep the file" in cli.explain(row.trace)
-    assert "remedy: keep the file" in rerun(cli, row, f"-- {NOTEBOOK} forgetful").stdout
+    assert row["display"]["advice"] == ["keep the file"]
+    assert "advice: keep the file" in cli.explain(row.trace)
+    assert "advice: keep the file" in rerun(cli, row, f"-- {NOTEBOOK} forgetful").stdout
 
 
 def test_a_missed_failover_fails_the_row_its_trace_and_its_scenario(cli):
-    row = cli.survey("hung-disk", f"--set patience=15s --report report.md -- {NOTEBOOK}")
+    row = cli.survey("hung-disk", f"--set wait-timeout=15s --report report.md -- {NOTEBOOK}")
 
     assert row.phases()["failover"] == "failed"
     assert row["summary"]["failover_us"] is None
@@ -47,7 +47,7 @@ def test_a_deadline_that_was_only_assumed_is_inconclusive(cli):
     row = cli.runs("survey", f"--only kill -n 2 -- {NOTEBOOK}")["kill"]
 
     assert row.phases()["failover"] == "inconclusive"
-    assert "--set failover" in row["told"]["advice"][0]
+    assert "--set failover" in row["display"]["advice"][0]
     assert cli(f"explain {row.trace}").returncode == row["exit"] == INCONCLUSIVE
 
 
@@ -75,7 +75,7 @@ def test_an_interrupted_survey_reports_its_finished_rows(cli):
 
 
 def test_a_row_is_printed_while_others_run_and_survives_an_interrupt(cli):
-    options = "-n 2 --only kill,kill-all --set patience=10m -j 2"  # `kill` never fails over
+    options = "-n 2 --only kill,kill-all --set wait-timeout=10m -j 2"  # `kill` never fails over
     with cli.start(f"survey {options} -- {NOTEBOOK}"):
         wait_for(lambda: "PASS" in cli.read("stdout"))
     output = cli.read("stdout")
@@ -94,7 +94,7 @@ def test_a_terminal_shows_the_running_rows_until_ctrl_c(cli):
     def screen():
         return tmux("capture-pane", "-p")
 
-    survey = f"{PROGRAM} survey -n 2 --only kill,pause --set patience=10m -j 2 -- {NOTEBOOK}"
+    survey = f"{PROGRAM} survey -n 2 --only kill,pause --set wait-timeout=10m -j 2 -- {NOTEBOOK}"
     tmux("new", "-d", "-x", "80", "-y", "24", f"trap : INT; {survey}; echo exit $?; cat")
     try:
         running = r"verdict\n0 of 2 runs done\n(  \w+ +\d+ s  failover.*\n){2}"
@@ -133,7 +133,7 @@ def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
     done = cli("survey -n 2 --only follower-partition,kill-all -j 1 --format json -- ./fickle")
 
     assert done.returncode == USAGE
-    assert [run["cause"] for run in json.loads(done.stdout)["runs"]] == ["error", "held"]
+    assert [run["cause"] for run in json.loads(done.stdout)["runs"]] == ["error", "passed"]
 
 
 @pytest.mark.parametrize("pair, error", [("kil=resign", "no fault `kil`"), ("kill=x", "kill=ACTION")])
@@ -160,8 +160,8 @@ def test_a_setting_that_is_in_force_is_not_recommended(cli):
 
     assert row["exit"] == FAIL
     assert row["fault_us"] >= 3 * SECOND_US
-    assert row["told"]["advice"]
-    assert "min-replicas-to-write" not in str(row["told"]["advice"])
+    assert row["display"]["advice"]
+    assert "min-replicas-to-write" not in str(row["display"]["advice"])
 
 
 # ---- links ----
@@ -189,7 +189,7 @@ def test_each_link_has_a_row_and_the_last_has_another_leader(cli):
         "B (first follower) and C (last follower)",
         "B (leader) and C (last follower)",
     ]
-    assert [row["told"]["label"] for row in rows.values()][1:3] == ["A(leader)-C", "B-C"]
+    assert [row["display"]["label"] for row in rows.values()][1:3] == ["A(leader)-C", "B-C"]
 
     cli.write("fixed", cli.read(RELUCTANT).replace("# actions: resign", ""))
     assert "`switchover-first` needs" in rerun(cli, rows["link-cut-4"], "-- ./fixed").stderr
@@ -199,7 +199,7 @@ def test_the_switchover_for_that_row_is_tried_three_times(cli):
     row = cli.runs("survey", f"--only link-cut -j 4 -- {RELUCTANT} 4")["link-cut-4"]
 
     assert row["link"] == "A (leader) and C (last follower)"
-    assert "still leads" in str(row["told"]["remarks"])
+    assert "still leads" in str(row["display"]["notes"])
 
 
 # ---- services ----
@@ -216,7 +216,7 @@ def test_a_correct_lock_passes_and_its_faults_outlast_the_lease(cli):
 
 
 def test_a_lock_that_is_never_freed_fails_the_row_without_a_fault(cli):
-    row = cli.survey("no-fault", f"--lease 1s --set fault-time=1s,patience=15s {SERVICE} {MKDIR}")
+    row = cli.survey("no-fault", f"--lease 1s --set fault-time=1s,wait-timeout=15s {SERVICE} {MKDIR}")
 
     assert row["phases"]["recovery"]["last_step"]["result"] == "failed"
     assert rerun(cli, row, f"{SERVICE} {MKDIR}").returncode == FAIL

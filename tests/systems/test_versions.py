@@ -171,7 +171,7 @@ def test_the_row_upgrade_failover_revives_the_leader_on_the_old_version(cli):
 @pytest.mark.slow
 def test_an_old_leader_that_cannot_rejoin_fails_the_row(cli):
     install(cli, 2, format=2)
-    row = cli.survey("upgrade-failover", f"--set patience=20s {UPGRADE}")
+    row = cli.survey("upgrade-failover", f"--set wait-timeout=20s {UPGRADE}")
 
     assert row["exit"] == FAIL
     assert row.phases()["failover"] == "passed"

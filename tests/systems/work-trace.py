@@ -64,7 +64,7 @@ for when, node, *rest in lines:
         work(t_us, node, what, f"job {what}")
         role(t_us + LAG_US, node, "leader" if what == "begins" else "standby")
     elif what == "waits":
-        add(t_us + 1_000_000, "unanswered", node=node, from_us=t_us)
+        add(t_us + 1_000_000, "store_wait", node=node, from_us=t_us)
     elif what == "exits":
         add(t_us + LAG_US, "exit", node=node, status=1, exited_us=t_us, line=words)
         role(t_us + LAG_US, node, "restarting")

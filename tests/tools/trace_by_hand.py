@@ -8,9 +8,9 @@ a time in seconds and one of these; `;` also ends a line.
     follower NODE TERM
     kill NODE
     do WORD...                  any other command
-    unplayed WORD...            a fault matched no node
+    unexecuted WORD...            a fault matched no node
     busy FROM WAITED
-    missed FROM [lacks_leader]  an expectation has failed, after waiting from FROM on
+    missed FROM [leaderless]  an expectation has failed, after waiting from FROM on
     silent NODE FROM            a program has not answered since FROM
     crash NODE
     ready                       these three are for a real system
@@ -49,13 +49,13 @@ def events_of(now, verb, *words):
         yield "stop", {"node": words[0]}
     elif verb == "do":
         yield "command", {"text": " ".join(words)}
-    elif verb == "unplayed":
-        yield "expect", {"text": " ".join(words), "line": 2, "met": False, "unplayed": True}
+    elif verb == "unexecuted":
+        yield "expect", {"text": " ".join(words), "line": 2, "met": False, "unexecuted": True}
     elif verb == "busy":
         yield "busy", {"from_us": us(words[0]), "waited_us": us(words[1])}
     elif verb == "missed":
         yield "expect", {"text": "expect it", "line": 3, "met": False, "from_us": us(words[0]),
-                         "until_us": now, "lacks_leader": "lacks_leader" in words}
+                         "until_us": now, "leaderless": "leaderless" in words}
     elif verb == "silent":
         yield "error", {"node": words[0], "detail": "no answer", "from_us": us(words[1]), "until_us": now}
         yield "stop", {"node": words[0]}

@@ -17,7 +17,8 @@ static void assert_rejected(const struct pty_options *setting, const char *label
     ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 4, "%s: exit 4 (%#x)", label,
        (unsigned)status);
     ok(setting->stdout_null || pty_has(&pty, 0, advice), "%s: says `%s`", label, advice);
-    ok(!pty_has(&pty, 0, "PASS") && !pty_has(&pty, 0, "OPEN"), "%s: prints no verdict", label);
+    ok(!pty_has(&pty, 0, "PASS") && !pty_has(&pty, 0, "INCONCLUSIVE"), "%s: prints no verdict",
+       label);
     ok(pty_modes_restored(&pty) && !pty_has(&pty, 0, "\033[?1049h"),
        "%s: the terminal was not touched", label);
     pty_close(&pty);

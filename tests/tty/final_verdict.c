@@ -45,7 +45,7 @@ int main(void) {
     pty_close(&pty);
 
     open_and_quit((const char *const[]){ "--engine", "sim", "--seed", "1", "--quorum", "none",
-                                         "--beside", "quorum majority", "--scenario",
+                                         "--compare", "quorum majority", "--scenario",
                                          "1s isolate A", "--at", "6s", NULL },
                   "SPLIT BRAIN", 1);
     ok(pty_has(&pty, 0, "FAIL  quorum none, after 6.0 s: split brain of A and B\r\n") &&
@@ -55,13 +55,13 @@ int main(void) {
 
     open_and_quit((const char *const[]){ "--engine", "sim", "leader-dies", NULL }, "to be killed",
                   0);
-    ok(pty_has(&pty, 0, "OPEN  after ") &&
+    ok(pty_has(&pty, 0, "INCONCLUSIVE after ") &&
            pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
        "a scenario that is left before its end has not passed");
     pty_close(&pty);
 
     open_and_quit((const char *const[]){ "--engine", "sim", "first-election", NULL }, "Enter", 0);
-    ok(!pty_has(&pty, 0, "OPEN  "), "a lesson has no verdict");
+    ok(!pty_has(&pty, 0, "INCONCLUSIVE "), "a lesson has no verdict");
     pty_close(&pty);
 
     run_without_scenario(":isolate A\r", 0);

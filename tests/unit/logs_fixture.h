@@ -21,7 +21,7 @@
     "candidate  I run in term {term}\n"                                                            \
     "note  id={me}\n"                                                                              \
     "start  begins\n"                                                                              \
-    "cause slow\n    says  it waited {long}\n    line  took {long}\n    advice  Look.\n"
+    "cause slow\n    message it waited {long}\n    line  took {long}\n    advice  Look.\n"
 #define MARCH_5_US (INT64_C(1709596800) * US_PER_S) /* 2024, at midnight */
 
 static struct log_reader *reader;

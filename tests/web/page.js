@@ -183,7 +183,7 @@ await runTests({
       assert.doesNotMatch(screen, /\b([Pp]ress|Enter|Esc)\b/);
       if (screen.includes(words)) return true;
       if (!screen.includes('tap "')) return false;
-      await page.locator('#primary .asked').tap();
+      await page.locator('#primary .requested').tap();
       await until('another sentence', async () => await text(page, '#announcements') !== asked);
     });
     await shows(page, 'elect a leader', '#intro');
@@ -200,7 +200,7 @@ await runTests({
     await tap(page, 'Continue the course');
     await shows(page, 'lesson 2 of 9, page 1');
     await tap(page, 'more');
-    await tap(page, 'library');
+    await tap(page, 'examples');
     await shows(page, /✓ What a leader is/);
     const top = async words =>
       (await page.locator('#screen').getByText(words).boundingBox()).y;

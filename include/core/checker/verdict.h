@@ -18,18 +18,18 @@ enum { VERDICT_REASON_BYTES = 240 };
 
 /* The cause of a run's exit code.  Columns: symbol, name in JSON. */
 #define RUN_CAUSES(X)                                                                              \
-    X(PASSED, "held")                                                                              \
+    X(PASSED, "passed")                                                                            \
     X(VIOLATION, "violation")                                                                      \
     X(EXPECTATION, "expectation")                                                                  \
     /* Only a subject's extra requirement failed, so the nodes may be correct. */                  \
-    X(EXTRA_REQUIREMENT, "extra-demand")                                                           \
-    X(UNEXECUTABLE, "unplayable") /* a fault matched no node, or a `wait` failed */                \
+    X(EXTRA_REQUIREMENT, "extra-requirement")                                                      \
+    X(UNEXECUTABLE, "unexecutable") /* a fault matched no node, or a `wait` failed */              \
     X(GAVE_UP, "gave-up")                                                                          \
     X(NOT_CHECKED, "not-checked")                                                                  \
     X(BUSY_MACHINE, "busy-machine")                                                                \
     X(ENDED_EARLY, "ended-early")                                                                  \
     X(NO_LEADER, "no-leader") /* no leader ever, and no expectations */                            \
-    X(TRUNCATED_TRACE, "cut-trace")                                                                \
+    X(TRUNCATED_TRACE, "truncated-trace")                                                          \
     X(NOT_STARTED, "not-started")                                                                  \
     X(ERROR, "error")                                                                              \
     X(INTERRUPTED, "interrupted") /* see run_must_stop() */

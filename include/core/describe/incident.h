@@ -52,14 +52,14 @@ enum incident_style {
     X(ERROR, "protocol-error", "✗", BAD, INCIDENT_FAULT_FLAGS | IS_HIGHLIGHTED)                    \
     X(REVIVE, "revived", "●", FOLLOWER, INCIDENT_REPAIR_FLAGS)                                     \
     X(RESTART, "restarted", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS) /* if startup takes time */      \
-    X(RETURNED, "back", "●", FOLLOWER, IS_CONTEXT)                /* reports a role again */       \
+    X(RETURNED, "returned", "●", FOLLOWER, IS_CONTEXT)            /* reports a role again */       \
     X(WIPED, "starts-empty", "▸", WARN, INCIDENT_FAULT_FLAGS)     /* revived after a `wipe` */     \
     X(PAUSE, "paused", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                          \
     X(HANG, "waits-for-disk", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                   \
     X(RESUME, "resumed", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS)                                     \
     X(RESIGN, "resigned", "○", FOLLOWER, INCIDENT_FAULT_FLAGS)                                     \
     X(ASKED_TO_RESIGN, "asked-to-resign", "○", FOLLOWER, INCIDENT_FAULT_FLAGS)                     \
-    X(TELL, "told", "»", FOLLOWER, INCIDENT_FAULT_FLAGS)                                           \
+    X(TELL, "sent", "»", FOLLOWER, INCIDENT_FAULT_FLAGS)                                           \
     X(PARTITION, "partition", "✂", CUT, INCIDENT_FAULT_FLAGS)                                      \
     X(CUT, "links-cut", "✂", CUT, INCIDENT_FAULT_FLAGS)                                            \
     X(HOLD, "links-held", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                       \

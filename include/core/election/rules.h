@@ -50,7 +50,7 @@
       "causes a livelock")                                                                         \
     X(RELEASE, 6, "release", "a node that steps down stays bound by its own vote",                 \
       "violates recovery")                                                                         \
-    X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat",               \
+    X(TERM_AT_ONCE, 4, "immediate-term", "a higher term waits for the next heartbeat",             \
       "violates recovery")                                                                         \
     X(RELEASE_TERM, 9, "release-term", "a resignation also ends votes of later terms",             \
       "violates lease within votes")                                                               \

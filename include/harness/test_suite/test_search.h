@@ -64,14 +64,14 @@ struct test_request {
 /* Counters in results.total.  Columns: symbol, JSON key, how shards are merged. */
 #define TEST_TOTALS(X)                                                                             \
     X(RANDOM_RUNS, "random_runs", SUM)                                                             \
-    X(PERMANENT_FAULT_RUNS, "lasting_runs", SUM) /* among RANDOM_RUNS */                           \
+    X(PERMANENT_FAULT_RUNS, "permanent_fault_runs", SUM) /* among RANDOM_RUNS */                   \
     X(TAKEOVER_RUNS, "takeover_runs", SUM)                                                         \
-    X(RANDOM_RUNS_REQUIRED, "random_runs_due", MAXIMUM)                                            \
+    X(RANDOM_RUNS_REQUIRED, "random_runs_required", MAXIMUM)                                       \
     X(FAULTS, "faults", SUM)                                                                       \
     X(WORST_FAILOVER, "worst_failover_us", MAXIMUM)                                                \
     X(WORST_OUTAGE, "worst_outage_us", MAXIMUM)                                                    \
     X(WORST_SPLIT_BRAIN, "worst_split_brain_us", MAXIMUM)                                          \
-    X(WORST_STALE_LEADER, "worst_lingering_us", MAXIMUM)                                           \
+    X(WORST_STALE_LEADER, "worst_stale_leader_us", MAXIMUM)                                        \
     X(WORST_RECOVERY, "worst_recovery_us", MAXIMUM)                                                \
     X(SITUATIONS, "situation_bits", BITS)    /* sometimes.h: seen, or impossible */                \
     X(REQUIRED, "required_bits", BITS)       /* as run_spec.required */                            \
@@ -80,9 +80,9 @@ struct test_request {
     X(CLUSTER_RUNS, "cluster_runs", SUM)                                                           \
     X(CLUSTERS_PASSED, "clusters_passed", SUM)                                                     \
     X(CLUSTERS_FAILED, "clusters_failed", SUM)                                                     \
-    X(CLUSTERS_UNEXECUTABLE, "clusters_unplayable", SUM)                                           \
-    X(CLUSTERS_OVERLOADED, "clusters_in_doubt", SUM)                                               \
-    X(CLUSTERS_INCONCLUSIVE, "clusters_open", SUM)                                                 \
+    X(CLUSTERS_UNEXECUTABLE, "clusters_unexecutable", SUM)                                         \
+    X(CLUSTERS_OVERLOADED, "clusters_overloaded", SUM)                                             \
+    X(CLUSTERS_INCONCLUSIVE, "clusters_inconclusive", SUM)                                         \
     X(CLUSTERS_NOT_REJOINED, "clusters_not_rejoined", SUM) /* among the passed runs */             \
     X(CLUSTERS_WITH_REPEATED_WRITES, "clusters_with_repeated_writes", SUM)                         \
     X(CLUSTERS_WITH_CLIENT_RESTARTS, "clusters_with_client_restarts", SUM)                         \
@@ -122,6 +122,6 @@ bool test_run_was_interrupted(const struct run_result *result);
 unsigned test_unmet_needs(unsigned searches, const struct subject *subject);
 
 /* Sets the entry's repeat command, which runs only the scenarios or only the random faults, with
- * one seed.  `permanent_faults` is a value for --set lasting, or NULL. */
+ * one seed.  `permanent_faults` is a value for --set permanent-faults, or NULL. */
 void test_set_repeat_command(struct results *results, struct entry *entry, enum test_search search,
                              uint64_t seed, const char *permanent_faults);

@@ -17,7 +17,7 @@ enum output_kind {
     OUTPUT_HTML,
     OUTPUT_MARKDOWN
 };
-#define OUTPUT_SAVED_SCENARIO_BEGIN "# kept by ringleader: "
+#define OUTPUT_SAVED_SCENARIO_BEGIN "# saved by ringleader: "
 #define OUTPUT_HTML_BEGIN "<!DOCTYPE html><!-- ringleader -->"
 #define OUTPUT_MARKDOWN_BEGIN "<!-- ringleader -->"
 

@@ -60,7 +60,7 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
  * routed. */
 #define MEMBER_ENTRY_VARIABLE "RINGLEADER_ENTRY"
 /* Set if this member may be the entry node. */
-#define MEMBER_IS_ENTRY_VARIABLE "RINGLEADER_REACHED"
+#define MEMBER_IS_ENTRY_VARIABLE "RINGLEADER_IS_ENTRY"
 /* For an application: the command of each --app (this prefix plus its index), and the command of
  * --request. */
 #define MEMBER_APP_VARIABLE "RINGLEADER_APP_"
@@ -71,8 +71,8 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* Lists the commands that the user supplied instead of an adapter.  Each item is a name from
  * member_job_variables, or MEMBER_USER_INSTANCE for a service instance. */
-#define MEMBER_USER_JOBS_VARIABLE "RINGLEADER_USERS"
-#define MEMBER_USER_INSTANCE "copy"
+#define MEMBER_USER_JOBS_VARIABLE "RINGLEADER_USER_JOBS"
+#define MEMBER_USER_INSTANCE "instance"
 
 /* Special values for the delay in a `disk` request to the init process. */
 enum { DISK_FAILS = -1, DISK_FULL = -2 };

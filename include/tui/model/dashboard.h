@@ -58,7 +58,7 @@ struct dashboard {
     struct session *session;         /* borrowed */
     struct playhead *playhead;       /* owned; the event history and the position shown */
     struct command_log *command_log; /* owned */
-    struct {                         /* the scenario started by `:play` on the running cluster */
+    struct {                         /* the scenario started by `:run` on the running cluster */
         struct scenario *scenario;   /* owned; may be NULL */
         char name[PROMPT_LINE_BYTES];
     } started;
@@ -158,7 +158,7 @@ static inline bool dashboard_is_running_scenario(const struct dashboard *d) {
     return dashboard_scenario_step(d, &unused);
 }
 
-/* Returns the scenario started by `:play`, if any.  Otherwise returns the run's initial scenario,
+/* Returns the scenario started by `:run`, if any.  Otherwise returns the run's initial scenario,
  * which may be NULL. */
 static inline const struct scenario *dashboard_scenario(const struct dashboard *d) {
     return d->started.scenario != NULL ? d->started.scenario : d->session->scenario;

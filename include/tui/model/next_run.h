@@ -47,5 +47,5 @@ const char *next_run_source(const struct next_run *self);
  * program carry over. */
 bool next_run_open(struct dashboard *d, const char *name);
 /* Restarts with the same seed, applying `overrides` unless it is NULL.  If a scenario started by
- * `:play` is running, it becomes the new run's scenario. */
+ * `:run` is running, it becomes the new run's scenario. */
 bool next_run_restart(struct dashboard *d, const struct settings *overrides);

@@ -106,7 +106,7 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
         for secret in file.secrets:
             yield "secret", secret
         for change in file.changes:
-            key = "replaced" if change.is_replaced else "left-out"
+            key = "replaced" if change.is_replaced else "dropped"
             yield key, f"{change.reason.value}\t{file.name}\t{change.name}"
 
 
@@ -160,7 +160,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "stop-server": system.stop_signal,
         "user": system.needs_root and "root",
         "fencing": system.has_fencing,
-        "once": " ".join(steps).replace("_", "-"),
+        "setup-steps": " ".join(steps).replace("_", "-"),
         "actions": " ".join(targets),
         "procedures": " ".join(f"{fault}={name}" for fault, name in system.procedures.items()),
         "preparations": " ".join(f"{fault}={name}" for fault, name in system.preparations.items()),
@@ -175,7 +175,7 @@ def _client_lines(system: System) -> dict[str, object]:
     return {
         "client": _driver_name(system.driver) or "the file's client",
         "client-timeout": system.driver and _duration(system.client_timeout_s),
-        "outside-client": system.has_external_client,
+        "external-client": system.has_external_client,
         "replica": _checks_replicas(system),
         "lookup": system.has_lookup,
         "stores-data": not system.stores_data and "no",
@@ -186,11 +186,11 @@ def _header_lines(system: System) -> Iterator[tuple[str, object]]:
     yield from _cluster_lines(system).items()
     yield from _client_lines(system).items()
     for case, advice in dataclasses.asdict(system.advice).items():
-        yield f"remedy {case.replace('_', '-')}", advice
+        yield f"advice {case.replace('_', '-')}", advice
     if system.proxy:
-        yield "remedy app-one-address", _PROXY_ADVICE
+        yield "advice app-one-address", _PROXY_ADVICE
     if system.user_proxy and not all(item.closes_sessions for item in system.user_proxy.configs):
-        yield "remedy proxy-sessions", _SESSIONS_ADVICE
+        yield "advice proxy-sessions", _SESSIONS_ADVICE
 
     for name, value in system.variables().items():
         yield "variables", f"{name}={_quote(value)}"

@@ -27,7 +27,7 @@ RUN_DIR = Path("/run")  # cleared when the node goes down
 
 USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"
 IS_SINGLE_NODE = len(NODES) == 1
-IS_EXTERNAL_CLIENT = NODE == "outside"
+IS_EXTERNAL_CLIENT = NODE == "external"
 MEMBERS_LOCAL_FIRST = sorted(MEMBERS, key=lambda member: member != NODE)
 CLIENT_HOSTS = [NODE] if NODE in MEMBERS else MEMBERS  # the local server, if there is one
 

@@ -120,7 +120,7 @@ def print_settings(system: System) -> None:
         print(f"read {name}={text}")
     for name, text in configured.items():
         if name not in effective or is_overridden(text, effective[name]):
-            print(f"{'overridden' if name in effective else 'given'} {name}={text}")
+            print(f"{'overridden' if name in effective else 'configured'} {name}={text}")
 
     if system.defines("failover_s"):
         print(f"derived failover={description.whole_seconds(system.failover_s())}")

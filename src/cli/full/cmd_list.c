@@ -149,7 +149,7 @@ static void list_break_hints(struct manual *out) {
     manual_print_row(out, "higher-term-when-free", "--only model --quorum majority");
     manual_print_row(out, "give-way",
                      "--only model -n 4 --quorum majority --set kills=2,between-ticks,liveness");
-    manual_print_row(out, "term-at-once", "--only random -n 4 --quorum majority");
+    manual_print_row(out, "immediate-term", "--only random -n 4 --quorum majority");
 }
 
 static void list_rules(struct manual *out) {

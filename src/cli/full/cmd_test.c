@@ -53,9 +53,9 @@ static const struct option_row test_options[] = {
       .needs = NEEDS(TIMED_RUNS) },
     { "seeds", "A..B", "run all seeds from A to B, without a time limit", TAKES_RANGE,
       .max = UINT64_MAX - 1, .needs = NEEDS(RANDOM), .conflicts_with = "seed" },
-    { "tell", "MESSAGE", "send this JSON to programs at random times (repeatable)", TAKES_TEXTS,
+    { "send", "MESSAGE", "send this JSON to programs at random times (repeatable)", TAKES_TEXTS,
       .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(SEARCH) },
-    { "lasting", "no|yes|only",
+    { "permanent-faults", "no|yes|only",
       "inject permanent link cuts and crashes into programs (default: with --recover)",
       TAKES_CHOICE, .choices = WORD_LIST("no", "yes", "only"), .is_setting = true,
       .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(RANDOM) },
@@ -105,8 +105,8 @@ static struct number_range read_seeds(const struct options *options) {
 
 static unsigned read_permanent_faults(const struct options *options) {
     const struct settings *settings = &options->settings;
-    if (options_has(options, "lasting"))
-        return (unsigned)options_value(options, "lasting").choice_index;
+    if (options_has(options, "permanent-faults"))
+        return (unsigned)options_value(options, "permanent-faults").choice_index;
 
     const bool is_enabled = settings_have_command(settings) &&
                             settings_have(settings, SETTING_RECOVER) &&
@@ -167,18 +167,18 @@ static int check_trace(const struct options *options) {
     return exit_code_report(err, &info);
 }
 
-/* Checks that each --tell message is a one-line JSON object with a "type". */
+/* Checks that each --send message is a one-line JSON object with a "type". */
 static int check_messages(const struct test_request *request) {
     for (int i = 0; i < request->message_count; i++) {
         const char *text = request->messages[i];
         struct reader reader;
         char body[NOTE_BYTES];
         if (strchr(text, '\n') != NULL)
-            return setup_usage_error("--tell: the message must be on one line");
+            return setup_usage_error("--send: the message must be on one line");
 
         reader_init(&reader, text, strlen(text), NODES_MAX);
         if (!reader_json_message(&reader, body, sizeof body) && !reader_fail(&reader))
-            return setup_usage_error("--tell: %s", reader.error.message);
+            return setup_usage_error("--send: %s", reader.error.message);
     }
 
     return EXIT_PASS;
@@ -208,7 +208,7 @@ static int prepare_simulation(const struct options *options, struct test_request
     struct settings settings = options->settings;
     if (request->permanent_faults != PERMANENT_NO && request->fault_phase_us > 0)
         return setup_usage_error(
-            "test: `fault-time` ends all faults, so it cannot be combined with `lasting`");
+            "test: `fault-time` ends all faults, so it cannot be combined with `permanent-faults`");
 
     const int code = check_messages(request);
     if (code != EXIT_PASS)

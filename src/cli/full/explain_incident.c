@@ -84,9 +84,9 @@ void explain_incident_write_json(const void *record, struct writer *out) {
     int count;
     const struct incident_step *steps = run_record_steps(run, &count);
 
-    writer_begin(out, "story", '[');
+    writer_begin(out, "incident", '[');
     for (int i = 0; i < count; i++)
         incident_step_write_json(&steps[i], out);
     writer_end(out);
-    writer_put(out, "story_left_out", run->steps.dropped_count);
+    writer_put(out, "incident_omitted", run->steps.dropped_count);
 }

@@ -38,8 +38,8 @@ const struct option_row model_options[] = {
     BOUNDS(X)
 #undef X
     SETTING_FOR(NEEDS(PROGRAM),
-            "tells", "K", "maximum number of --tell messages sent",
-            TAKES_NUMBER, .max = BOUND_MAX, .default_value = "3", .requires_one_of = WORD_LIST("tell")),
+            "sends", "K", "maximum number of --send messages sent",
+            TAKES_NUMBER, .max = BOUND_MAX, .default_value = "3", .requires_one_of = WORD_LIST("send")),
     SETTING("terms", "T", "maximum term spread; for programs, the highest term (default: the term after each node has been a candidate " STRINGIFY(ELECTIONS_PER_NODE) " times)",
             TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX),
     SETTING("channel", "K", "maximum queued messages for a paused node or on a program's link",
@@ -57,7 +57,7 @@ const struct option_row model_options[] = {
     SETTING_FOR(NEEDS(ELECTION),
             "between-ticks", "", "faults begin and end only between two ticks", TAKES_TEXT),
     SETTING_FOR(NEEDS(PROGRAM),
-            "whole-answers", "", "crash programs only between replies", TAKES_TEXT),
+            "atomic-replies", "", "crash programs only between replies", TAKES_TEXT),
     SETTING_FOR(NEEDS(ELECTION),
             "liveness", "", "require a leader once the faults stop", TAKES_TEXT),
     SETTING("property", "P", "check only this property (repeatable)", TAKES_PROPERTIES,
@@ -107,13 +107,13 @@ static int read_for_programs(const struct options *options, const struct test_re
                                  "single-leader, vote-and-term, known-leader and recovery");
 
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
-    out->has_atomic_responses = options_has(options, "whole-answers");
+    out->has_atomic_responses = options_has(options, "atomic-replies");
     out->uses_symmetry = !options_is(options, "reduction", "no");
     out->first_pass_states = out->uses_symmetry ? FIRST_PASS_STATES : 0;
 
     out->messages = test->messages;
     out->message_count = (uint8_t)test->message_count;
-    out->max_injections = small_number(options, "tells");
+    out->max_injections = small_number(options, "sends");
     out->has_late_bound = options_has(options, "late");
     out->until_ms = (uint16_t)time_min((test->fault_phase_us + US_PER_MS - 1) / US_PER_MS,
                                        EXPLORE_UNTIL_MAX_MS);

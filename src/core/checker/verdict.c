@@ -101,7 +101,7 @@ const char *verdict_label(int exit) {
     case EXIT_VIOLATED:
         return "FAIL";
     case EXIT_INCONCLUSIVE:
-        return "OPEN";
+        return "INCONCLUSIVE";
     default:
         return "ERROR";
     }

@@ -119,7 +119,7 @@ static const struct fault_template common[] = {
 
     { "hold-paused", "hold {target} all\npause {target}", "heal\nresume all", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS, .stage_weight = { 24, 52 } },
-    { "hold-deaf-paused", "hold {target} > all\ncut all > {target}\npause {target}",
+    { "hold-cut-paused", "hold {target} > all\ncut all > {target}\npause {target}",
       "heal\nresume all", .family = FAMILY_HOLD, .traits = TRAIT_PROGRAMS,
       .stage_weight = { 9, 9 } },
     { "hold", "hold {target} all", "heal", .family = FAMILY_HOLD, .traits = TRAIT_PROGRAMS,
@@ -128,7 +128,7 @@ static const struct fault_template common[] = {
       .traits = TRAIT_PROGRAMS, .stage_weight = { 2, 2 } },
     { "hold-inbound", "hold all > {target}", "heal", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS, .stage_weight = { 30, 8 } },
-    { "hold-deaf", "hold {target} > all\ncut all > {target}", "heal", .family = FAMILY_HOLD,
+    { "hold-cut", "hold {target} > all\ncut all > {target}", "heal", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS, .stage_weight = { 2, 2 } },
     { "hold-link", "hold {from} > {to}", "heal", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS | TRAIT_FIXED_TARGET, .stage_weight = { 4, 1 } },

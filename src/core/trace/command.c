@@ -20,7 +20,7 @@ static const char *const selector_names[] = { SELECTORS(X) };
 #undef X
 
 const struct note_info note_info[] = {
-    [NOTE_PLAIN] = { "remark", "note " },        [NOTE_WARNING] = { "warning", "warning: " },
+    [NOTE_PLAIN] = { "note", "note " },          [NOTE_WARNING] = { "warning", "warning: " },
     [NOTE_GAVE_UP] = { "gave_up", "gave up: " }, [NOTE_SEPARATED] = { "separated", "note " },
     [NOTE_TIME] = { "time", "note " },           [NOTE_UNDECIDED] = { "undecided", "note " },
 };

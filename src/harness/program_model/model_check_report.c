@@ -54,7 +54,7 @@ static void append_bounds(const struct model_check *self, struct text *out) {
     append_faults(config, out);
 
     if (config->message_count > 0)
-        text_appendf(out, ",tells=%d", config->max_injections);
+        text_appendf(out, ",sends=%d", config->max_injections);
     if (self->program.has_terms || self->request.has_term_bound)
         text_appendf(out, ",terms=%d", config->highest_term);
     if (model_check_has_programs(self) || config->bound[BOUND_PAUSES] > 0)

@@ -92,7 +92,7 @@ static void describe_not_passed(const struct survey_row *row, enum survey_phase 
                                 struct text *out) {
     const struct phase_evidence *phase = &row->phase[which];
     const struct short_text waited = summary_time(phase->until_us - phase->from_us);
-    const char *noun = survey_row_tests_service(row) ? "copy" : "node";
+    const char *noun = survey_row_tests_service(row) ? "instance" : "node";
 
     if (phase->problem == PROBLEM_VIOLATION)
         text_append(out, "a property was violated");

@@ -334,7 +334,7 @@ static void note_coverage_gaps(const struct test_request *request,
     if (request->permanent_faults == PERMANENT_NO)
         results_add_lines(results, &results->notes,
                           "cuts and crashes that are never repaired: if a leader is required even "
-                          "then, use --set lasting=yes");
+                          "then, use --set permanent-faults=yes");
     if (request->settings->programs.recover_us == 0)
         results_add_lines(results, &results->notes,
                           text_temp("a leader sooner than %s after the last fault: use --recover",

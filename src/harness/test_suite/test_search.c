@@ -53,7 +53,7 @@ void test_set_repeat_command(struct results *results, struct entry *entry, enum 
         .without = { "seeds", "time" },
         .with = { { .name = "only", .text = search == SEARCH_RANDOM ? "random" : "scenarios" },
                   { .name = "seed", .text = digits.data },
-                  { permanent_faults != NULL ? "lasting" : NULL, permanent_faults,
+                  { permanent_faults != NULL ? "permanent-faults" : NULL, permanent_faults,
                     .is_setting = true } },
         .unmet_needs = unmet_by_searches(1u << search),
     };

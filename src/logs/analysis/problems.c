@@ -61,7 +61,7 @@ static void merge_equal(struct analysis *self) {
     self->problems.count = count;
 }
 
-/* Applies the `least N times` clause of a rule, which counts a writer's lines across all peers. */
+/* Applies the `min N times` clause of a rule, which counts a writer's lines across all peers. */
 static void drop_rare(struct analysis *self) {
     struct problem *all = self->problems.data;
     size_t retained = 0;

@@ -116,7 +116,7 @@ static enum err add_line(const struct block_line *self, bool is_shared) {
     struct pattern pattern;
     size_t offset;
     if (rule.description == NULL)
-        return reject(self, "expected a `says` above this line");
+        return reject(self, "expected a `message` above this line");
     if (!pattern_parse(&pattern, slice_of(self->value), &offset, self->message)) {
         *self->error_at += offset;
         return ERR_USAGE;
@@ -124,7 +124,7 @@ static enum err add_line(const struct block_line *self, bool is_shared) {
 
     const char *missing_field = find_missing_field(rule.description, pattern.fields);
     if (missing_field != NULL) {
-        text_appendf(self->message, "the `says` above needs %.*s} in this pattern",
+        text_appendf(self->message, "the `message` above needs %.*s} in this pattern",
                      (int)strcspn(missing_field, "}"), missing_field);
         return ERR_USAGE;
     }
@@ -161,7 +161,7 @@ static enum err parse_advice(const struct block_line *self) {
     return self->cause->advice != NULL ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-/* `means` applies to the preceding `says`, or to the whole block if there is none yet. */
+/* `means` applies to the preceding `message`, or to the whole block if there is none yet. */
 static enum err parse_meaning(const struct block_line *self) {
     if (!text_equal(self->value, "unreachable"))
         return reject(self, "expected `unreachable`");
@@ -180,9 +180,9 @@ static const struct keyword {
     const char *word;
     enum err (*parse)(const struct block_line *self);
 } keywords[] = {
-    { "line", parse_unique_line },   { "says", parse_description },
-    { "advice", parse_advice },      { "shared-line", parse_shared_line },
-    { "play", parse_repro_command }, { "least", parse_min_threshold },
+    { "line", parse_unique_line },        { "message", parse_description },
+    { "advice", parse_advice },           { "shared-line", parse_shared_line },
+    { "reproduce", parse_repro_command }, { "min", parse_min_threshold },
     { "means", parse_meaning },
 };
 

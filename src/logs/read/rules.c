@@ -91,7 +91,7 @@ static bool read_setting(struct reader *tokens, struct log_system *out) {
         return reader_rest_of_line(tokens, out->sentinel_word, sizeof out->sentinel_word);
     if (reader_word(tokens, "minor"))
         return reader_rest_of_line(tokens, out->minor_group_word, sizeof out->minor_group_word);
-    if (reader_word(tokens, "borrows"))
+    if (reader_word(tokens, "includes"))
         return read_names(tokens, out->borrows);
     if (reader_word(tokens, "reads"))
         return read_names(tokens, out->aliases);
@@ -103,7 +103,7 @@ static bool read_setting(struct reader *tokens, struct log_system *out) {
         return read_names(tokens, out->embeds);
     if (reader_word(tokens, "shards"))
         return out->has_shards = true;
-    if (reader_word(tokens, "relies"))
+    if (reader_word(tokens, "depends"))
         return reader_word(tokens, "on") && read_names(tokens, out->relies_on);
     if (!reader_word(tokens, "common"))
         return false;

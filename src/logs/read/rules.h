@@ -26,7 +26,7 @@
     X(FOLLOWER, "follower", "it does not lead from now on")                                        \
     X(FOLLOWS, "follows", "it follows {who}, or a leader that it does not name")                   \
     X(NAMES, "names", "it says that {who} leads, or that it has a leader")                         \
-    X(RIVAL, "rival", "it sees {who} act as a leader")                                             \
+    X(RIVAL, "other-leader", "it sees {who} act as a leader")                                      \
     X(LOST, "lost", "it has lost its leader {who}")                                                \
     X(LEADERLESS, "leaderless", "it knows no leader, though others may have one")                  \
     X(PRE_VOTE, "pre-vote", "it has no leader, and prepares an election")                          \
@@ -106,7 +106,7 @@ struct log_rule {
 
     /* The remaining fields are set only in rules with the meaning CAUSE. */
     const struct log_cause *cause;
-    const char *description; /* `says`: a template with placeholders such as {who} */
+    const char *description; /* `message`: a template with placeholders such as {who} */
     int64_t min_duration_us; /* a line with a shorter duration does not match */
     bool means_unreachable;  /* only shows that a peer does not respond */
     uint32_t min_count;      /* the problem is reported only if at least this many lines match */
@@ -139,13 +139,13 @@ struct log_system {
                                      */
     /* `= minor metadata`: elections with this word in their name are selected last. */
     char minor_group_word[LOG_WORD_BYTES];
-    /* `= relies on etcd consul`: the problem rules of those systems also apply.  This is a name
+    /* `= depends on etcd consul`: the problem rules of those systems also apply.  This is a name
      * list: each name is followed by a blank. */
     char relies_on[LOG_PHRASE_BYTES];
     /* `= embeds postgresql`: name list of systems that run as part of this one. */
     char embeds[LOG_PHRASE_BYTES];
     char
-        /* `= borrows vault`: name list of systems whose problem rules apply to the nodes' logs. */
+        /* `= includes vault`: name list of systems whose problem rules apply to the nodes' logs. */
         borrows[LOG_PHRASE_BYTES];
     struct log_repro_system repro_systems[LOG_REPRO_SYSTEMS_MAX];
     int repro_system_count;

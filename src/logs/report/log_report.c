@@ -114,7 +114,7 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
         chart_add(self->out, &self->formatter, timeline);
 
     size_t skipped = excess(analysis->leaderships.count, self->limits.leaderships);
-    add_omitted_note(self, skipped, "lead");
+    add_omitted_note(self, skipped, "period");
     document_add(self->out, BLOCK_LOG, "node\t%s\tfrom\tuntil\tlines", system->term_word);
     for (size_t i = skipped; i < analysis->leaderships.count; i++)
         add_leadership(self, &analysis->leaderships.data[i]);

@@ -75,7 +75,7 @@ static void put_entry(const struct json_report *self, const struct log_entry *en
         writer_put(self->out, "name", entry->fact->rule->cause->name);
     writer_put(self->out, "node", entry->writer);
     writer_put(self->out, "peer", log_format_peer(&self->formatter, entry));
-    writer_string(self->out, "says", description.data);
+    writer_string(self->out, "description", description.data);
     put_time(self->out, "at", time_of(entry));
     put_line(self->out, "line", entry);
 }
@@ -146,7 +146,7 @@ static void put_problems(const struct json_report *self) {
         writer_put(out, "times", problem->count);
         put_period(out, problem->first, problem->last);
         writer_string(out, "advice", problem_cause(problem)->advice);
-        writer_string(out, "play", repro_command.data[0] != '\0' ? repro_command.data : NULL);
+        writer_string(out, "reproduce", repro_command.data[0] != '\0' ? repro_command.data : NULL);
         writer_end(out);
     }
 
@@ -192,7 +192,7 @@ static void put_clocks(const struct json_report *self) {
 }
 
 static void put_time_jumps(struct writer *out, const struct facts *facts) {
-    writer_begin(out, "backward_stamps", '[');
+    writer_begin(out, "backward_timestamps", '[');
     for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
         if (log->backward_jumps == 0)
             continue;

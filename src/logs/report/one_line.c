@@ -73,10 +73,10 @@ static void print_fact(const struct fact *fact) {
 
     if (rule->cause != NULL) {
         print_row(cause_kind_keywords[rule->cause->kind], rule->cause->name);
-        print_row("says", rule->description);
+        print_row("message", rule->description);
     }
 
-    print_row("words", rule->detail);
+    print_row("detail", rule->detail);
     print_row("{me}", fact->names.me);
     print_row("{who}", fact->names.who);
     print_row("{as}", fact->names.as);

@@ -275,9 +275,9 @@ static void on_component_report(struct actions *self, uint8_t node, const char *
         on_exited(self, node, component, number);
     else if (text_starts_with(reply, "resumed "))
         emit_component(self, node, component, COMPONENT_RESUMED, "");
-    else if (text_starts_with(reply, "back "))
+    else if (text_starts_with(reply, "running "))
         emit_component(self, node, component, COMPONENT_STARTED, "");
-    else if (text_starts_with(reply, "gone "))
+    else if (text_starts_with(reply, "died "))
         emit_component(self, node, component, COMPONENT_KILLED,
                        "the system killed it while it was paused");
 }

@@ -8,7 +8,7 @@
  *     job          purpose                      request  reports
  *     JOB_START    the service itself
  *     JOB_STATE    prints the member's state             state, state-fails
- *     JOB_WRITE    writes the given numbers     write    wrote, complaint, client-silent
+ *     JOB_WRITE    writes the given numbers     write    wrote, client-error, client-silent
  *     JOB_READ     reads all numbers back       read     found, read
  *     JOB_LOOKUP   looks up single numbers      lookup   looked-up
  *     JOB_REPLICA  reads this member's replica  replica  replica-line, -done, -fails
@@ -17,12 +17,12 @@
  * warning and error.  The external client has only JOB_WRITE and JOB_LOOKUP.
  *
  * An instance of the user's service has only JOB_START, which starts on the request `begin` and is
- * restarted whenever it exits.  Its output is read here (instance_output.h), and `waits` and
- * `answered` report whether it is blocked on its store.  The output of a user-defined system is
+ * restarted whenever it exits.  Its output is read here (instance_output.h), and `blocked` and
+ * `unblocked` report whether it is blocked on its store.  The output of a user-defined system is
  * read the same way if it has work patterns.
  *
  * The application's sandbox has no jobs.  It runs the application's processes (app_processes.h) and
- * optionally requests (requests.h).  It also reports `waits` and `answered`, and `intermediary
+ * optionally requests (requests.h).  It also reports `blocked` and `unblocked`, and `intermediary
  * NAME` if it finds a connection pooler.
  */
 #include "systems/node/member.h"
@@ -351,13 +351,13 @@ static void end_job(struct member_process *self, enum member_job kind) {
     if (kind == JOB_STATE && !job->has_output)
         set_state(self, ROLE_NAME_UNKNOWN);
     if (kind == JOB_WRITE) {
-        report_failure("complaint ", job, text_temp("exits with %d", job->status));
+        report_failure("client-error ", job, text_temp("exits with %d", job->status));
         report_write_result(self, "unknown");
     }
     if (kind == JOB_LOOKUP)
         report_lookup_result(self, "unknown");
     if (kind == JOB_READ)
-        sandbox_io_report("read ", job->has_exited && job->status == 0 ? "whole" : "failed");
+        sandbox_io_report("read ", job->has_exited && job->status == 0 ? "complete" : "failed");
     if (kind == JOB_REPLICA)
         report_replica_end(job);
 
@@ -379,7 +379,7 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         write_unexpected_line(STDERR_FILENO,
                               "the client must reply yes, no or unknown, but printed: ", line);
         write_unexpected_line(STDOUT_FILENO,
-                              "complaint says neither yes, no nor unknown, but: ", line);
+                              "client-error replies neither yes, no nor unknown, but: ", line);
         return;
     }
 
@@ -388,7 +388,7 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         struct job *client = &self->jobs[kind];
         drain_stderr(client);
         if (!text_equal(word, "yes") && last_error(client).text[0] != '\0')
-            report_failure("complaint ", client, text_temp("replies `%s`", word));
+            report_failure("client-error ", client, text_temp("replies `%s`", word));
         memset(&client->stderr_tail, 0, sizeof client->stderr_tail);
     }
 
@@ -415,7 +415,7 @@ static void report_silence(struct member_process *self) {
         return;
 
     client->is_silent = true;
-    report_failure("complaint ", client, "does not respond");
+    report_failure("client-error ", client, "does not respond");
     sandbox_io_report("client-silent", "");
 }
 
@@ -492,10 +492,10 @@ static void report_blocked_socket(struct member_process *self) {
     const enum blocked_socket_change change =
         blocked_socket_poll(&self->blocked_socket, self->now_us, sent_after_us);
     if (change == BLOCKED_SOCKET_DETECTED)
-        sandbox_io_report("waits ", text_temp("%" PRId64 " %s", self->blocked_socket.since_us,
-                                              self->blocked_socket.peer));
+        sandbox_io_report("blocked ", text_temp("%" PRId64 " %s", self->blocked_socket.since_us,
+                                                self->blocked_socket.peer));
     if (change == BLOCKED_SOCKET_CLEARED)
-        sandbox_io_report("answered", "");
+        sandbox_io_report("unblocked", "");
 }
 
 /* Starts the service when that is due, and watches its requests. */

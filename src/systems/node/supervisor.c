@@ -341,7 +341,7 @@ static void revive_component(struct supervisor *self, enum component component) 
         spawn(self->commands.verb_command, component_name(component), NULL, -1, STDERR_FILENO);
     /* The verb itself is the manager, whereas a server is back only once its process is seen. */
     if (component == COMPONENT_MANAGER)
-        report_component(self, component, COMPONENT_IS_RUNNING, "back", 0);
+        report_component(self, component, COMPONENT_IS_RUNNING, "running", 0);
 }
 
 /* Reports changes that the system itself made to a component that is down or paused. */
@@ -356,12 +356,12 @@ static void watch_components(struct supervisor *self) {
             poll_graceful_stop(self, i);
         } else if (self->status[i] == COMPONENT_IS_DOWN &&
                    components_have_processes(components, i, self->action.group)) {
-            report_component(self, i, COMPONENT_IS_RUNNING, "back", 0);
+            report_component(self, i, COMPONENT_IS_RUNNING, "running", 0);
         } else if (self->status[i] == COMPONENT_IS_PAUSED &&
                    !components_are_paused(components, i)) {
             components_resume(components, i);
             self->revived[i].is_running = false;
-            report_component(self, i, COMPONENT_IS_DOWN, "gone", 0);
+            report_component(self, i, COMPONENT_IS_DOWN, "died", 0);
         }
     }
 }

@@ -18,9 +18,9 @@
  *     revive PART      runs the verb that starts it      exited PART STATUS, on failure
  *
  * B is the target of the action, PART is an enum component as a number, and STATUS is as a shell
- * reports it.  The supervisor also sends `back PART` when a component that was down has a process
- * again, and `gone PART` when something else has killed a paused component.  In both directions
- * each line starts with SUPERVISOR_PREFIX, which the init process strips from requests.
+ * reports it.  The supervisor also sends `running PART` when a component that was down has a
+ * process again, and `died PART` when something else has killed a paused component.  In both
+ * directions each line starts with SUPERVISOR_PREFIX, which the init process strips from requests.
  */
 #pragma once
 

@@ -4,7 +4,7 @@
  * ringleader receives these lines, where N is the index of the --app, from 0:
  *
  *     process N started TIME    at each start
- *     process N LINE            a `work`, `said` or `exit` line (instance_output.h)
+ *     process N LINE            a `work`, `output` or `exit` line (instance_output.h)
  *     clock TIME                no later line has an earlier time
  *
  * The time of an output line is when it was read.

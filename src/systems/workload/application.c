@@ -201,7 +201,7 @@ static void on_process_line(struct application *self, const char *line, bool is_
 
     if (text_starts_with(line, "work "))
         on_work(self, (uint8_t)index, rest, is_ready);
-    else if (text_starts_with(line, "said "))
+    else if (text_starts_with(line, "output "))
         on_other_line(self, (uint8_t)index, rest);
     else if (text_starts_with(line, "exit "))
         on_exit_line(self, (uint8_t)index, rest);
@@ -214,15 +214,15 @@ void application_handle_line(struct application *self, const char *line, bool is
 
     if (text_starts_with(line, "process "))
         on_process_line(self, rest, is_ready);
-    else if (text_starts_with(line, "served "))
+    else if (text_starts_with(line, "succeeded "))
         on_served(self, APP_REQUESTS, 1, parse_time_us(self, &rest), is_ready);
-    else if (text_starts_with(line, "refused "))
+    else if (text_starts_with(line, "failed "))
         on_other_line(self, APP_REQUESTS, rest);
     else if (text_starts_with(line, "clock "))
         on_clock(self, parse_time_us(self, &rest), is_ready);
-    else if (text_starts_with(line, "waits "))
+    else if (text_starts_with(line, "blocked "))
         on_blocked(self, rest);
-    else if (text_equal(line, "answered"))
+    else if (text_equal(line, "unblocked"))
         self->blocked_on = NODE_NONE;
     else if (text_starts_with(line, "intermediary "))
         text_copy(self->intermediary, sizeof self->intermediary, rest);

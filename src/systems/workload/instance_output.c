@@ -176,7 +176,7 @@ static void on_line(struct instance_output *self, const char *bytes, size_t leng
     if (matches && (match.kind != WORK_ENDS || self->ends_are_work))
         reset_stderr_tail(self);
     else if (self->reports_unmatched && line.length > 0)
-        report(self, "said ", line.data);
+        report(self, "output ", line.data);
 }
 
 static bool read_stream(struct instance_output *self, struct process *stream) {

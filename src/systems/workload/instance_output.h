@@ -6,7 +6,7 @@
  *
  *     work KIND TIME MERGED TEXTS  a pattern matched; KIND is an enum work_kind, and TEXTS are
  *                                  the lock, job, token and line, separated by tabs
- *     said LINE                    a line that shows no work; only while reports_unmatched is set
+ *     output LINE                  a line that shows no work; only while reports_unmatched is set
  *     exit STATUS TIME TAIL        the service has exited
  *     clock TIME                   every line up to this time has been reported
  *
@@ -40,8 +40,8 @@ struct instance_output {
     int slave_fds[INSTANCE_STREAMS];          /* the service's ends of the pseudo-terminals */
     int log_fd;                               /* borrowed; at first our stderr, the node's log */
     char prefix[16];                          /* for all reports except `clock`; initially "" */
-    bool ends_are_work;     /* an --ends line counts as a success, and is not reported as `said` */
-    bool reports_unmatched; /* send `said` lines */
+    bool ends_are_work; /* an --ends line counts as a success, and is not reported as `output` */
+    bool reports_unmatched; /* send `output` lines */
     /* The time at which the output that is read next was printed.  The caller intercepts the
      * service's write() calls and sets this at each one, so a line gets the time of its write()
      * however late it is read. */

@@ -33,7 +33,7 @@ static void start(struct requests *self, struct running_request *request, int64_
     self->next_start_us = now_us + HANG_INTERVAL_US;
     if (pid < 0) {
         sys_close(&output);
-        sandbox_io_report("refused ", "cannot start a process");
+        sandbox_io_report("failed ", "cannot start a process");
         return;
     }
 
@@ -59,10 +59,10 @@ void requests_poll(struct requests *self, int64_t now_us) {
             if (now_us >= self->next_start_us)
                 start(self, request, now_us);
         } else if (now_us - request->started_us >= REQUEST_TIMEOUT_S * US_PER_S) {
-            sandbox_io_report("refused ", text_temp("timed out after %d s", REQUEST_TIMEOUT_S));
+            sandbox_io_report("failed ", text_temp("timed out after %d s", REQUEST_TIMEOUT_S));
             end(request);
         } else if (output_bytes(request) > OUTPUT_MAX_BYTES) {
-            sandbox_io_report("refused ", "too much output");
+            sandbox_io_report("failed ", "too much output");
             end(request);
         }
     }
@@ -79,8 +79,8 @@ static void report_failure(const struct running_request *request, int status) {
     struct stderr_tail printed = { .messages_since_error = 0 };
     stderr_tail_add(&printed, tail, length > 0 ? (size_t)length : 0);
     stderr_tail_describe(&printed, &message);
-    sandbox_io_report("refused ", message.length > 0 ? text_temp("`%s`", message.data)
-                                                     : text_temp("status %d", status));
+    sandbox_io_report("failed ", message.length > 0 ? text_temp("`%s`", message.data)
+                                                    : text_temp("status %d", status));
 }
 
 void requests_handle_exit(struct requests *self, pid_t pid, int status, int64_t now_us) {
@@ -90,7 +90,7 @@ void requests_handle_exit(struct requests *self, pid_t pid, int status, int64_t 
 
         if (status == 0) {
             self->last_success_us = now_us;
-            sandbox_io_report("served ", text_temp("%" PRId64, now_us));
+            sandbox_io_report("succeeded ", text_temp("%" PRId64, now_us));
         } else {
             report_failure(&self->running[i], status);
         }

@@ -4,8 +4,8 @@
  * Up to REQUEST_TIMEOUT_S + 1 requests can therefore overlap.  ringleader receives these lines,
  * with times as in instance_output.h:
  *
- *     served TIME       the request exited with status 0
- *     refused REASON    the request failed
+ *     succeeded TIME    the request exited with status 0
+ *     failed REASON     the request failed
  */
 #pragma once
 

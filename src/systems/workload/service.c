@@ -272,11 +272,11 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line) {
         on_work(self, node, rest);
     else if (text_starts_with(line, "exit "))
         on_exit_line(self, node, rest);
-    else if (text_starts_with(line, "said "))
+    else if (text_starts_with(line, "output "))
         on_unmatched_line(self, rest);
-    else if (text_starts_with(line, "waits "))
+    else if (text_starts_with(line, "blocked "))
         on_blocked(self, node, rest);
-    else if (text_equal(line, "answered"))
+    else if (text_equal(line, "unblocked"))
         on_blocked(self, node, NULL);
     else
         return false;

@@ -97,9 +97,9 @@ bool workload_handle_client_line(struct workload *self, uint8_t client, const ch
         emit_client_failure(self, SYSTEM_EVENT_CLIENT_EXIT, client, line + strlen("client-exits "));
     } else if (text_equal(line, "client-silent")) {
         emit_client_failure(self, SYSTEM_EVENT_CLIENT_SILENT, client, "");
-    } else if (text_starts_with(line, "complaint ")) {
+    } else if (text_starts_with(line, "client-error ")) {
         text_copy(self->client_error[client], sizeof self->client_error[client],
-                  line + strlen("complaint "));
+                  line + strlen("client-error "));
     } else {
         return false;
     }
@@ -124,10 +124,10 @@ static void handle_found(struct workload *self, uint8_t id, const char *printed)
 
 bool workload_handle_node_line(struct workload *self, uint8_t id, const char *line) {
     if (text_starts_with(line, "read ")) {
-        /* "read whole" ends a read without error.  Once a client has printed something other than a
-         * number, its reads no longer count. */
+        /* "read complete" ends a read without error.  Once a client has printed something other
+         * than a number, its reads no longer count. */
         clients_complete_read(clients_of(self), id,
-                              text_equal(line, "read whole") &&
+                              text_equal(line, "read complete") &&
                                   self->host->node[id].protocol_errors == 0);
     } else if (text_starts_with(line, "found ")) {
         handle_found(self, id, line + strlen("found "));
@@ -218,7 +218,7 @@ uint8_t workload_describe_startup_delay(const struct workload *self, struct text
     const uint8_t failing = failing_client(self);
     if (self->setup->has_external_client && self->clients.newest_invoked_us != 0) {
         text_append(out,
-                    "the external client cannot write (--set outside-client=no runs without it)");
+                    "the external client cannot write (--set external-client=no runs without it)");
         if (failing != NODE_NONE)
             text_appendf(out, "; it %s", self->client_error[CLIENT_EXTERNAL]);
         return NODE_NONE;

@@ -51,7 +51,7 @@ bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
 
     struct text label = text_local(STATUS_MESSAGE_BYTES);
     comparison_append_label(comparison, COMPARISON_SECOND, &label);
-    status_message_info(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
+    status_message_info(d, "second cluster: %s; W closes it, :compare chooses another", label.data);
     return true;
 }
 
@@ -87,7 +87,7 @@ bool compare_mode_toggle(struct dashboard *d) {
         hidden = shown;
         if (shown != NULL)
             status_message_info(
-                d, "the second cluster is hidden but keeps running; :beside off stops it");
+                d, "the second cluster is hidden but keeps running; :compare off stops it");
     } else if (shown != NULL) {
         compare_mode_close(d);
     } else if (d->next_run->comparison.specified_mask != 0 &&

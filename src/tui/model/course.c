@@ -57,7 +57,7 @@ static bool is_complete(const struct runner *runner) {
 }
 
 /* Returns true if the last page of the current lesson is shown in the view that it expects.  A
- * scenario started by `:play` is not part of the course. */
+ * scenario started by `:run` is not part of the course. */
 static bool is_on_last_page(const struct dashboard *d) {
     return current_lesson(d) != NO_LESSON && d->started.scenario == NULL &&
            dashboard_shows_lesson(d) && is_complete(&d->session->runner) && !lesson_is_off_track(d);

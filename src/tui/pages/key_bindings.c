@@ -43,7 +43,7 @@ const struct key_binding key_bindings_full[] = {
     { "f", fault_menu_open, "more faults", "list more faults", .rank = 2, KEY_CHANGES_CLUSTER },
     { "o", key_toggle_page, "log", .rank = 2, .footer_condition = IF_LOGS },
     { ",", key_jump, "back", .rank = 2, .footer_condition = IF_PRESENT },
-    { "L", menu_open_examples, "library", "lessons and scenarios", "P", .rank = 3,
+    { "L", menu_open_examples, "examples", "lessons and scenarios", "P", .rank = 3,
       .footer_condition = IF_PRESENT, .availability = IF_CAN_RESTART },
     { "Space", key_pause, "stop clock", "stop or start the clock", .rank = 4,
       .footer_condition = IF_CAN_PAUSE },

@@ -237,7 +237,7 @@ static struct rect draw_title(const struct dashboard *d, const struct runner_pag
     const char *exit_hint = touch_is_enabled() ? "" : "Esc ends it";
     struct text position = text_local(TEXT_BYTES);
 
-    /* A scenario started with `:play` is not part of the course. */
+    /* A scenario started with `:run` is not part of the course. */
     if (d->started.scenario == NULL)
         course_describe_position(d, &position);
     text_appendf(&position, "%spage %d of %d", position.length > 0 ? ", " : "", page->step,

@@ -144,14 +144,14 @@ void menu_open_elections(struct dashboard *d) {
     add_example_programs(menu);
 }
 
-/* Starts the chosen comparison cluster; a row's name is an argument of `:beside`.  The last row
+/* Starts the chosen comparison cluster; a row's name is an argument of `:compare`.  The last row
  * opens the prompt instead. */
 static void choose_comparison(struct dashboard *d, const struct menu *menu) {
     struct settings overrides;
     struct statement_error error;
     /* The names are built in, so parse errors are not reported. */
     if (menu->cursor == menu->count - 1)
-        prompt_begin(d, "beside ");
+        prompt_begin(d, "compare ");
     else if (comparison_parse(&overrides, menu->rows[menu->cursor].name, &error))
         compare_mode_choose(d, &overrides);
 }

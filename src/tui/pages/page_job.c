@@ -61,7 +61,7 @@ bool job_start(struct dashboard *d, const char *line) {
         command += 3;
 
     if (compare_mode_cluster(d) != NULL)
-        reason = "two clusters are running: use :beside off first";
+        reason = "two clusters are running: use :compare off first";
     else if (!d->is_live)
         reason = "this is a recording, so no node is running";
     else if (d->is_paused)

@@ -83,8 +83,8 @@ static bool run_restart(struct dashboard *d, const char *rest) {
                                                     : report_parse_error(d, &error);
 }
 
-/* Runs `beside`: "off" closes the comparison cluster, no argument opens the menu, and anything else
- * describes the cluster to start. */
+/* Runs `compare`: "off" closes the comparison cluster, no argument opens the menu, and anything
+ * else describes the cluster to start. */
 static bool run_compare(struct dashboard *d, const char *rest) {
     struct settings overrides;
     struct statement_error error;
@@ -128,7 +128,7 @@ static bool run_config_command(struct dashboard *d, const char *rest) {
 }
 
 static const struct prompt_command prompt_commands[] = {
-    { "play", "play NAME|FILE", "run a scenario on this cluster", scenario_control_start,
+    { "run", "run NAME|FILE", "run a scenario on this cluster", scenario_control_start,
       .completion_at = scenario_control_builtin_name },
     { "open", "open NAME|FILE", "start a scenario on a new cluster, in place of this one",
       next_run_open, .completion_at = scenario_control_builtin_name },
@@ -137,7 +137,7 @@ static const struct prompt_command prompt_commands[] = {
       .run = run_restart },
     { "algorithm", "algorithm", "start over with another election algorithm, from a list",
       .action = menu_open_elections },
-    { "beside", "beside [CLUSTER | off]",
+    { "compare", "compare [CLUSTER | off]",
       "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
       run_compare, .completion_at = compare_mode_program_name },
     { "stop", "stop", "stop the scenario without undoing its faults",

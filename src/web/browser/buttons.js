@@ -33,12 +33,12 @@ function bindKey(button, key, isEnabled = key !== '') {
 const keyLabel = key => element('kbd', ARROWS[key] ?? key);
 const keyButton = (key, ...words) => bindKey(element('button', keyLabel(key), ...words), key);
 
-function showPrimary({ buttons, asked, quiz }) {
+function showPrimary({ buttons, requested, quiz }) {
   primary.classList.toggle('quiz', quiz);
   buttons.forEach(([key, label, isEnabled], place) => {
     const button = primary.children[place] ?? primary.appendChild(element('button'));
     button.replaceChildren(...key ? [keyLabel(key), label && element('span', label)] : []);
-    button.classList.toggle('asked', place === asked);
+    button.classList.toggle('requested', place === requested);
     bindKey(button, key, isEnabled);
   });
 }
@@ -59,7 +59,7 @@ function showSecondary(frame) {
 }
 
 export function showButtons(frame) {
-  const now = JSON.stringify([frame.buttons, frame.more, frame.asked, frame.begun]);
+  const now = JSON.stringify([frame.buttons, frame.more, frame.requested, frame.started]);
   shown = frame;
   intro.hidden = isDismissed || frame.lesson;
   if (now === lastState) return;
@@ -68,7 +68,7 @@ export function showButtons(frame) {
   showSecondary(frame);
   for (const button of [course, start]) {
     button.disabled = false; // before the first frame it has no key to press
-    bindKey(button, frame.course).textContent = `${frame.begun ? 'Continue' : 'Start'} the course`;
+    bindKey(button, frame.course).textContent = `${frame.started ? 'Continue' : 'Start'} the course`;
   }
 }
 

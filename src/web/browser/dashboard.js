@@ -9,7 +9,7 @@ const PREFERENCES = Object.entries({
   light: '(prefers-color-scheme: light)',
   contrast: '(prefers-contrast: more)',
   forced: '(forced-colors: active)',
-  calm: '(prefers-reduced-motion: reduce)',
+  reducedMotion: '(prefers-reduced-motion: reduce)',
   touch: '(pointer: coarse)',
 }).map(([name, query]) => [name, matchMedia(query)]);
 // See tui/model/config.h and progress.h.
@@ -93,9 +93,9 @@ function show(frame) {
   paint(frame);
   showButtons(frame);
   trackFrame(frame);
-  announceNew(frame.says, isAwake());
+  announceNew(frame.announcements, isAwake());
   if (frame.typing !== (before.typing ?? false)) followViewport();
-  if (size.cols < NARROW_COLS && frame.wrong !== (before.wrong ?? '')) notice(frame.wrong);
+  if (size.cols < NARROW_COLS && frame.error !== (before.error ?? '')) notice(frame.error);
 }
 
 // Replaces the current run with `ringleader WORDS...`.  For the options, see start() in run.js.

@@ -14,13 +14,13 @@ export function programCalls(memory) {
       nodes.set(++count, raftNode(send));
       return count;
     },
-    program_tell(number, at, length) {
+    program_write(number, at, length) {
       lines = [];
       nodes.get(number)(JSON.parse(memory.text(at, length)));
       reply = new TextEncoder().encode(lines.join(''));
       return reply.length;
     },
-    program_hear: (out, bytes) => memory.bytes(out, bytes).set(reply),
+    program_read: (out, bytes) => memory.bytes(out, bytes).set(reply),
     program_end: number => nodes.delete(number),
   };
 }

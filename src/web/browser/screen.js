@@ -18,8 +18,8 @@ const forced = matchMedia('(forced-colors: active)');
 
 let cell = { width: 1, height: 1 }; // in the device's pixels
 let fontPx = 0, fitted = {};
-let looks = [], inks = [], strokes = {}, keyLook = 0;
-let glyphs = new Map(); // canvases of one cell, by character and look
+let styles = [], inks = [], strokes = {}, keyStyle = 0;
+let glyphs = new Map(); // canvases of one cell, by character and style
 let last = []; // the lines of the last frame
 
 // A frame can be forged (run.js): nothing but a colour gets into the style sheet.
@@ -77,22 +77,22 @@ export function cellAt({ clientX, clientY }) {
 
 // ---- colours
 
-function ruleOf([ink, paper, attributes], look) {
+function ruleOf([ink, paper, attributes], style) {
   let [fore, back] = forced.matches ? ['CanvasText', 'Canvas'] : [hex(ink), hex(paper)];
-  const filled = attributes & REVERSE || paper !== looks[0][1];
+  const filled = attributes & REVERSE || paper !== styles[0][1];
   if (attributes & REVERSE) [fore, back] = [back, fore];
-  inks[look] = fore;
-  return `#screen .l${look}{color:${fore};${filled ? `background:${back};` : ''}`
+  inks[style] = fore;
+  return `#screen .l${style}{color:${fore};${filled ? `background:${back};` : ''}`
     + (attributes & BOLD ? 'font-weight:bold;' : '')
     + (attributes & DIM ? `opacity:${DIM_ALPHA};` : '')
     + (attributes & UNDERLINE ? 'text-decoration:underline}' : '}');
 }
 
 function colour() {
-  if (looks.length === 0) return;
-  const [ink, paper] = looks[0];
-  sheet.textContent = looks.map(ruleOf).join('') + `:root{--ink:${hex(ink)};--paper:${hex(paper)};`
-    + `--key:${hex(looks[keyLook][0])};color-scheme:${ink > paper ? 'dark' : 'light'}}`;
+  if (styles.length === 0) return;
+  const [ink, paper] = styles[0];
+  sheet.textContent = styles.map(ruleOf).join('') + `:root{--ink:${hex(ink)};--paper:${hex(paper)};`
+    + `--key:${hex(styles[keyStyle][0])};color-scheme:${ink > paper ? 'dark' : 'light'}}`;
   redraw();
 }
 forced.addEventListener('change', colour);
@@ -100,7 +100,7 @@ forced.addEventListener('change', colour);
 // ---- lines
 
 // A line that cannot be centred exactly is drawn for a cell one pixel larger, and clipped.
-function renderGlyph(character, look) {
+function renderGlyph(character, style) {
   const [weight, path] = strokes[character], { width, height } = cell;
   const glyph = Object.assign(document.createElement('canvas'), cell);
   const ink = glyph.getContext('2d'), scaled = new Path2D();
@@ -109,10 +109,10 @@ function renderGlyph(character, look) {
   const even = length => length + (length + ink.lineWidth) % 2;
   const scale = new DOMMatrix().scale(even(width) / STROKE_WIDTH, even(height) / STROKE_HEIGHT);
   scaled.addPath(new Path2D(path), scale);
-  ink.strokeStyle = inks[look];
-  ink.globalAlpha = looks[look][2] & DIM ? DIM_ALPHA : 1;
+  ink.strokeStyle = inks[style];
+  ink.globalAlpha = styles[style][2] & DIM ? DIM_ALPHA : 1;
   ink.stroke(scaled);
-  glyphs.set(character + look, glyph);
+  glyphs.set(character + style, glyph);
   return glyph;
 }
 
@@ -125,9 +125,9 @@ function strokeRow(pieces, row) {
   let col = 0;
   context.clearRect(0, row * cell.height, canvas.width, cell.height);
   for (const piece of pieces) {
-    const [text, look] = piece, end = col + columnsOf(piece);
+    const [text, style] = piece, end = col + columnsOf(piece);
     for (; isLine(piece) && col < end; col++) {
-      const glyph = glyphs.get(text[0] + look) ?? renderGlyph(text[0], look);
+      const glyph = glyphs.get(text[0] + style) ?? renderGlyph(text[0], style);
       context.drawImage(glyph, col * cell.width, row * cell.height);
     }
     col = end;
@@ -144,9 +144,9 @@ function redraw() {
 // Forces text presentation of characters that are also emoji.
 const AS_TEXT = { '♥': '♥\ufe0e', '✖': '✖\ufe0e', '✂': '✂\ufe0e' };
 
-function classOf([text, look, clickable, columns]) {
+function classOf([text, style, clickable, columns]) {
   const kind = columns ? ' foreign' : text[0] in strokes ? ' line' : text < '\x80' ? '' : ' sign';
-  return `l${look}${kind}${clickable ? ' clicks' : ''}`;
+  return `l${style}${kind}${clickable ? ' clicks' : ''}`;
 }
 
 function newSpan() {
@@ -175,8 +175,8 @@ const linesOf = pieces =>
 
 // Shows a frame of src/web/web_display.c, and touches only what has changed.
 export function paint(frame) {
-  if (frame.looks) {
-    ({ looks, strokes, keyLook } = frame);
+  if (frame.styles) {
+    ({ styles, strokes, keyStyle } = frame);
     colour();
   }
   frame.lines.forEach((pieces, row) => {

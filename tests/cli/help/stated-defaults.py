@@ -25,7 +25,7 @@ TRIED = [
     ("test", "nodes", False, "3", RANDOM),
     ("test", "quorum", False, "majority", RANDOM),
     ("test", "hop", False, "2ms", RANDOM),
-    ("test", "recover", False, "9s", "--only random -n 2 --seed 3 --set lasting=no --trace - -- sh follower.sh"),
+    ("test", "recover", False, "9s", "--only random -n 2 --seed 3 --set permanent-faults=no --trace - -- sh follower.sh"),
     ("test", "quorum", False, "majority", CHECK),
     ("test", "channel", False, "1", CHECK + " --set pauses=1"),
     ("test", "start", False, "any", CHECK),
@@ -40,7 +40,7 @@ TRIED = [
 ]
 
 # No quick output shows these. The help prints them from the same value that the code reads.
-UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
+UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "sends"}
 
 # Output that varies between runs, or only echoes the command line.
 NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')

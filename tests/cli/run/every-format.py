@@ -18,7 +18,7 @@ from xml.etree import ElementTree
 
 TIMEOUT_S = 300
 NOTEBOOK = Path('tests/data/systems/notebook.py').resolve()
-VERDICTS = {0: 'PASS', 1: 'FAIL', 3: 'OPEN', 130: 'ERROR'}
+VERDICTS = {0: 'PASS', 1: 'FAIL', 3: 'INCONCLUSIVE', 130: 'ERROR'}
 METRICS = {'failover_us': 'failover', 'downtime_us': 'downtime', 'split_brain_us': 'split brain',
            'lost_writes': 'lost write'}
 SCENARIOS = {'easy': '1s partition A | B C D E\n+0s expect leader B within 5s\n',
@@ -81,7 +81,7 @@ def metrics_in_table(text, run):
 
 
 def read_text(text, run):
-    verdicts = re.findall(r'^(PASS|FAIL|OPEN|ERROR) ', text, re.M)
+    verdicts = re.findall(r'^(PASS|FAIL|INCONCLUSIVE|ERROR) ', text, re.M)
     return verdicts[-1], metrics_in_table(text, run) or metrics_in_text(text)
 
 
@@ -100,7 +100,7 @@ def read_junit(text, run):
 
     test = suite.find(f'testcase[@name="{run}"]')
     output = '\n'.join(part.get('message') or part.text for part in test)
-    return 'FAIL' if failures else 'OPEN or ERROR' if errors else 'PASS', metrics_in_text(output)
+    return 'FAIL' if failures else 'INCONCLUSIVE or ERROR' if errors else 'PASS', metrics_in_text(output)
 
 
 TAP_TO_JSON = r'''

@@ -12,7 +12,7 @@ case $1 in
 version) echo Mirror 1.0 ;;
 start) echo "$*" > /run/started && exec sleep 7000 ;;
 options) echo "$(cat /run/started);$(printf ' <%s>' "$@")" ;;
-network) echo "$(getent hosts A B C outside | xargs); permanent in ARP: $(awk '$3 == "0x6" { print $1 }' /proc/net/arp | sort -V | xargs)" ;;
+network) echo "$(getent hosts A B C external | xargs); permanent in ARP: $(awk '$3 == "0x6" { print $1 }' /proc/net/arp | sort -V | xargs)" ;;
 state)
     until [ -s /run/started ]; do sleep 0.1; done
     while :; do [ "$NODE" = A ] && echo leader || echo follower - A; sleep 0.2; done

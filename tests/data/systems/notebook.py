@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # system: A notebook
 # ports: 7000=notes
-# remedy lost-on-restart: keep the file
+# advice lost-on-restart: keep the file
 """A always leads, and stores each number that it receives.
 
 Options: `forgetful` empties the file at each start, `no-sync` writes to a journal instead of

@@ -2,7 +2,7 @@
 # system: A workshop
 # client: none
 # failover: 1s
-# once: before-start after-start
+# setup-steps: before-start after-start
 # user: root
 # actions: greet stumble dawdle serve
 # manager: sleep 7001

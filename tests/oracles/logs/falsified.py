@@ -19,7 +19,7 @@ def false_line_statements(result):
     """(name, list, the fields that are changed in its first row)"""
     lead, later = result["leaders"][0], result["leaders"][-1]
     line, problem, overlap = lead["first_line"], result["problems"][0], result["overlaps"][0]
-    start = next(one for one in result["timeline"] if "start" in one["says"])
+    start = next(one for one in result["timeline"] if "start" in one["description"])
     competitor = next(one["node"] for one in result["leaders"] if one["node"] != lead["node"])
     yield "a line beyond the end", "leaders", {"first_line": {**line, "line": 99999}}
     yield "another text", "leaders", {"first_line": {**line, "text": start["line"]["text"]}}

@@ -142,9 +142,9 @@ def rules_in(system):
     for line in lines_of(SYSTEMS / f"{system}.logs"):
         if found := re.fullmatch(r"(cause|request|obstacle|symptom) (\S+)", line):
             kind, block = found.groups()
-        elif found := re.fullmatch(r" +says +(.*)", line):
+        elif found := re.fullmatch(r" +message +(.*)", line):
             says, has_least = found[1], False
-        elif re.match(r" +least ", line):
+        elif re.match(r" +min ", line):
             has_least = not line.endswith("times")
         elif found := re.fullmatch(r" +(?:shared-)?line +(.*)", line):
             rules.append(make_rule(found[1], [kind], block, says, has_least))
@@ -157,7 +157,7 @@ def rules_in(system):
 def rules_for(system):
     """Returns the system's rules, and the blocks of the files that it includes."""
     text = (SYSTEMS / f"{system}.logs").read_text()
-    others = " ".join(re.findall(r"^= (?:relies on|borrows|embeds) (.*)", text, re.M)).split()
+    others = " ".join(re.findall(r"^= (?:depends on|includes|embeds) (.*)", text, re.M)).split()
     return rules_in(system) + [rule for other in (*others, "machine") for rule in rules_in(other)
                                if rule.block]
 

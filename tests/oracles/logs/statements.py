@@ -17,7 +17,7 @@ ROUNDING_S = 0.0021  # times are printed in milliseconds
 
 CLAIMS = {"leader", "leads"}
 HAS_LED = {"steps-down", "resigns"}
-NAMES = {"follows", "names", "rival"}
+NAMES = {"follows", "names", "other-leader"}
 ENDS = HAS_LED | {"follower", "stop", "crashed", "lost"}
 CHANGES = CLAIMS | NAMES | ENDS | {"leaderless", "pre-vote", "candidate", "start"}
 PROBLEMS = {"cause", "request", "obstacle", "symptom"}
@@ -67,7 +67,7 @@ class ResultChecker:
             return
 
         offsets_s = [one["ahead_s"] for one in self.result["clocks"] if writer in (None, one["node"])]
-        if not offsets_s or writer is None or self.result["backward_stamps"]:
+        if not offsets_s or writer is None or self.result["backward_timestamps"]:
             offsets_s.append(0)
 
         for written in timestamps_at(*place(line), timestamp[:4]):
@@ -83,7 +83,7 @@ class ResultChecker:
 
     def rules_behind(self, statement):
         return [rule for rule in self.rules if rule.block == statement.get("name")
-                and (not rule.block or can_produce(rule, statement["says"]))]
+                and (not rule.block or can_produce(rule, statement["description"]))]
 
     def check_event(self, statement, kinds):
         self.check_quote(statement["line"])
@@ -147,7 +147,7 @@ class ResultChecker:
         # The sentence is counted for each peer.  A line that other blocks match, too, or in a file of
         # several writers, may count elsewhere.
         alike = [one for one in self.result["problems"] if (one["name"], one["node"]) == (statement["name"], statement["node"])
-                 and any(can_produce(rule, one["says"]) and matches(rule, source(one["line"])) for rule in rules)]
+                 and any(can_produce(rule, one["description"]) and matches(rule, source(one["line"])) for rule in rules)]
         file = statement["line"]["file"]
         competitors = [rule for rule in self.rules if rule.block and rule.says != says]
         if statement is alike[0]:
@@ -206,7 +206,7 @@ class ResultChecker:
         """(what is checked, function, its arguments)"""
         of_list = {"leaders": self.check_lead, "overlaps": self.check_overlap,
                    "timeline": self.check_change, "problems": self.check_problem,
-                   "clocks": self.check_clock, "backward_stamps": self.check_step}
+                   "clocks": self.check_clock, "backward_timestamps": self.check_step}
         for key, rows in self.result.items():
             if key in of_list:
                 yield from ((f"{key}[{i}]", of_list[key], one) for i, one in enumerate(rows))

@@ -27,7 +27,7 @@ def show(response):
         print("mixed:", log)
     for clock in response["clocks"]:
         print("clock:", clock["node"], "varies" if clock["varies"] else f"{clock['ahead_s']:+.1f} s", lines(clock))
-    for step in response["backward_stamps"]:
+    for step in response["backward_timestamps"]:
         print(f"backwards: {step['back_s']:g} s", lines(step))
     if response["other_groups"]:
         print("group:", response["group"], "and not", *response["other_groups"])

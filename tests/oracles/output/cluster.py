@@ -195,9 +195,9 @@ class Snapshot:
         return rules
 
     def has_rule_between(self, name, other):
-        """`other` may be "outside", which a rule affects only if it names it."""
+        """`other` may be "external", which a rule affects only if it names it."""
         def covers(words, peer):
-            return peer in words.partition(" with ")[2].split() if " with " in words else peer != "outside"
+            return peer in words.partition(" with ")[2].split() if " with " in words else peer != "external"
         return name != other and any(covers(words, other if node == name else name)
                                      for node, words in self.rules() if node in (name, other))
 

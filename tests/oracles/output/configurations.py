@@ -25,8 +25,8 @@ class Trial:
     def __init__(self, run, row, read):
         self.row, self.cluster = row, read(run.trace)
         self.metrics = Metrics(self.cluster, run.result["t_us"])
-        self.word = {0: "PASS", 1: "FAIL", 3: "OPEN"}[run.exit_code]
-        self.numbers = re.search(r"^(?:PASS|FAIL|OPEN) .*\n +(.*)", run.output, flags=re.M)[1]
+        self.word = {0: "PASS", 1: "FAIL", 3: "INCONCLUSIVE"}[run.exit_code]
+        self.numbers = re.search(r"^(?:PASS|FAIL|INCONCLUSIVE) .*\n +(.*)", run.output, flags=re.M)[1]
 
     def __repr__(self):
         return f"<{self.row['group']}, seed {self.row['seed']}: {self.numbers}>"
@@ -70,7 +70,7 @@ def is_cell(trials, name, cell, percent):
 
 def shown(trials):
     """Finds the first trial with the worst verdict."""
-    return min(trials, key=lambda trial: ["FAIL", "OPEN", "PASS"].index(trial.word))
+    return min(trials, key=lambda trial: ["FAIL", "INCONCLUSIVE", "PASS"].index(trial.word))
 
 
 def counts(trials):

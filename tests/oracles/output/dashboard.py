@@ -84,7 +84,7 @@ def is_first_violation(now, title, printed, more):
 
 def last_write_us(now):
     events = now.cluster.of("acknowledged", until_us=now.t_us)
-    if now.cluster.header.get("outside_client"):
+    if now.cluster.header.get("external_client"):
         events = [event for event in now.cluster.of("served", until_us=now.t_us) if event["node"] is None and not event.get("lost")]
     return max((event["until_us"] for event in events), default=0)
 

@@ -18,7 +18,7 @@ def has_majority(snapshot, name):
 
 def is_behind_firewall(snapshot, name):
     passing = {other for other in snapshot.voters() if not snapshot.has_rule_between(name, other)}
-    return 2 * len(passing) <= len(snapshot.voters()) or snapshot.has_rule_between(name, "outside")
+    return 2 * len(passing) <= len(snapshot.voters()) or snapshot.has_rule_between(name, "external")
 
 
 class Leadership:

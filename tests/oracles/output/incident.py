@@ -799,9 +799,9 @@ def writes_are_lost(line):
     return bool(line.events("lost")) and int(line.count.replace(",", "")) in {sum(counts[at:]) for at in range(len(counts))}
 
 
-@sentence(r"NODE lacks (?P<count>[\d,]+) (?:acknowledged )?writes?", based_on="lacks")
+@sentence(r"NODE lacks (?P<count>[\d,]+) (?:acknowledged )?writes?", based_on="missing_writes")
 def is_missing_writes(line):
-    return any(event["count"] == int(line.count.replace(",", "")) for event in line.events("lacks", node=line.node))
+    return any(event["count"] == int(line.count.replace(",", "")) for event in line.events("missing_writes", node=line.node))
 
 
 @sentence(r"(?P<count>[\d,]+) (?:scattered )?stale reads?(?: from NODE)?(?:, for up to (?P<span>[\d.]+) s)?", based_on="stale")
@@ -905,8 +905,8 @@ def check_failure(run, cluster):
 
     outcome = json.loads(ringleader("explain", "-q", run.trace, "--format", "json").stdout)["runs"][0]
     failures = [event for event in cluster.of("expect", "violation") if event.get("met") is False or event.get("expected") is False]
-    if outcome["exit"] == 1 and failures and outcome["story_left_out"] == 0:
-        yield from (f"the summary of a failure omits {event}" for event in unreported_events(cluster, outcome["story"], failures[0]["t_us"])
+    if outcome["exit"] == 1 and failures and outcome["incident_omitted"] == 0:
+        yield from (f"the summary of a failure omits {event}" for event in unreported_events(cluster, outcome["incident"], failures[0]["t_us"])
                     if event["event"] != "lease")
 
 
@@ -950,7 +950,7 @@ def check_dashboard(run, cluster, incident):
 
 
 def check(run, cluster):
-    incident = json.loads(ringleader("explain", run.trace, "--format", "json").stdout)["runs"][0]["story"]
+    incident = json.loads(ringleader("explain", run.trace, "--format", "json").stdout)["runs"][0]["incident"]
     found = [*check_whole(cluster, incident), *check_overlaps(cluster, incident), *check_dashboard(run, cluster, incident)]
     if run.output is not None:
         found += check_failure(run, cluster)

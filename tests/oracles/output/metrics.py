@@ -118,15 +118,15 @@ class Metrics:
         return joined(spans + pauses)
 
     def durable_by_client(self, client):
-        """Returns the intervals with durable writes of the node's client, or of the "outside" client."""
-        events = [event for event in self.cluster.of("served", until_us=self.now_us) if (event["node"] or "outside") == client]
+        """Returns the intervals with durable writes of the node's client, or of the "external" client."""
+        events = [event for event in self.cluster.of("served", until_us=self.now_us) if (event["node"] or "external") == client]
         spans = joined([(event["from_us"], event["until_us"]) for event in events if not event.get("lost")], WRITE_GAP_US)
         return without(spans, [event for event in events if event.get("lost")])
 
     def write_outages(self, client=None):
         """Returns the gaps between durable writes.  The final gap may be mere lag."""
-        if client or self.cluster.header.get("outside_client"):
-            saved = self.durable_by_client(client or "outside")
+        if client or self.cluster.header.get("external_client"):
+            saved = self.durable_by_client(client or "external")
         else:
             saved = [span for name in self.cluster.names for span in
                     without(self.writing("acknowledged", name), self.cluster.of("lost", node=name, until_us=self.now_us))]
@@ -243,7 +243,7 @@ METRICS = Sentences(
     (r"downtime <span>(?: so far)?", lambda m, span: matches_duration(span, *m.downtime())),
     (r"no downtime(?: so far)?", lambda m: m.downtime()[0] <= 0 and not m.is_certainly_down()),
     (r"(?:downtime <span>|no downtime)(?: so far)? \(outside\)",
-     lambda m, span: m.cluster.header.get("outside_client") and matches_duration(span or "0 s", *m.downtime("outside"))),
+     lambda m, span: m.cluster.header.get("external_client") and matches_duration(span or "0 s", *m.downtime("external"))),
     (r"downtime <span>" + GOES_ON, lambda m, span: matches_duration(span, *m.downtime()) and m.leader_is_lost()),
     (r"no leader at the end", lambda m: m.downtime()[0] == 0 and m.leader_is_lost()),
     (r"split brain <span>" + GOES_ON, lambda m, span: matches_duration(span, *m.split_brain()) and m.is_split()),

@@ -43,7 +43,7 @@ def check(run, cluster):
     yield from violation_errors(cluster)
 
     output = run.output or runs.ringleader("explain", "-vv", run.trace).stdout
-    narration = re.split(r"^(?:PASS|FAIL|OPEN|CUT|ERROR) ", output, flags=re.M)[0]
+    narration = re.split(r"^(?:PASS|FAIL|INCONCLUSIVE|CUT|ERROR) ", output, flags=re.M)[0]
     lines = re.findall(r"^ *(\d+\.\d{3}) s  (?:--- )?(.*)", narration, flags=re.M)
     for printed, text in lines:
         is_quote = text.startswith(("Node ", "ok ", "FAILED "))

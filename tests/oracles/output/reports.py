@@ -80,7 +80,7 @@ def ascii_timeline_errors(sketch, from_us, until_us, cluster):
             yield from event_errors(cluster, printed, label)
 
     for rate in re.findall(r"up to (\d+) acknowledged writes per second", sketch):
-        clients = len(cluster.with_client()) + bool(cluster.header.get("outside_client"))
+        clients = len(cluster.with_client()) + bool(cluster.header.get("external_client"))
         yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes a second")
 
 
@@ -142,7 +142,7 @@ def plain_text(text):
 
 def with_headings(text):
     """Rewrites the headings of a run embedded in a larger report to those of a standalone report."""
-    return text.replace("| Time | Command", "# What was done\n| Time | Command").replace("| Time | What", "# Story\n| Time | What")
+    return text.replace("| Time | Command", "# What was done\n| Time | Command").replace("| Time | What", "# Incident summary\n| Time | What")
 
 
 def line_errors(text, metrics):
@@ -150,7 +150,7 @@ def line_errors(text, metrics):
     metrics.reported = {}
     for line in plain_text(text).splitlines():
         cells = [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
-        verdict = re.fullmatch(r"> \S+ (PASS|FAIL|OPEN) (.*)", line)
+        verdict = re.fullmatch(r"> \S+ (PASS|FAIL|INCONCLUSIVE) (.*)", line)
         if line.startswith("#"):
             section = line.lstrip("# ")
         elif verdict:
@@ -163,7 +163,7 @@ def line_errors(text, metrics):
         elif section == "What was done" and cells and cells[0].endswith(" s"):
             yield from event_errors(cluster, cells[0][:-2], cells[1])
             yield from effect_errors(cells[0][:-2], cells[1], "".join(cells[2:]), cluster)
-        elif section == "Story" and cells and cells[0].endswith(" s"):
+        elif section == "Incident summary" and cells and cells[0].endswith(" s"):
             yield from filter(None, [incident.sentence_error(cluster, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
         elif PARAGRAPHS.verdict(line, metrics) is not None:
             yield from PARAGRAPHS.errors(line, metrics)

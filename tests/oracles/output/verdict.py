@@ -31,7 +31,7 @@ def expectations(metrics, met):
 
 def unmet_lines(cluster):
     """A fault that matches no node also has such an event, but is not a failure."""
-    return [event["line"] for event in cluster.of("expect") if not event["met"] and not event.get("unplayed")]
+    return [event["line"] for event in cluster.of("expect") if not event["met"] and not event.get("unexecuted")]
 
 
 def violates(metrics, name):
@@ -57,7 +57,7 @@ def writes_are_lost(metrics, lost, acknowledged):
 
 def are_the_downtimes(metrics, listed):
     parts = [re.fullmatch(r"(.+) (?:on ([A-J])|outside the cluster)", part).groups() for part in listed.split(", ")]
-    outside = [None] * bool(metrics.cluster.header.get("outside_client"))
+    outside = [None] * bool(metrics.cluster.header.get("external_client"))
     return ([name for _, name in parts] == metrics.cluster.with_client() + outside and
             any(span != "0 s" for span, _ in parts) and
             all(matches_duration(span, *(metrics.downtime(name) if name else metrics.downtime())) for span, name in parts))
@@ -205,7 +205,7 @@ def term_errors(metrics):
 
 
 def text_errors(output, metrics):
-    word, reason, rest = re.search(r"^(PASS|FAIL|OPEN) +\S+: (.*)\n((?:.*\n)*)", output, flags=re.M).groups()
+    word, reason, rest = re.search(r"^(PASS|FAIL|INCONCLUSIVE) +\S+: (.*)\n((?:.*\n)*)", output, flags=re.M).groups()
     yield from require((word == "FAIL") == has_failed(metrics.cluster), word)
     yield from REASONS.errors(reason, metrics)
     if metrics.claimed_us() - metrics.split_brain()[1] >= 1_000_000:

@@ -44,15 +44,15 @@ static const char *const settings[] = {
 };
 /* Some lines also show a cause. */
 static const char causes[] = "cause slow\n"
-                             "    says    {me} waited {long} for {who}\n"
+                             "    message {me} waited {long} for {who}\n"
                              "    line    says 22 of {who} in {w} {long}\n"
                              "    advice  Look.\n"
                              "request switchover\n"
-                             "    says    {me} was asked\n"
+                             "    message {me} was asked\n"
                              "    line    says 3 of\n"
                              "    advice  Ask.\n"
                              "obstacle no-quorum\n"
-                             "    says    {me} found no quorum\n"
+                             "    message {me} found no quorum\n"
                              "    line    says 26 of\n"
                              "    advice  Count.\n";
 /* Meanings in rule syntax.  A generated line contains its index in this list. */
@@ -68,7 +68,7 @@ static const char *const meanings[] = {
     "pre-vote",
     "candidate",
     "names",
-    "rival",
+    "other-leader",
     "leads also",
     "stop also",
     "start",
@@ -80,8 +80,8 @@ static const char *const meanings[] = {
     "<ask >yes",
     "<yes",
     "note",
-    "leads rival",
-    "follower rival",
+    "leads other-leader",
+    "follower other-leader",
     "follower leaderless",
     "candidate >ask",
     "resigns leaderless",

@@ -14,7 +14,7 @@ from pathlib import Path
 CURRENT = Path(os.environ.get("RINGLEADER", "build/ringleader")).resolve()
 BASELINE = "d1442c7e"
 WORKER = Path("assets/services/worker.py").resolve()
-ROW = re.compile(r"  (\S+) .*  (PASS|FAIL|SKIP|OPEN)$")
+ROW = re.compile(r"  (\S+) .*  (PASS|FAIL|SKIP|INCONCLUSIVE)$")
 
 
 def build_baseline():

@@ -59,7 +59,7 @@ def other_programs():
         "keeps-deadlines": node("nodes/keeps-deadlines.py", "forgets"),
         "lease-by-timer": node("nodes/lease-by-timer.py", "any-grant"),
         "raft-with-lease": node("nodes/reports/raft-with-lease.py", "restart"),
-        "members": ["--tell", '{"type":"remove"}', *node("nodes/reports/members.py", "no-quorum")],
+        "members": ["--send", '{"type":"remove"}', *node("nodes/reports/members.py", "no-quorum")],
         "priorities": node("nodes/reports/priorities.py", "only-by-timer"),
     }
 

@@ -121,7 +121,7 @@ TEST(every_format_shows_an_uncertainty_that_belongs_to_no_entry) {
     add(&results, "kill", 1);
 
     assert_non_null(
-        strstr(written(results_json_write, &results), "\"verdict\":\"OPEN\",\"exit\":3"));
+        strstr(written(results_json_write, &results), "\"verdict\":\"INCONCLUSIVE\",\"exit\":3"));
     assert_non_null(strstr(written(results_write_junit, &results), "<error message=\"0 states\""));
     assert_non_null(strstr(written(results_write_tap, &results), "not ok 2 - conclusion"));
     results_free(&results);
@@ -140,6 +140,7 @@ TEST(a_time_limit_leaves_a_gap_only_if_runs_were_left) {
                          &(struct campaign){ .ending = ENDING_TIME_LIMIT, .runs_remaining = 2 });
     results_conclude(&results, 0);
     assert_int_equal(results.exit_code, EXIT_INCONCLUSIVE);
-    assert_string_equal(results.reason, "the time limit was reached, with 2 runs remaining; 9 states");
+    assert_string_equal(results.reason,
+                        "the time limit was reached, with 2 runs remaining; 9 states");
     results_free(&results);
 }

@@ -163,15 +163,14 @@ TEST(with_quorum_none_each_side_elects_its_own_leader) {
 
 TEST(the_summary_of_a_split_brain_has_its_terms) {
     ring_of(5, QUORUM_MAJORITY);
-    SCRIPT(
-        step,
-        "100 A wins term 1 by AB\n"
-        "200 C wins term 2 by CDE\n"
-        "200 summary => A (term 1) and C (term 2) hold valid leases concurrently (why)\n"
-        "300 A wins term 2 by AB\n"
-        "300 summary => A (term 2) and C (term 2) hold valid leases concurrently (why)\n"
-        "400 D wins term 2 by DE\n"
-        "400 summary => A (term 2), C (term 2) and D (term 2) hold valid leases concurrently (why)\n");
+    SCRIPT(step, "100 A wins term 1 by AB\n"
+                 "200 C wins term 2 by CDE\n"
+                 "200 summary => A (term 1) and C (term 2) hold valid leases concurrently (why)\n"
+                 "300 A wins term 2 by AB\n"
+                 "300 summary => A (term 2) and C (term 2) hold valid leases concurrently (why)\n"
+                 "400 D wins term 2 by DE\n"
+                 "400 summary => A (term 2), C (term 2) and D (term 2) hold valid leases "
+                 "concurrently (why)\n");
 }
 
 /* ---- programs ---- */

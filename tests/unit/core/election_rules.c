@@ -758,7 +758,7 @@ TEST(broken_rules_of_leading) {
                  "without granted-term => lease 200 by ABC; store term 3[...]\n"
                  "A candidate, answers A\n"
                  "10 A's heartbeat, need 3 => [...]bound 310; heartbeat to B | beat 110\n"
-                 "without term-at-once "
+                 "without immediate-term "
                  "=> drop: no-quorum; store term 3 for A; candidate by rule 4 | answers -\n"
                  "A candidate, beat 250\n"
                  "deadline => 200\n"

@@ -74,8 +74,8 @@ TEST(every_form_of_command_is_printed_as_it_was_read) {
               "search-log A leader \"a \\\" # b\" so-far", "expect log others \"x\" within 1s",
               "search-log A \"x\" lately", "expect no new log A \"x\"", "expect action fails",
               "expect no log \"x\"", "block A port 1 inbound", "block all port 2 outbound reject",
-              "block A", "block leader vrrp with B others outside", "unblock A arp with outside",
-              "block all with all outside", "heal A > B", "unplug A ifdown", "disk A full \"wal\"",
+              "block A", "block leader vrrp with B others external", "unblock A arp with external",
+              "block all with all external", "heal A > B", "unplug A ifdown", "disk A full \"wal\"",
               "expect no writes A for 1s", "note é€", "call rejoin A", "call add-voter_2 B leader",
               "crash-manager leader", "crash-server A", "resign leader to B",
               "call forget next on A B", "pause-manager all", "pause-server B leader",
@@ -672,9 +672,10 @@ TEST(a_file_is_printed_as_it_was_read) {
         "vote-once "
         "hop-skip\n"
         "engine sim\nring A C B\nname two-rings\nunsafe\nnames n0\nleader-sends append_entries\n"
-        "overlap 30ms\nrecover 2s\nvoters A C\nstable\nmax-downtime 3s\noutside-client yes\nlookup "
+        "overlap 30ms\nrecover 2s\nvoters A C\nstable\nmax-downtime 3s\nexternal-client "
+        "yes\nlookup "
         "no\ntimeouts default\nfailover "
-        "40s\npatience 90s\nmovable-clocks\nswitchover-first\nmax-lost 100\nkinds "
+        "40s\nwait-timeout 90s\nmovable-clocks\nswitchover-first\nmax-lost 100\nkinds "
         "C=witness\nleaders many\nmax-stale "
         "0\nstore-nodes 3\nidle 2s\nevery 3s\n"
         "max-lost-jobs 1\nmax-duplicate-jobs 7\njob-timeout 30s\n"
@@ -709,8 +710,8 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
         "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
         "unsafe, program, "
         "names, leader-sends, overlap, recover, voters, stable, max-downtime, state, client, "
-        "outside-client, lookup, timeouts, "
-        "failover, patience, movable-clocks, switchover-first, max-lost, kinds, leaders, "
+        "external-client, lookup, timeouts, "
+        "failover, wait-timeout, movable-clocks, switchover-first, max-lost, kinds, leaders, "
         "max-stale, store, "
         "store-nodes, works, begins, ends, idle, config, app, "
         "request, every, max-lost-jobs, max-duplicate-jobs or job-timeout, not "

@@ -408,8 +408,10 @@ TEST(some_nodes_may_agree_on_a_leader_elsewhere_but_down_ones_do_not_agree) {
     load("0s expect agreement in B within 0s\n");
     SCRIPT(run, "0 A leads until 1s, B follows A until 1s => 1 holds, done");
     load("0s expect agreement in B C within 0s\n");
-    SCRIPT(run, "0 A leads until 1s, B stop, C stop => until 1us\n"
-                "1us => 1 fails: [...] (A leads in term 1; none of the relevant nodes is running), done\n");
+    SCRIPT(
+        run,
+        "0 A leads until 1s, B stop, C stop => until 1us\n"
+        "1us => 1 fails: [...] (A leads in term 1; none of the relevant nodes is running), done\n");
 }
 
 TEST(a_leader_is_stable_while_it_renews_its_lease_even_in_a_higher_term) {

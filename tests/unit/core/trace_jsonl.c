@@ -135,7 +135,7 @@ TEST(events_of_the_election_are_read_written_and_described) {
     check("'violation','property':'S2','detail':'two \\'leases\\'\\u000a\\\\','expected':true,"
           "'cause_seq':41",
           "expected violation: two \"leases\"\\u000a\\");
-    check("'clock','left_out_us':3600000000",
+    check("'clock','skipped_us':3600000000",
           "the process did not run for 3600.00 s; that time is left out");
 }
 
@@ -146,7 +146,8 @@ TEST(events_of_programs_and_systems_are_read_written_and_described) {
           "A > C ask");
     check("'role','node':'B','role':'looking','term':[3,'B'],'why':'no beat'",
           "B is looking, term 3/B: no beat");
-    check("'lease','node':'B','term':[3,null],'until_us':null", "B leads until it reports otherwise");
+    check("'lease','node':'B','term':[3,null],'until_us':null",
+          "B leads until it reports otherwise");
     check("'follow','node':'B','term':null,'leader':null", "B follows nobody");
     check("'alarm','node':'B'", "B's timer fires");
     check("'hang','node':'B'", "B waits for its disk");
@@ -338,8 +339,8 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                         "'violation','property':'Z9','detail':'','expected':true "
                         "=> field `property` is `Z9`\n"
                         "'stop','node':'A','node':'B' => field `node` appears twice\n"
-                        "'clock','left_out_us':-1 "
-                        "=> field `left_out_us` is -1; expected 0 to 2305843009213693951\n");
+                        "'clock','skipped_us':-1 "
+                        "=> field `skipped_us` is -1; expected 0 to 2305843009213693951\n");
     SCRIPT(parse, "{'type':'event','t_us':-5,'seq':1,'event':'stop','node':'A'} "
                   "=> event `stop`: field `t_us` is -5; expected 0 to 2305843009213693951\n"
                   "{'type':'event','t_us':5,'seq':99999999999999999999,'event':'stop'} "

@@ -84,7 +84,7 @@ TEST(a_busy_machine_is_reported_in_one_line_and_exempts_no_lost_write) {
 TEST(writes_that_were_not_read_back_are_not_called_safe) {
     record(20 * US_PER_S, NO_VIOLATION);
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]OPEN  survey: with a partition, [...]read[...]");
+                "[...]INCONCLUSIVE survey: with a partition, [...]read[...]");
 }
 
 TEST(json_has_the_summary) {

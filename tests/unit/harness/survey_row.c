@@ -361,7 +361,7 @@ static void read_setting(const char *word, int64_t us) {
         int64_t *us;
     } settings[] = {
         { "for", &row.plan.fault_time_us },
-        { "patience", &system_setup(&header)->configured_wait_timeout_us },
+        { "wait-timeout", &system_setup(&header)->configured_wait_timeout_us },
         { "max-downtime", &header.max_downtime_us },
         { "every", &system_setup(&header)->every_us },
         { "lease", &system_setup(&header)->lease_us },
@@ -551,13 +551,12 @@ TEST(a_client_on_an_isolated_leader_is_no_evidence) {
 }
 
 TEST(the_same_leader_may_keep_serving_but_a_late_impact_is_detected) {
-    SCRIPT(
-        describe_result,
-        "db reset: A leads 0, K writes 0 => PASS\n"
-        "db reset: A leads 0, K writes 0..6 => FAIL: no node took over [...]\n"
-        "db reset: A leads 0, K writes 0..6, K writes 50 => PASS\n"
-        "db switchover: A leads 0, K writes 0 => FAIL: leadership did not move within 46.0 s\n"
-        "db switchover: B leads 1, K writes 0 => PASS\n");
+    SCRIPT(describe_result,
+           "db reset: A leads 0, K writes 0 => PASS\n"
+           "db reset: A leads 0, K writes 0..6 => FAIL: no node took over [...]\n"
+           "db reset: A leads 0, K writes 0..6, K writes 50 => PASS\n"
+           "db switchover: A leads 0, K writes 0 => FAIL: leadership did not move within 46.0 s\n"
+           "db switchover: B leads 1, K writes 0 => PASS\n");
 }
 
 TEST(a_slow_switchover_is_waited_for) {
@@ -640,14 +639,15 @@ TEST(no_row_passes_if_nothing_works_after_its_fault) {
 /* ---- deadlines ---- */
 
 TEST(a_missed_deadline_fails_only_if_it_is_not_a_guess) {
-    SCRIPT(describe_result,
-           "kill: B works 90, C succeeds 90 => OPEN: no copy took over within 70.0 s[...] "
-           "--lease DUR[...]\n"
-           "kill: lease 90, B works 90, C succeeds 90 => PASS\n"
-           "kill: lease 5, B works 90 => FAIL: no copy took over within 50.0 s[...]\n"
-           "kill: patience 20, B works 90 => FAIL: no copy took over within 20.0 s[...]\n"
-           "kill: patience 20, B works 19, C succeeds 1 => PASS\n"
-           "db kill: assumed, B leads 50, K writes 50 => OPEN: [...] --set failover=DUR\n");
+    SCRIPT(
+        describe_result,
+        "kill: B works 90, C succeeds 90 => INCONCLUSIVE: no instance took over within 70.0 s[...] "
+        "--lease DUR[...]\n"
+        "kill: lease 90, B works 90, C succeeds 90 => PASS\n"
+        "kill: lease 5, B works 90 => FAIL: no instance took over within 50.0 s[...]\n"
+        "kill: wait-timeout 20, B works 90 => FAIL: no instance took over within 20.0 s[...]\n"
+        "kill: wait-timeout 20, B works 19, C succeeds 1 => PASS\n"
+        "db kill: assumed, B leads 50, K writes 50 => INCONCLUSIVE: [...] --set failover=DUR\n");
 }
 
 TEST(load_extends_a_deadline_by_the_measured_wait) {
@@ -655,8 +655,9 @@ TEST(load_extends_a_deadline_by_the_measured_wait) {
         describe_result,
         "db kill: busy 0.5, B leads 85, K writes 85 => PASS\n"
         "db kill: busy 0.5, B leads 95, K writes 95 => FAIL: no node took over within 91.5 s[...]\n"
-        "db kill: busy 0.9, B leads 190, K writes 190 => OPEN: [...] waiting for a core [...] "
-        "--set patience=DUR\n");
+        "db kill: busy 0.9, B leads 190, K writes 190 => INCONCLUSIVE: [...] waiting for a core "
+        "[...] "
+        "--set wait-timeout=DUR\n");
 }
 
 TEST(load_exempts_a_member_that_is_syncing_but_not_one_that_stays_different) {
@@ -666,10 +667,9 @@ TEST(load_exempts_a_member_that_is_syncing_but_not_one_that_stays_different) {
 }
 
 TEST(load_exempts_neither_an_exit_nor_errors_while_others_are_served) {
-    SCRIPT(
-        describe_result,
-        "db kill: busy 0.9, B leads 2, K writes 2, A died 0 => FAIL: [...] A's server exited\n"
-        "db kill: busy 0.9, B leads 2, B writes 2, K writes 60 => FAIL: [...] 46.0 s [...]\n");
+    SCRIPT(describe_result,
+           "db kill: busy 0.9, B leads 2, K writes 2, A died 0 => FAIL: [...] A's server exited\n"
+           "db kill: busy 0.9, B leads 2, B writes 2, K writes 60 => FAIL: [...] 46.0 s [...]\n");
 }
 
 /* ---- durations ---- */
@@ -702,7 +702,7 @@ TEST(a_fault_without_effect_is_skipped_unless_the_service_fails) {
     SCRIPT(describe_result, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
                             "reset: void, A works 0, B succeeds 5 => SKIP\n");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]  SKIP: The fault had no effect.\n[...]OPEN  "
+                "[...]  SKIP: The fault had no effect.\n[...]INCONCLUSIVE "
                 "survey: nothing was tested\n");
 }
 
@@ -757,8 +757,7 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "> " WORK_FENCING_ADVICE "\n"
 
         "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
-        "that was under way when it was paused, after B began to work > " WORK_FENCING_ADVICE
-        "\n"
+        "that was under way when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
 
         "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
         "all its data\n"
@@ -776,19 +775,20 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
 }
 
 TEST(work_that_stops_gets_advice_that_matches_the_observations) {
-    SCRIPT(describe_result,
-           "crash: lease 5 => FAIL: no copy took over [...] > give the lock a lease, and let "
-           "the waiting copies ask for it again\n"
-           "shutdown: lease 5, A lingers 0, A works 0 => FAIL: the leadership did not move "
-           "[...] > release the lock on SIGTERM, and exit\n"
-           "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store end silent "
-           "connections[...]\n"
-           "store-kill: lease 5, B waits 2 => FAIL: [...]: B waits for an answer from the "
-           "store[...] > give the client a timeout below the lease\n"
-           "store-restart: lease 5 => FAIL: [...]: no reachable instance kept working\n"
-           "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
-           "copies exited 3 times after the repair, the last time with: READONLY; the store had lost "
-           "all its data > let the service create anew [...]\n");
+    SCRIPT(
+        describe_result,
+        "crash: lease 5 => FAIL: no instance took over [...] > give the lock a lease, and let "
+        "the waiting copies ask for it again\n"
+        "shutdown: lease 5, A lingers 0, A works 0 => FAIL: the leadership did not move "
+        "[...] > release the lock on SIGTERM, and exit\n"
+        "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store end silent "
+        "connections[...]\n"
+        "store-kill: lease 5, B waits 2 => FAIL: [...]: B waits for an answer from the "
+        "store[...] > give the client a timeout below the lease\n"
+        "store-restart: lease 5 => FAIL: [...]: no reachable instance kept working\n"
+        "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
+        "copies exited 3 times after the repair, the last time with: READONLY; the store had lost "
+        "all its data > let the service create anew [...]\n");
 }
 
 TEST(a_wrong_token_is_blamed_on_the_store_only_if_the_store_lost_data) {
@@ -812,7 +812,8 @@ TEST(a_token_that_is_the_same_after_a_wipe_needs_another_in_the_last_step) {
 TEST(the_last_step_finds_waiting_instances_that_are_broken) {
     SCRIPT(
         describe_result,
-        "store-kill: lease 5, A works 0 => FAIL: no copy took over within 50.0 s when the leader "
+        "store-kill: lease 5, A works 0 => FAIL: no instance took over within 50.0 s when the "
+        "leader "
         "was crashed in the last step > give the lock a lease, [...]\n"
         "kill: lease 5, B works 5 => FAIL: [...] > make a waiting instance keep retrying the lock\n"
         "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
@@ -822,23 +823,24 @@ TEST(the_last_step_finds_waiting_instances_that_are_broken) {
 }
 
 TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
-    SCRIPT(describe_result,
-           "kill: B works 20, C succeeds 20 => PASS\n"
+    SCRIPT(
+        describe_result,
+        "kill: B works 20, C succeeds 20 => PASS\n"
 
-           "kill: max-downtime 6, B works 5, C succeeds 5 => PASS\n"
+        "kill: max-downtime 6, B works 5, C succeeds 5 => PASS\n"
 
-           "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
+        "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
 
-           "store-refusal: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
+        "store-refusal: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
-           "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
+        "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
-           "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no instance worked for 5.0 s, and "
-           "--max-downtime is 3.0 s > shorten the lease[...]\n"
+        "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no instance worked for 5.0 s, and "
+        "--max-downtime is 3.0 s > shorten the lease[...]\n"
 
-           "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
-           "worked for 11.3 s after the store recovered, and --max-downtime is 2.0 s; A waited 28.0 "
-           "s for a response from the store > give the client a timeout below the lease\n");
+        "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
+        "worked for 11.3 s after the store recovered, and --max-downtime is 2.0 s; A waited 28.0 "
+        "s for a response from the store > give the client a timeout below the lease\n");
 }
 
 TEST(a_passing_row_reports_an_unusual_cost) {
@@ -868,27 +870,29 @@ TEST(a_wait_is_blamed_only_if_an_outage_of_the_fault_has_ended_with_it) {
 }
 
 TEST(a_fault_that_is_too_short_never_passes) {
-    SCRIPT(
-        describe_result,
-        "store-pause: A works 0, B succeeds 30 => OPEN: the fault was too short to be detected, "
-        "since a takeover took 30.0 s > [...] --lease DUR\n"
-        "store-pause: lease 30, A works 0, B succeeds 30 => PASS\n"
-        "partition: A works 0, B succeeds 0.1 => OPEN: no copy took over [...]\n"
-        "store-failover: lease 5, D leads 60, A works 0 => FAIL: [...] the store was unavailable\n");
+    SCRIPT(describe_result,
+           "store-pause: A works 0, B succeeds 30 => INCONCLUSIVE: the fault was too short to be "
+           "detected, "
+           "since a takeover took 30.0 s > [...] --lease DUR\n"
+           "store-pause: lease 30, A works 0, B succeeds 30 => PASS\n"
+           "partition: A works 0, B succeeds 0.1 => INCONCLUSIVE: no instance took over [...]\n"
+           "store-failover: lease 5, D leads 60, A works 0 => FAIL: [...] the store was "
+           "unavailable\n");
 }
 
 TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
     SCRIPT(describe_result,
-           "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => OPEN: no instance worked "
+           "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => INCONCLUSIVE: no instance "
+           "worked "
            "[...], but waiting for a core can explain that > [...]\n"
-           "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
+           "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => INCONCLUSIVE: [...]\n"
            "partition: busy 0.7, A works 0, B works 5 => FAIL: [...]\n");
 }
 
 TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
-    SCRIPT(describe_result,
-           "store-kill: lease 5, D starts 0 => OPEN: [...]: the store was unavailable > to wait "
-           "longer, give --set patience=DUR\n");
+    SCRIPT(describe_result, "store-kill: lease 5, D starts 0 => INCONCLUSIVE: [...]: the store was "
+                            "unavailable > to wait "
+                            "longer, give --set wait-timeout=DUR\n");
 }
 
 /* ---- the row without a fault ---- */
@@ -902,7 +906,7 @@ TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_instance) {
 
 TEST(the_restarted_instance_hides_neither_old_standbys_nor_an_outage) {
     SCRIPT(describe_result,
-           "no-fault: lease 5, A works 0, B succeeds 3 => FAIL: no copy took over [...]\n"
+           "no-fault: lease 5, A works 0, B succeeds 3 => FAIL: no instance took over [...]\n"
            "no-fault: lease 5, A works 0..30 => FAIL: there was no steady state [...]\n");
 }
 
@@ -979,15 +983,16 @@ static const char *printed_rows(enum results_format format) {
 }
 
 TEST(the_text_has_each_piece_of_advice_once) {
-    EXPECT_TEXT(printed_rows(RESULTS_TEXT),
-                "It, 3 nodes\n"
-                "  fault      failover  downtime  split brain  verdict\n"
-                "  kill          5.0 s     5.0 s            0  PASS\n[...]"
-                "- reset: A continued to work for 3.0 s after B began to work.\n"
-                "- partition: A never noticed that it had lost the lock, or ignored it.\n"
-                "- A lease of 10s was assumed. Specify yours with --lease.\n"
-                "FAIL  survey: with a partition, A continued to work for 20.9 s after B had begun to "
-                "work; check the lock before each batch, and stop working when that fails\n");
+    EXPECT_TEXT(
+        printed_rows(RESULTS_TEXT),
+        "It, 3 nodes\n"
+        "  fault      failover  downtime  split brain  verdict\n"
+        "  kill          5.0 s     5.0 s            0  PASS\n[...]"
+        "- reset: A continued to work for 3.0 s after B began to work.\n"
+        "- partition: A never noticed that it had lost the lock, or ignored it.\n"
+        "- A lease of 10s was assumed. Specify yours with --lease.\n"
+        "FAIL  survey: with a partition, A continued to work for 20.9 s after B had begun to "
+        "work; check the lock before each batch, and stop working when that fails\n");
 }
 
 TEST(json_and_junit_have_the_verdict_and_the_advice) {

@@ -275,17 +275,18 @@ TEST(bytes_that_the_caller_has_read_already_count) {
 }
 
 TEST(a_file_that_is_not_a_log_is_rejected_with_the_reason) {
-    SCRIPT(open_path, "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
-                      "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
-                      "e       => bad trace: e is empty\n"
-                      "w       => bad trace: w has no timestamp in a supported format\n"
-                      "b       => bad trace: b is not a log: it is not text\n"
-                      "z       => bad trace: z is a damaged archive\n"
-                      "t       => bad trace: t is a tar archive: extract it and pass the directory\n"
-                      "n.csv   => bad trace: n.csv is not a log\n"
-                      "none    => bad trace: none is a directory without logs\n"
-                      "few     => bad trace: few/e is empty, and no other file is a log\n"
-                      "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
+    SCRIPT(open_path,
+           "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
+           "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
+           "e       => bad trace: e is empty\n"
+           "w       => bad trace: w has no timestamp in a supported format\n"
+           "b       => bad trace: b is not a log: it is not text\n"
+           "z       => bad trace: z is a damaged archive\n"
+           "t       => bad trace: t is a tar archive: extract it and pass the directory\n"
+           "n.csv   => bad trace: n.csv is not a log\n"
+           "none    => bad trace: none is a directory without logs\n"
+           "few     => bad trace: few/e is empty, and no other file is a log\n"
+           "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
 }
 
 TEST(an_archive_that_asks_for_a_huge_window_is_rejected) {

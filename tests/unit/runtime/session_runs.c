@@ -468,7 +468,8 @@ TEST(a_comparison_cluster_derives_its_own_timers_and_rejects_invalid_settings) {
            "heartbeat 2s          => follows\n"
            "quorum active         => follows\n"
            "quorum none, nodes 10 => follows\n"
-           "nodes=3               => the comparison cluster must include the nodes A to E, too: [...]\n"
+           "nodes=3               => the comparison cluster must include the nodes A to E, too: "
+           "[...]\n"
            "engine=threads        => the comparison cluster is always simulated\n"
            "lease=1ms             => the lease must outlast [...]: lease 1ms, [...]\n");
 }

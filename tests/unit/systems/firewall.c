@@ -103,14 +103,14 @@ TEST(a_rule_is_about_the_peers_that_it_names_and_is_removed_alone) {
     const struct packet any = { .protocol = TCP };
     submit("heal");
     submit("block A with B");
-    submit("block B C inbound with outside");
+    submit("block B C inbound with external");
     assert_true(drops(A, B, any) && drops(B, A, any) && !drops(A, C, any));
     assert_true(drops(CLIENT_EXTERNAL, C, any) && !drops(C, CLIENT_EXTERNAL, any));
     assert_true(!drops(CLIENT_EXTERNAL, A, any));
 
     assert_int_equal(submit("unblock A with C"), RULES_UNCHANGED);
     submit("unblock A with B");
-    submit("unblock B inbound with outside");
+    submit("unblock B inbound with external");
     assert_true(!drops(A, B, any) && !drops(CLIENT_EXTERNAL, B, any));
     assert_true(drops(CLIENT_EXTERNAL, C, any));
 }

@@ -206,7 +206,7 @@ TEST(an_interrupted_job_may_run_again) {
                     "1200 B begins 1\n"
                     "1300 B ends -\n"
                     "1400 C begins 1\n"
-                    "1450 count => OPEN, no repeated job, no skipped job\n"
+                    "1450 count => INCONCLUSIVE, no repeated job, no skipped job\n"
                     "1500 C ends 1\n"
                     "2000 C runs 2 80\n"
                     "81500 count => PASS, no repeated job, no skipped job\n");

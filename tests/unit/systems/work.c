@@ -254,10 +254,10 @@ TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the
         "overlap 9000 => A continued to work for 750 ms after B began to work\n";
     begin_service(false, 0);
     SCRIPT(service, lines);
-    SCRIPT(service,
-           "violations 9000\n"
-           "A works 5900..6100/100\n"
-           "violations 9000 => 6050 single leader: A and B work at the same time for more than 1.00 s\n");
+    SCRIPT(service, "violations 9000\n"
+                    "A works 5900..6100/100\n"
+                    "violations 9000 => 6050 single leader: A and B work at the same time for more "
+                    "than 1.00 s\n");
 
     begin_service(false, OVERLAP_FORBIDDEN_US);
     SCRIPT(service, lines);
@@ -297,13 +297,13 @@ TEST(one_more_batch_after_a_long_block_is_no_long_split_brain) {
 
 TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
     begin_service(false, 0);
-    SCRIPT(service,
-           "A works 0..5000/100\n"
-           "A works 7050..21050/2000\n"
-           "B works 10000..22000/100\n"
-           "cost 22000       => down 5000, split 10000+\n"
-           "workers 22000    => AB\n"
-           "violations 22000 => 12050 single leader: A and B work at the same time for more than 1.00 s\n");
+    SCRIPT(service, "A works 0..5000/100\n"
+                    "A works 7050..21050/2000\n"
+                    "B works 10000..22000/100\n"
+                    "cost 22000       => down 5000, split 10000+\n"
+                    "workers 22000    => AB\n"
+                    "violations 22000 => 12050 single leader: A and B work at the same time for "
+                    "more than 1.00 s\n");
 }
 
 TEST(two_workers_are_a_split_brain_however_much_a_fault_slows_them_down) {
@@ -347,10 +347,11 @@ TEST(instances_that_took_turns_before_the_fault_may_continue_to_do_so) {
 
 TEST(of_three_workers_none_is_reported_to_have_worked_all_the_time) {
     begin_service(false, 0);
-    SCRIPT(service, "A works 0..8000/100\n"
-                    "B works 5030..12000/100\n"
-                    "C works 7060..11060/100\n"
-                    "overlap 12000 => two or more of A, B and C worked at the same time for 6.0 s\n");
+    SCRIPT(service,
+           "A works 0..8000/100\n"
+           "B works 5030..12000/100\n"
+           "C works 7060..11060/100\n"
+           "overlap 12000 => two or more of A, B and C worked at the same time for 6.0 s\n");
 }
 
 TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
@@ -367,13 +368,13 @@ TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
 
 TEST(the_idle_time_follows_the_work_rate_before_the_run_is_ready) {
     begin_service(false, 0);
-    SCRIPT(service,
-           "A works 0..6000/1000\n"
-           "A works 8300\n"
-           "A works 10800..12800/1000\n"
-           "measure 13000 => Actual work was checked: each copy counts as working while its lines are at most 2.4 "
-           "s apart (--set idle).\n"
-           "cost 13000    => down 2500, split 0\n");
+    SCRIPT(service, "A works 0..6000/1000\n"
+                    "A works 8300\n"
+                    "A works 10800..12800/1000\n"
+                    "measure 13000 => Actual work was checked: each copy counts as working while "
+                    "its lines are at most 2.4 "
+                    "s apart (--set idle).\n"
+                    "cost 13000    => down 2500, split 0\n");
 
     system_setup(&header)->idle_timeout_us = MS(1500);
     SCRIPT(service, "cost 13000 => down 4800, split 0\n");
@@ -402,7 +403,8 @@ TEST(each_lock_is_measured_on_its_own) {
            "C works 10050..20000/100 bills\n"
            "cost 12000 => down 4000, split 0\n"
            "B works 15010..17010/100 bills\n"
-           "violations 20000 => 16010 single leader: B and C work at the same time under the lock `bills` "
+           "violations 20000 => 16010 single leader: B and C work at the same time under the lock "
+           "`bills` "
            "for more than 1.00 s\n"
            "measure 20000 => [...] The metrics are the worst of the locks `mail` and `bills`.\n");
 }
@@ -425,13 +427,14 @@ TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
            "B begins 10000\n"
            "cost 10500       => down 0, split 500+\n"
            "violations 11100\n"
-           "violations 11200 => 11000 single leader: A and B work at the same time for more than 1.00 s\n"
+           "violations 11200 => 11000 single leader: A and B work at the same time for more than "
+           "1.00 s\n"
            "A ends 32500\n"
            "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
            "lock, after B began to work[...]\n"
            "B exits 34000\n"
            "cost 36000       => down 2000+, split 22500\n"
-           "measure 36000    => Belief was checked, not work: [...]\n");
+           "measure 36000    => Claims were checked, not work: [...]\n");
 }
 
 TEST(a_paused_believer_does_not_work_until_it_resumes) {
@@ -459,32 +462,34 @@ TEST(instances_that_take_turns_have_neither_downtime_nor_an_incident) {
 
 TEST(overlaps_add_up_from_one_fault_to_the_next) {
     begin_service(true, 0);
-    SCRIPT(service, "A begins 0\n"
-                    "B begins 2000..8000/2000\n"
-                    "B ends 2300..8300/2000\n"
-                    "A heals 5000\n"
-                    "violations 7900\n"
-                    "violations 30000 => 8100 single leader: A and B work at the same time, and with no "
-                    "fault between them the overlaps add up to more than 1.00 s\n"
-                    "A faults 5000\n"
-                    "violations 30000\n");
+    SCRIPT(service,
+           "A begins 0\n"
+           "B begins 2000..8000/2000\n"
+           "B ends 2300..8300/2000\n"
+           "A heals 5000\n"
+           "violations 7900\n"
+           "violations 30000 => 8100 single leader: A and B work at the same time, and with no "
+           "fault between them the overlaps add up to more than 1.00 s\n"
+           "A faults 5000\n"
+           "violations 30000\n");
 
     begin_service(false, 0);
-    SCRIPT(service, "A works 0..20000/100\n"
-                    "B works 5050..5650/100\n"
-                    "violations 30000\n"
-                    "C works 9050..9650/100\n"
-                    "violations 30000 => 9450 single leader: A and C work at the same time, and [...]\n");
+    SCRIPT(service,
+           "A works 0..20000/100\n"
+           "B works 5050..5650/100\n"
+           "violations 30000\n"
+           "C works 9050..9650/100\n"
+           "violations 30000 => 9450 single leader: A and C work at the same time, and [...]\n");
 }
 
 TEST(faults_do_not_divide_an_overlap_that_continues) {
     begin_service(true, 0);
-    SCRIPT(service,
-           "A begins 0\n"
-           "B begins 5000\n"
-           "A faults 5600\n"
-           "A faults 6200\n"
-           "violations 30000 => 6000 single leader: A and B work at the same time for more than 1.00 s\n");
+    SCRIPT(service, "A begins 0\n"
+                    "B begins 5000\n"
+                    "A faults 5600\n"
+                    "A faults 6200\n"
+                    "violations 30000 => 6000 single leader: A and B work at the same time for "
+                    "more than 1.00 s\n");
 }
 
 /* ---- tokens ---- */
@@ -560,7 +565,8 @@ TEST(late_work_is_no_new_holder_and_exempts_no_overlap) {
            "story 11000 => [...]10050 the resource must refuse A's work with token 5 after B had "
            "used token 6[...]\n"
            "A works 10150..29000/100 =5\n"
-           "violations 30000 => 11050 single leader: A and B work at the same time for more than 1.00 s\n");
+           "violations 30000 => 11050 single leader: A and B work at the same time for more than "
+           "1.00 s\n");
 
     begin_service(true, 0);
     SCRIPT(service, "A begins 0 =1\n"
@@ -695,12 +701,12 @@ static void competing_leaders_after(const char *fault, struct text *out) {
 }
 
 TEST(the_node_without_a_majority_is_blamed) {
-    SCRIPT(
-        competing_leaders_after,
-        "isolate B => B began to work without a majority, and overlapped with A for 3.0 s\n"
-        "isolate A => A continued to work without a majority, and overlapped with B for 3.0 s\n"
-        "cut A B => A and B were each connected to a majority but not to each other, and both worked for 3.0 s\n"
-        "cut C D => B began to work alongside A, and both worked for 3.0 s\n");
+    SCRIPT(competing_leaders_after,
+           "isolate B => B began to work without a majority, and overlapped with A for 3.0 s\n"
+           "isolate A => A continued to work without a majority, and overlapped with B for 3.0 s\n"
+           "cut A B => A and B were each connected to a majority but not to each other, and both "
+           "worked for 3.0 s\n"
+           "cut C D => B began to work alongside A, and both worked for 3.0 s\n");
 }
 
 TEST(the_first_election_is_no_split_brain_and_its_silence_no_usual_gap) {
@@ -733,8 +739,9 @@ TEST(the_tokens_of_an_election_must_rise) {
 
 TEST(a_split_brain_that_outlasts_the_start_fails) {
     begin_election(true, NULL);
-    SCRIPT(service, "A begins 100\n"
-                    "B begins 200\n"
-                    "overlap 4000 => A and B worked at the same time from the start, before any fault\n");
+    SCRIPT(service,
+           "A begins 100\n"
+           "B begins 200\n"
+           "overlap 4000 => A and B worked at the same time from the start, before any fault\n");
     assert_non_null(strstr(violations, "A and B work at the same time"));
 }

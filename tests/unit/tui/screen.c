@@ -470,7 +470,7 @@ static void pass_and_compare(int64_t us) {
 
 TEST(two_clusters_with_the_same_settings_are_the_same_now_and_in_the_past) {
     open_with_leader("");
-    type("K:beside quorum active\n"); /* in the middle of a run */
+    type("K:compare quorum active\n"); /* in the middle of a run */
     assert_same();
     pass_and_compare(3 * US_PER_S);
     type(":partition minority | majority\n:loss 5%\n");
@@ -487,7 +487,7 @@ TEST(two_clusters_with_the_same_settings_are_the_same_now_and_in_the_past) {
 
 TEST(a_fault_submitted_in_playback_affects_the_present_of_both_clusters) {
     open_with_leader("");
-    type(":beside quorum active\n");
+    type(":compare quorum active\n");
     advance(US_PER_S);
     type("K");
     advance(2 * US_PER_S);

@@ -43,6 +43,6 @@ void summary_describe_client_anomalies(const struct summary *self, const char *p
 /* Appends the text of stale_describe(), or "stale reads not measured". */
 void summary_describe_stale(const struct summary *self, struct text *out);
 
-/* Writes "lacks":{"A":{"count":…,"from_us":…,"until_us":…},…} for the leaders that were read back
- * separately, if any. */
+/* Writes "missing_writes":{"A":{"count":…,"from_us":…,"until_us":…},…} for the leaders that were
+ * read back separately, if any. */
 void client_summary_write_missing_writes(struct writer *self, const struct writes *writes);

@@ -32,8 +32,8 @@ enum { CLIENT_SPANS_MAX = 2 * WRITE_SPANS_MAX };
 enum { CLIENT_EXTERNAL = NODES_MAX, CLIENTS_MAX };
 
 #define EXTERNAL_CLIENT_NAME                                                                       \
-    "outside" /* the external client's $NODE, host name and name in JSON                           \
-               */
+    "external" /* the external client's $NODE, host name and name in JSON                          \
+                */
 /* In client events, the `node` of the external client is NODE_NONE. */
 static inline uint8_t client_of_node(uint8_t node) {
     return node < NODES_MAX ? node : CLIENT_EXTERNAL;

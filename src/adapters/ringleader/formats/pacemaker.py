@@ -271,7 +271,7 @@ class Cib:
             self._file.mark_replaced(f"resource {name}", Reason.ADDRESS)
         elif agent in ("ping", "pingd"):
             kind = "ocf:pacemaker:ping"
-            hosts = re.sub(r"\S+", "outside", original.get("host_list", ""))
+            hosts = re.sub(r"\S+", "external", original.get("host_list", ""))
             replacement = pick(original, PING_PARAMETERS) | {"host_list": hosts}
             self._node_attributes.add(original.get("name", "pingd"))
             self._file.mark_replaced(f"resource {name}", Reason.ADDRESS)

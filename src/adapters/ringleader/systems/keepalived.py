@@ -135,7 +135,7 @@ class Keepalived(VirtualIpSystem):
 
     The log shows the arguments that a notify script would get, as in `notify: INSTANCE service
     MASTER 200`. A firewall is `block B vrrp inbound`, and a lost gratuitous ARP `block B arp with
-    outside`.
+    external`.
 
     Roles:
         leader      holds the address

@@ -220,7 +220,7 @@ class Pacemaker(VirtualIpSystem):
     with one link. A quorum device becomes a witness after them. All resources keep their ids,
     operations, meta attributes and constraints. The first address is measured. Fence devices and
     SBD become devices that switch our nodes with only your configured delays. `ping` targets the
-    external client, which `block A with outside` makes unreachable. Any other agent becomes Dummy
+    external client, which `block A with external` makes unreachable. Any other agent becomes Dummy
     or Stateful, so the time that your services need to start is not part of the downtime.
 
     Unless such a resource is storage or networking, it also starts and monitors our service, which

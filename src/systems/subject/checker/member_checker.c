@@ -211,7 +211,8 @@ void member_checker_find_unchecked(const struct monitor *monitor, struct uncheck
     static const struct custom_unchecked_reason not_healthy = {
         .text = "the run ended before all members were healthy",
         .forbids_pass = true,
-        .inconclusive_text = "a member was not healthy yet; --set patience=DUR sets the deadline",
+        .inconclusive_text =
+            "a member was not healthy yet; --set wait-timeout=DUR sets the deadline",
     };
     if (!is_undecided(monitor) || (out->custom != NULL && out->custom->forbids_pass))
         return;

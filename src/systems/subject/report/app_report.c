@@ -118,7 +118,7 @@ static void describe_missing_baseline(const struct app *app, struct text *out) {
     if (baseline->all.longest_gap_us >= SLOW_GAP_US)
         text_appendf(out, ", with gaps of up to %s",
                      summary_time(baseline->all.longest_gap_us).data);
-    text_append(out, ". Give it more load, or more time with --set patience=DUR.\n");
+    text_append(out, ". Give it more load, or more time with --set wait-timeout=DUR.\n");
 }
 
 void app_report_describe(const struct finished_run *run, struct text *out) {

@@ -451,7 +451,7 @@ static void write_config(const struct system_setup *setup, struct writer *out) {
     if (setup->assignment.proxy_port != 0)
         writer_put(out, "proxy_port", (uint32_t)setup->assignment.proxy_port);
     write_changes("replaced", setup->changes.lines[CHANGE_REPLACED], out);
-    write_changes("left_out", setup->changes.lines[CHANGE_LEFT_OUT], out);
+    write_changes("dropped", setup->changes.lines[CHANGE_LEFT_OUT], out);
     if (setup->changes.omitted_count > 0)
         writer_put(out, "unlisted", setup->changes.omitted_count);
     writer_end(out);

@@ -107,7 +107,7 @@ bool sandbox_record_event(const struct run_record *record, const struct event *e
 
 static void write_client(const struct system_setup *setup, struct writer *out) {
     writer_begin(out, "client", '{');
-    writer_put(out, "yours", setup->has_custom_client);
+    writer_put(out, "custom", setup->has_custom_client);
     writer_put(out, "name", setup->driver[0] != '\0' ? setup->driver : NULL);
     writer_measured(out, "timeout_us",
                     setup->driver_timeout_us > 0 ? setup->driver_timeout_us : SUMMARY_UNMEASURED);

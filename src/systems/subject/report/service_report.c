@@ -46,8 +46,9 @@
 static void describe_service(const struct trace_header *header, struct text *out) {
     const struct node_set store = header_store_nodes(header);
     const struct node_set instances = header_instances(header);
-    text_appendf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
-                 set_count(instances), set_count(instances) == 1 ? "y" : "ies",
+    text_appendf(out,
+                 "This test ran %d instance%s of the service %s (%s) on one machine, in real time.",
+                 set_count(instances), set_count(instances) == 1 ? "" : "s",
                  header->programs.command, short_names(instances).data);
     text_appendf(out, " Their lock store ran on %s.", short_names(store).data);
 }
@@ -321,7 +322,7 @@ void service_report_write_work(const struct finished_run *run, struct writer *ou
     const struct work *work = &state->work;
     const struct work_overlap worst = work_metrics(work, run->end_us).longest_overlap;
     writer_begin(out, "work", '{');
-    writer_put(out, "measured", work->uses_begin_end ? "belief" : "work");
+    writer_put(out, "measured", work->uses_begin_end ? "claims" : "work");
     if (work->nodes_elect_leader && work->lock_count <= 1)
         writer_put(out, "idle_us", work_idle_timeout_us(work, 0));
     else

@@ -65,8 +65,8 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
         "install",        "nodes",           "minimum-nodes",    "voters",
         "failover",       "overlap",         "timeouts",         "client",
         "ports",          "store-nodes",     "variables",        "cluster-variables",
-        "actions",        "manager",         "server",           "once",
-        "user",           "kinds",           "leaders",          "outside-client",
+        "actions",        "manager",         "server",           "setup-steps",
+        "user",           "kinds",           "leaders",          "external-client",
         "lookup",         "optional-target", "required-target",  "config",
         "settings",       "check-options",   "client-timeout",   "stores-data",
         "durable-terms",  "detector",        "detector-timeout", "replica",
@@ -457,15 +457,15 @@ static bool is_python_exception(const char *line) {
 
 static void read_advice(const struct adapter_file *file, struct system_setup *setup) {
     static const char *const keys[ADVICE_TOPIC_COUNT] = {
-        [ADVICE_LOST_WRITES] = "remedy lost-writes",
-        [ADVICE_LOST_ON_RESTART] = "remedy lost-on-restart",
-        [ADVICE_SPLIT_BRAIN] = "remedy split-brain",
-        [ADVICE_DOWNTIME] = "remedy downtime",
-        [ADVICE_APP_BLOCKED] = "remedy app-blocked",
-        [ADVICE_APP_OLD_PRIMARY] = "remedy app-old-primary",
-        [ADVICE_APP_SILENT_NODE] = "remedy app-silent-node",
-        [ADVICE_APP_ONE_ADDRESS] = "remedy app-one-address",
-        [ADVICE_PROXY_SESSIONS] = "remedy proxy-sessions",
+        [ADVICE_LOST_WRITES] = "advice lost-writes",
+        [ADVICE_LOST_ON_RESTART] = "advice lost-on-restart",
+        [ADVICE_SPLIT_BRAIN] = "advice split-brain",
+        [ADVICE_DOWNTIME] = "advice downtime",
+        [ADVICE_APP_BLOCKED] = "advice app-blocked",
+        [ADVICE_APP_OLD_PRIMARY] = "advice app-old-primary",
+        [ADVICE_APP_SILENT_NODE] = "advice app-silent-node",
+        [ADVICE_APP_ONE_ADDRESS] = "advice app-one-address",
+        [ADVICE_PROXY_SESSIONS] = "advice proxy-sessions",
     };
 
     for (enum advice_topic i = 0; i < ADVICE_TOPIC_COUNT; i++)
@@ -474,7 +474,7 @@ static void read_advice(const struct adapter_file *file, struct system_setup *se
 }
 
 static void read_configuration(const struct adapter_file *file, struct system_setup *setup) {
-    static const char *const keys[CHANGE_KIND_COUNT] = { "replaced", "left-out" };
+    static const char *const keys[CHANGE_KIND_COUNT] = { "replaced", "dropped" };
     setup->reports_settings = text_equal(adapter_file_value(file, "settings").data, "yes");
     setup->changes = (struct config_changes){ .omitted_count = 0 };
 

@@ -52,11 +52,11 @@ static enum err read_names(const struct adapter_file *file, const char *key, cha
 
 static enum err read_startup_steps(const struct adapter_file *file, char *list,
                                    struct err_info *info) {
-    const enum err err = read_names(file, "once", list, info);
+    const enum err err = read_names(file, "setup-steps", list, info);
     const struct action_names names = action_list_split(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(VERBS_ONCE, names.name[i]))
-            return reject(file, "once",
+            return reject(file, "setup-steps",
                           "expected `" VERB_BEFORE_START "`, `" VERB_AFTER_START "` or both", info);
     }
 

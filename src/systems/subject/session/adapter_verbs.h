@@ -1,5 +1,5 @@
 /* Parses the metadata lines with which an adapter declares its optional verbs (`# actions:`, `#
- * manager:`, `# once:`) and the user that runs them (`# user:`).  See adapter_file.h. */
+ * manager:`, `# setup-steps:`) and the user that runs them (`# user:`).  See adapter_file.h. */
 #pragma once
 
 #include <stdbool.h>

@@ -117,7 +117,7 @@ static const struct setting_info rows[] = {
                       "none",
                       VALUE_COMMAND, SETUP_MEMBER(client_command), .is_option = true,
                       .heading = HEADING_SYSTEM },
-    [ROW(EXTERNAL_CLIENT)] = { "outside-client", "yes|no",
+    [ROW(EXTERNAL_CLIENT)] = { "external-client", "yes|no",
                                "also run the client outside the cluster, and report its downtime",
                                VALUE_CHOICE, SETUP_MEMBER(external_client),
                                .heading = HEADING_SYSTEM, .choices = yes_or_no },
@@ -131,7 +131,7 @@ static const struct setting_info rows[] = {
     [ROW(FAILOVER)] = { "failover", "DUR",
                         "how long a real system may take to fail over (P in scenarios)",
                         VALUE_TIMER, SETUP_MEMBER(failover_us), .heading = HEADING_SYSTEM },
-    [ROW(WAIT_TIMEOUT)] = { "patience", "DUR",
+    [ROW(WAIT_TIMEOUT)] = { "wait-timeout", "DUR",
                             "how long to wait for a real system to start, fail over, recover or "
                             "be read back",
                             VALUE_TIMER, SETTING_MEMBER(programs.wait_timeout_us),

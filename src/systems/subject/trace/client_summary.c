@@ -67,7 +67,7 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     self->counts_writes = true;
     self->stores_nothing = system->writes.stores_nothing;
     self->acknowledged_writes = system->writes.acknowledged;
-    self->downtime_place = system->writes.has_external_client ? "outside" : NULL;
+    self->downtime_place = system->writes.has_external_client ? "external" : NULL;
 
     struct client_summary *clients = client_summary(self);
     clients->has_external_client = system->writes.has_external_client;
@@ -230,7 +230,7 @@ void client_summary_write_missing_writes(struct writer *self, const struct write
     if (set_is_empty(writes->read_separately))
         return;
 
-    writer_begin(self, "lacks", '{');
+    writer_begin(self, "missing_writes", '{');
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct missing_writes *missing = &writes->node[node].missing;
         if (!set_has(writes->read_separately, node))

@@ -10,7 +10,7 @@
 
 #define FAILOVER_MAX_US (3600 * US_PER_S)
 
-const char *const setting_source_names[SETTING_SOURCE_COUNT] = { "read", "given", "overridden",
+const char *const setting_source_names[SETTING_SOURCE_COUNT] = { "read", "configured", "overridden",
                                                                  "derived" };
 
 /* Copies the text up to `separator` or the end of the line, and moves *at past that separator. */

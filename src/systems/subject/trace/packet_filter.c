@@ -39,7 +39,7 @@ static bool read_match(struct reader *in, struct packet_filter *out) {
 static bool read_peers(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     in->used_nodes = SET_EMPTY;
 
-    /* So may a selector, as in `block all with all outside`. */
+    /* So may a selector, as in `block all with all external`. */
     struct unresolved_args peers = { .selectors = { 0 } };
     const bool has_nodes =
         node_list_read(in, NODE_LIST_TARGET, unresolved != NULL ? &peers : NULL, &out->target);

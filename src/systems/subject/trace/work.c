@@ -909,7 +909,7 @@ void work_describe_method(const struct work *self, struct text *out) {
     for (uint8_t i = 0; i < self->lock_count; i++)
         max_us = time_max(max_us, work_idle_timeout_us(self, i));
 
-    const char *worker = self->nodes_elect_leader ? "node" : "copy";
+    const char *worker = self->nodes_elect_leader ? "node" : "instance";
     if (self->uses_begin_end)
         text_appendf(out,
                      "Claimed work was checked: each %s counts as working from --begins to --ends, "

@@ -52,7 +52,7 @@ static void describe_title(const struct trace_header *header, int cols, struct r
     (void)cols;
 
     out->product = setup->system_version;
-    out->size_text = short_format("%u %s", instances, instances == 1 ? "copy" : "copies");
+    out->size_text = short_format("%u %s", instances, instances == 1 ? "instance" : "instances");
     out->verdict_name = header->programs.command;
     text_format(out->name, sizeof out->name, "store: %.30s", setup->system_version);
 }
@@ -143,7 +143,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     strip_add(strip, 8, STYLE_PLAIN, "%u of %u live",
               set_count(set_intersect(instances, state_live(state))), set_count(instances));
     strip_add(strip, 12, STYLE_PLAIN, "measured by %s",
-              system_state(state)->work.uses_begin_end ? "belief" : "work");
+              system_state(state)->work.uses_begin_end ? "claims" : "work");
 }
 
 /* ---- the panels ---- */
