@@ -80,7 +80,7 @@ static void explain_links(const struct command *command, struct node_set leader,
     else if (command->kind == COMMAND_DELAY)
         text_appendf(out, ", messages took %s longer", short_time(command->delay_us).data);
     else
-        text_appendf(out, ", %s of the messages were %s",
+        text_appendf(out, ", %s%% of the messages were %s",
                      short_decimal(command->ppm, PPM_PER_ONE / 100).data, outcome);
 }
 
