@@ -179,12 +179,12 @@ TEST(a_cursor_includes_all_events_of_its_instant) {
 /* Counts the events folded by a seek.  tests/tests.mk makes the linker wrap this call. */
 static uint64_t folded;
 static const struct event *last_folded;
-__typeof__(state_apply_event) __real_state_event, __wrap_state_event;
+__typeof__(state_apply_event) __real_state_apply_event, __wrap_state_event;
 
-void __wrap_state_event(struct state *state, const struct event *next) {
+void __wrap_state_apply_event(struct state *state, const struct event *next) {
     folded++;
     last_folded = next;
-    __real_state_event(state, next);
+    __real_state_apply_event(state, next);
 }
 
 TEST(seeking_to_any_time_restores_its_state_and_folds_less_than_a_block) {
