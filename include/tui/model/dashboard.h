@@ -65,14 +65,16 @@ struct dashboard {
     struct breakpoint breakpoint;
     struct pending pending;
     struct lesson lesson;
-    /* Owned; the second cluster of --compare if it is shown, or NULL. */
-    struct comparison *comparison;
-    int64_t present_us; /* current cluster time, even while the past is shown */
-    bool is_up_to_date; /* the history has all events up to present_us */
-    bool is_live;       /* false for a recording, which is always shown as the past */
-    bool is_loading;    /* the recording is still being loaded */
-    bool is_seeking;    /* fast-forwarding to the time of --at */
-    bool is_readonly;   /* keys may not change the cluster */
+    /* Owned; the second cluster of --compare, or NULL.  A real cluster keeps running while it is
+     * hidden, because it cannot be reopened. */
+    struct comparison *comparison_cluster;
+    struct comparison *comparison; /* borrowed: comparison_cluster while it is shown, or NULL */
+    int64_t present_us;            /* current cluster time, even while the past is shown */
+    bool is_up_to_date;            /* the history has all events up to present_us */
+    bool is_live;                  /* false for a recording, which is always shown as the past */
+    bool is_loading;               /* the recording is still being loaded */
+    bool is_seeking;               /* fast-forwarding to the time of --at */
+    bool is_readonly;              /* keys may not change the cluster */
     bool is_paused;
     bool has_ended;
     uint32_t speed_permille;          /* cluster clock speed; 0 means automatic */

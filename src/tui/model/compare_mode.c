@@ -14,17 +14,9 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 
-/* Owned; a real comparison cluster that keeps running while hidden. */
-static struct comparison *hidden;
-
-struct comparison *compare_mode_cluster(const struct dashboard *d) {
-    return d->comparison != NULL ? d->comparison : hidden;
-}
-
 void compare_mode_close(struct dashboard *d) {
-    comparison_close(compare_mode_cluster(d));
-    d->comparison = NULL;
-    hidden = NULL;
+    comparison_close(d->comparison_cluster);
+    d->comparison_cluster = d->comparison = NULL;
 }
 
 /* Returns true if it is too late to start a comparison cluster.  A real-time cluster cannot replay
@@ -47,7 +39,7 @@ bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
         return status_message_error(d, "no second cluster: %s", error.text);
 
     compare_mode_close(d);
-    d->comparison = comparison;
+    d->comparison_cluster = d->comparison = comparison;
 
     struct text label = text_local(STATUS_MESSAGE_BYTES);
     comparison_append_label(comparison, COMPARISON_SECOND, &label);
@@ -80,15 +72,13 @@ static bool equals_main(const struct dashboard *d, const struct settings *overri
 bool compare_mode_toggle(struct dashboard *d) {
     const struct trace_header *main_header = &d->session->header;
     const struct subject *subject = main_header->subject;
-    struct comparison *shown = d->comparison;
-    if (subject->runs_in_real_time && compare_mode_cluster(d) != NULL) {
-        /* Only hide or show it, since a real cluster cannot be reopened. */
-        d->comparison = hidden;
-        hidden = shown;
-        if (shown != NULL)
+    const bool was_shown = d->comparison != NULL;
+    if (subject->runs_in_real_time && d->comparison_cluster != NULL) {
+        d->comparison = was_shown ? NULL : d->comparison_cluster;
+        if (was_shown)
             status_message_info(
                 d, "the second cluster is hidden but keeps running; :compare off stops it");
-    } else if (shown != NULL) {
+    } else if (was_shown) {
         compare_mode_close(d);
     } else if (d->next_run->comparison.specified_mask != 0 &&
                !equals_main(d, &d->next_run->comparison)) {

@@ -9,8 +9,6 @@
 
 struct dashboard;
 
-/* Returns the comparison cluster, shown or hidden, or NULL. */
-struct comparison *compare_mode_cluster(const struct dashboard *d);
 /* Replaces the comparison cluster with one that applies `overrides` to the main cluster's settings.
  * Shows an error and returns false on failure. */
 bool compare_mode_open(struct dashboard *d, const struct settings *overrides);

@@ -86,7 +86,7 @@ void ingest_events(struct dashboard *d) {
 }
 
 bool ingest_comparison_events(struct dashboard *d) {
-    struct comparison *comparison = compare_mode_cluster(d);
+    struct comparison *comparison = d->comparison_cluster;
     /* The comparison cluster must not run past the time up to which the main cluster's commands are
      * known. */
     const int64_t to_us = d->is_up_to_date ? d->present_us : d->playhead->last_us;

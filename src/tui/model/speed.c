@@ -16,7 +16,6 @@
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pace.h"
-#include "tui/model/compare_mode.h"
 
 enum { SOON_US = 500000 }; /* see speed_update() */
 
@@ -151,8 +150,8 @@ void speed_set_paused(struct dashboard *d, bool paused) {
     d->is_paused = paused;
     engine_pause(&d->session->engine, paused);
     /* Includes a hidden real comparison cluster. */
-    if (compare_mode_cluster(d) != NULL)
-        engine_pause(&compare_mode_cluster(d)->session.engine, paused);
+    if (d->comparison_cluster != NULL)
+        engine_pause(&d->comparison_cluster->session.engine, paused);
 }
 
 int64_t speed_step_us(const struct dashboard *d) {

@@ -10,7 +10,6 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/compare_mode.h"
 #include "tui/pages/page_output.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/page.h"
@@ -60,7 +59,7 @@ bool job_start(struct dashboard *d, const char *line) {
     if (text_starts_with(command, "-- "))
         command += 3;
 
-    if (compare_mode_cluster(d) != NULL)
+    if (d->comparison_cluster != NULL)
         reason = "two clusters are running: use :compare off first";
     else if (!d->is_live)
         reason = "this is a recording, so no node is running";
