@@ -537,63 +537,83 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
                : term_with_name(term, read_node(parser, read_string(parser, name.value)));
 }
 
-/* Stores one string of the current array.  Nodes of FIELD_SET and FIELD_NODES go into *set.
- * `record` is an event for FIELD_CHANGES, and the header for FIELD_RING and FIELD_RULES. */
-static void read_item(struct json_parser *parser, const char *item, void *record,
-                      struct node_set *set) {
-    const enum field_type type = parser->field->type;
-    const char *name = parser->field->name;
-    struct event *event = record;
-    struct trace_header *header = record;
-    if (type == FIELD_CHANGES) {
-        set = item[0] == '+' ? &event->joining : &event->leaving;
-        if (item[0] == '+' || item[0] == '-')
-            *set = set_with(*set, read_node(parser, item + 1));
-        else
-            fail(parser, "`%s` has `%.80s`; expected +X or -X", name, item);
-    } else if (type == FIELD_RING) {
+/* Advances *list, and returns its next string as read_string() does.  Returns NULL at the end of
+ * the array, or after an error. */
+static const char *next_item(struct json_parser *parser, const char **list) {
+    struct json_member item;
+    if (parser->failed || !json_next(list, &item))
+        return NULL;
+    if (json_type_of(item.value) == JSON_STRING)
+        return read_string(parser, item.value);
+
+    fail(parser, "field `%s` must be a list of strings", parser->field->name);
+    return NULL;
+}
+
+static struct node_set read_set(struct json_parser *parser, const char *list) {
+    struct node_set set = SET_EMPTY;
+    for (const char *item; (item = next_item(parser, &list)) != NULL;)
+        set = set_with(set, read_node(parser, item));
+    return set;
+}
+
+/* Reads the header's list of nodes, against which all later names are checked. */
+static uint8_t read_node_count(struct json_parser *parser, const char *list) {
+    const struct node_set set = read_set(parser, list);
+    parser->nodes = set_count(set);
+    if (parser->nodes < NODES_MIN || !set_equal(set, set_all(parser->nodes)))
+        fail(parser, "`%s` must list 2 to 10 consecutive nodes, starting with A",
+             parser->field->name);
+    return parser->nodes;
+}
+
+static void read_ring(struct json_parser *parser, const char *list, uint8_t ring[NODES_MAX]) {
+    for (const char *item; (item = next_item(parser, &list)) != NULL;) {
         const uint8_t node = read_node(parser, item);
         if (set_has(parser->ring, node))
-            fail(parser, "`%s` must name each node once", name);
-        else
-            /* The nodes so far are distinct, so their count is a valid index. */
-            header->ring[set_count(parser->ring)] = node;
+            fail(parser, "`%s` must name each node once", parser->field->name);
+        else /* the nodes so far are distinct, so their count is a valid index */
+            ring[set_count(parser->ring)] = node;
         parser->ring = set_with(parser->ring, node);
-    } else if (type == FIELD_RULES) {
-        const enum rule rule = rule_by_name(item);
-        if (rule == RULE_COUNT)
-            fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
-        else
-            header->elect.broken_rules = rule_set_with(header->elect.broken_rules, rule);
-    } else {
-        *set = set_with(*set, read_node(parser, item));
     }
 }
 
-/* Reads an array of strings into the current field.  For FIELD_NODES only the count is stored. */
-static void read_list(struct json_parser *parser, const char *list, void *record) {
-    const struct json_field *field = parser->field;
-    void *at = (char *)record + field->offset;
-    struct node_set set = SET_EMPTY;
-    struct json_member item;
-
-    while (!parser->failed && json_next(&list, &item)) {
-        if (json_type_of(item.value) == JSON_STRING)
-            read_item(parser, read_string(parser, item.value), record, &set);
+static void read_rules(struct json_parser *parser, const char *list, struct rule_set *rules) {
+    for (const char *item; (item = next_item(parser, &list)) != NULL;) {
+        const enum rule rule = rule_by_name(item);
+        if (rule == RULE_COUNT)
+            fail(parser, "`%s` names the unknown rule `%.80s`", parser->field->name, item);
         else
-            fail(parser, "field `%s` must be a list of strings", field->name);
+            *rules = rule_set_with(*rules, rule);
     }
+}
 
-    if (field->type == FIELD_SET)
-        *(struct node_set *)at = set;
-    if (field->type != FIELD_NODES)
-        return;
+static void read_changes(struct json_parser *parser, const char *list, struct event *event) {
+    for (const char *item; (item = next_item(parser, &list)) != NULL;) {
+        if (item[0] == '+')
+            event->joining = set_with(event->joining, read_node(parser, item + 1));
+        else if (item[0] == '-')
+            event->leaving = set_with(event->leaving, read_node(parser, item + 1));
+        else
+            fail(parser, "`%s` has `%.80s`; expected +X or -X", parser->field->name, item);
+    }
+}
 
-    parser->nodes = set_count(set); /* later names are checked against these */
-    *(uint8_t *)at = parser->nodes;
+/* Reads an array of strings into the current field of `record`. */
+static void read_list(struct json_parser *parser, const char *list, void *record) {
+    const enum field_type type = parser->field->type;
+    void *member = (char *)record + parser->field->offset;
 
-    if (parser->nodes < NODES_MIN || !set_equal(set, set_all(parser->nodes)))
-        fail(parser, "`%s` must list 2 to 10 consecutive nodes, starting with A", field->name);
+    if (type == FIELD_CHANGES) /* occurs only in events, and fills two members */
+        read_changes(parser, list, record);
+    else if (type == FIELD_RING)
+        read_ring(parser, list, member);
+    else if (type == FIELD_RULES)
+        read_rules(parser, list, member);
+    else if (type == FIELD_NODES)
+        *(uint8_t *)member = read_node_count(parser, list);
+    else
+        *(struct node_set *)member = read_set(parser, list);
 }
 
 /* Reads the verdict's counts of programs' messages by type, such as {"ask":12,"vote":9}. */
