@@ -74,6 +74,9 @@ struct fault_template {
     /* Random search. */
 
     enum fault_family family;
+    /* SURVIVES() mask of the fault classes that `inject` causes.  The simulator skips the fault if
+     * a node program has waived one of them. */
+    unsigned classes;
     unsigned traits;
     /* Minimum number of nodes that elect a leader among themselves, without a lock store. */
     uint8_t min_peers;

@@ -1,4 +1,4 @@
-/* Maps statements to fault classes.  A node program can waive classes that it does not tolerate, in
+/* Maps commands to fault classes.  A node program can waive classes that it does not tolerate, in
  * the `survives` field of its `init_ok` message; see core/trace/survives.h.  `faults` is a bit mask
  * of SURVIVES() values. */
 #pragma once
@@ -6,9 +6,7 @@
 #include "core/base/text.h"
 #include "core/trace/command.h"
 
-/* Return the fault classes that a program must tolerate for these newline-separated statements (as
- * in a struct fault_template), or for this command. */
-unsigned waiver_faults_of_statements(const char *statements);
+/* Returns the fault classes that a program must tolerate to survive `command`. */
 unsigned waiver_faults_of_command(const struct command *command);
 
 /* Appends a list such as "pauses and crashes". */

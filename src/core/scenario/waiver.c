@@ -1,57 +1,35 @@
-/* Classifies faults by their statement text, so new templates and scenarios need no annotation. */
+/* Classifies commands by the faults that they cause, and formats sets of fault classes. */
 #include "core/scenario/waiver.h"
 
-#include <string.h>
-
-#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/survives.h"
 
-static const struct {
-    const char *prefix, *substring;
-    unsigned faults;
-} patterns[] = {
-    { "wipe", "", SURVIVES(WIPE) },
-    { "clock", "", SURVIVES(CLOCK_STEP) },
-    { "disk", " fails", SURVIVES(DISK_FAILURE) },
-    { "disk", " full", SURVIVES(DISK_FAILURE) },
-    { "disk", " slow", SURVIVES(SLOW_DISK) },
-    { "disk", " hangs", SURVIVES(SLOW_DISK) | SURVIVES(PAUSE) },
-    { "duplicate", "", SURVIVES(DUPLICATE) },
-    { "reorder", "", SURVIVES(REORDER) },
-    { "loss", "", SURVIVES(LOSS) },
-    { "delay", "", SURVIVES(DELAY) },
-    { "hold", "", SURVIVES(DELAY) | SURVIVES(PARTITION) },
-    { "partition", "", SURVIVES(PARTITION) },
-    { "isolate", "", SURVIVES(PARTITION) },
-    { "cut", "", SURVIVES(PARTITION) },
-    { "pause", "", SURVIVES(PAUSE) },
-    { "kill", "", SURVIVES(RESTART) },
-    { "crash", "", SURVIVES(RESTART) },
-    { "drift", "", SURVIVES(DRIFT) },
-};
-
-unsigned waiver_faults_of_statements(const char *statements) {
-    unsigned faults = 0;
-    for (const char *at = statements, *end = at + strlen(at); at < end;) {
-        size_t length;
-        const char *line = text_next_line(&at, end, &length);
-
-        for (size_t i = 0; i < COUNT_OF(patterns); i++) {
-            if (text_starts_with(line, patterns[i].prefix) &&
-                strstr(line, patterns[i].substring) != NULL)
-                faults |= patterns[i].faults;
-        }
-    }
-
-    return faults;
-}
-
 unsigned waiver_faults_of_command(const struct command *command) {
-    struct text statement = text_local(NOTE_BYTES);
-    command_print(command, &statement);
-    return waiver_faults_of_statements(statement.data);
+    static const unsigned faults[COMMAND_COUNT] = {
+        [COMMAND_KILL] = SURVIVES(RESTART),
+        [COMMAND_CRASH] = SURVIVES(RESTART),
+        [COMMAND_WIPE] = SURVIVES(WIPE),
+        [COMMAND_PAUSE] = SURVIVES(PAUSE),
+        [COMMAND_PARTITION] = SURVIVES(PARTITION),
+        [COMMAND_ISOLATE] = SURVIVES(PARTITION),
+        [COMMAND_CUT] = SURVIVES(PARTITION),
+        [COMMAND_HOLD] = SURVIVES(DELAY) | SURVIVES(PARTITION),
+        [COMMAND_DELAY] = SURVIVES(DELAY),
+        [COMMAND_LOSS] = SURVIVES(LOSS),
+        [COMMAND_DUPLICATE] = SURVIVES(DUPLICATE),
+        [COMMAND_REORDER] = SURVIVES(REORDER),
+        [COMMAND_DRIFT] = SURVIVES(DRIFT),
+        [COMMAND_CLOCK] = SURVIVES(CLOCK_STEP),
+    };
+
+    if (command->kind != COMMAND_DISK)
+        return faults[command->kind];
+    if (command->fails)
+        return SURVIVES(DISK_FAILURE);
+    if (command->hangs)
+        return SURVIVES(SLOW_DISK) | SURVIVES(PAUSE);
+    return command->delay_us > 0 ? SURVIVES(SLOW_DISK) : 0;
 }
 
 void waiver_append_faults(unsigned faults, struct text *out) {

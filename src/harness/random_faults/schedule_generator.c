@@ -20,7 +20,6 @@
 #include "core/base/rng.h"
 #include "core/election/quorum.h"
 #include "core/scenario/faults.h"
-#include "core/scenario/waiver.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "core/trace/subject.h"
@@ -150,7 +149,7 @@ static bool is_survivable(const struct schedule_generator *generator,
                           const struct fault_template *definition) {
     if (generator->is_mild && !fault_template_has_trait(definition, TRAIT_MILD))
         return false;
-    return (waiver_faults_of_statements(definition->inject) & generator->exempt_faults) == 0;
+    return (definition->classes & generator->exempt_faults) == 0;
 }
 
 struct schedule_generator schedule_generator_for_simulation(const struct trace_header *header,

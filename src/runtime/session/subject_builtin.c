@@ -12,6 +12,7 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/subject.h"
+#include "core/trace/survives.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/node_threads.h"
 
@@ -35,22 +36,24 @@ static const struct subject_session session = {
  * deliver stale messages. */
 static const struct fault_template faults[] = {
     { "pause-before-write", "pause {target} before-write", "resume all", .family = FAMILY_PAUSE,
-      .stage_weight = { 2, 6 } },
+      .classes = SURVIVES(PAUSE), .stage_weight = { 2, 6 } },
     { "kill-any", "kill {from}", "revive all", .family = FAMILY_RESTART,
-      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD },
-    { "pause-any", "pause {from}", "resume all", .family = FAMILY_PAUSE,
+      .classes = SURVIVES(RESTART), .traits = TRAIT_FIXED_TARGET | TRAIT_MILD },
+    { "pause-any", "pause {from}", "resume all", .family = FAMILY_PAUSE, .classes = SURVIVES(PAUSE),
       .traits = TRAIT_FIXED_TARGET },
     { "late-outbound", "delay 1P {target} > all", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_TARGET_NOT_ALL, .stage_weight = { 6, 6 } },
+      .classes = SURVIVES(DELAY), .traits = TRAIT_TARGET_NOT_ALL, .stage_weight = { 6, 6 } },
     { "late-link", "delay 1P {from} > {to}", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_FIXED_TARGET, .companion_weight = { 8, 8 } },
+      .classes = SURVIVES(DELAY), .traits = TRAIT_FIXED_TARGET, .companion_weight = { 8, 8 } },
     { "slight-delay", "delay {slack}", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .companion_weight = { 4, 4 } },
+      .classes = SURVIVES(DELAY), .traits = TRAIT_FIXED_TARGET | TRAIT_MILD,
+      .companion_weight = { 4, 4 } },
     /* Duplicates of duplicates can fill a channel, which then drops messages.  On a ring of ten
      * nodes, 10% duplication returns 1.1^10 = 2.6 messages for each one sent, but 100% returns
      * 2^10. */
     { "few-duplicates", "duplicate 10", "duplicate 0", .family = FAMILY_NETWORK,
-      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .companion_weight = { 4, 4 } },
+      .classes = SURVIVES(DUPLICATE), .traits = TRAIT_FIXED_TARGET | TRAIT_MILD,
+      .companion_weight = { 4, 4 } },
     { 0 },
 };
 

@@ -2,7 +2,9 @@
 #include "harness/random_faults/schedule_generator.h"
 #include "harness/survey/survey_faults.h"
 #include "core/scenario/faults.h"
+#include "core/scenario/statement.h"
 #include "core/scenario/subject_scenario.h"
+#include "core/scenario/waiver.h"
 #include "runtime/session/subject_builtin.h"
 #include "systems/subject/subjects.h"
 
@@ -29,6 +31,30 @@ static bool is_drawn(const struct subject *subject, const struct fault_template 
 TEST(the_survey_and_the_random_search_use_the_same_row) {
     const struct trace_header header = { .subject = &subject_system };
     assert_true(is_drawn(&subject_system, survey_fault_find("reset", &header)));
+}
+
+TEST(the_classes_of_a_template_are_those_of_its_commands) {
+    const struct fault_params params = { "A",   "A",   "A",
+                                         "B",   "1s",  "1%",
+                                         "1ms", "1ms", "{\"type\":\"x\"}" };
+    const struct fault_template *fault;
+    for (int i = 0; (fault = fault_template_at(&subject_builtin, i)) != NULL; i++) {
+        struct text lines = text_local(SURVEY_STATEMENTS_BYTES);
+        unsigned classes = 0;
+        assert_true(fault_params_expand(&params, fault->inject, "\n", &lines));
+
+        for (const char *at = lines.data, *end = at + lines.length; at < end;) {
+            size_t length;
+            const char *line = text_next_line(&at, end, &length);
+            struct statement statement;
+            struct statement_error error;
+            assert_true(statement_parse(line, length, 3, &statement, &error));
+            classes |= waiver_faults_of_command(&statement.command);
+        }
+
+        assert_string_equal(text_temp("%s %#x", fault->name, fault->classes),
+                            text_temp("%s %#x", fault->name, classes));
+    }
 }
 
 TEST(a_row_of_a_subject_is_drawn_surveyed_and_offered) {
