@@ -46,6 +46,7 @@ struct view_report {
     int64_t stored_us;
     char error[EVENT_TEXT_BYTES];
     int64_t error_us;
+    bool error_is_exit; /* the program exited, as opposed to violating the protocol */
 };
 
 /* Two simulated clients, one on each of the first two sides of a partition.  Each sends one write

@@ -298,6 +298,7 @@ static void record_report(struct view *self, const struct event *event) {
     case EVENT_ERROR:
         text_copy(report->error, sizeof report->error, event->detail);
         report->error_us = event->t_us;
+        report->error_is_exit = event->has_ended;
         break;
     default:
         break;

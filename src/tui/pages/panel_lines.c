@@ -269,29 +269,15 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
                        node_name(leader));
 }
 
-/* Returns the informative part of a node's error: the text after a known prefix, or after a leading
- * node letter such as "A:". */
-static const char *error_summary(const char *error) {
-    static const char *const prefixes[] = { "last output: ", "by itself " };
-    for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
-        const char *found = strstr(error, prefixes[i]);
-        if (found != NULL)
-            return found + strlen(prefixes[i]);
-    }
-
-    return error[1] == ':' ? error + 2 : error;
-}
-
 /* Adds a node program's error or fault, if any.  Otherwise adds the reason that the program
  * reported for its role, or else a quote derived from the role. */
 static void add_report(struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
-    /* The buffer has a fixed size, so error_summary() may look at the second byte of an empty
-     * error. */
-    const char *summary = error_summary(report->error);
+    /* The status line has the whole error, and add_output() shows the last line of stderr. */
     if (report->error[0] != '\0')
-        panel_add_line(panel, STYLE_ERROR, summary + strspn(summary, " "));
+        panel_add_line(panel, STYLE_ERROR,
+                       report->error_is_exit ? "exited unexpectedly" : report->error);
     else if (node_faults_any(panel->scene->state, panel->node))
         panel_add_line(panel, STYLE_WARN,
                        node_faults_describe(panel->scene->state, panel->node, panel->cols).data);
