@@ -9,18 +9,26 @@
 #include "core/scenario/setting.h"
 #include "runtime/io/print.h"
 
+enum operand_trait {
+    OPERANDS_ONE = 1 << 0,       /* at most one */
+    OPERANDS_MANY = 1 << 1,      /* any number */
+    OPERANDS_REQUIRED = 1 << 2,  /* at least one */
+    OPERANDS_FILES = 1 << 3,     /* the shell completes file names */
+    OPERANDS_SCENARIOS = 1 << 4, /* an operand may name a scenario */
+    OPERANDS_STDIN = 1 << 5,     /* the default is "-" if stdin has input */
+};
+
 struct subcommand {
-    const char *name; /* "" for the dashboard */
-    /* Syntax of the operands: "", "FILE", "[FILE]", "FILE..." or "[FILE...]".  The parser checks
-     * the number of operands against it. */
-    const char *operands;
-    const char *summary;                 /* one line */
+    const char *name;        /* "" for the dashboard */
+    const char *operands;    /* as shown by --help, such as "[FILE...]" */
+    unsigned operand_traits; /* enum operand_trait; 0 if the command takes no operands */
+    const char *summary;     /* one line */
     const struct option_row *options[4]; /* the command's table, then shared tables */
     uint64_t settings;                   /* SETTING_BIT() mask of the accepted settings */
+    /* Settings that this command accepts only if the NEEDS() bits in `needs` are met. */
     struct {
         uint64_t settings;
         unsigned needs;
-        /* Settings that this command accepts only if the NEEDS() bits in `needs` are met. */
     } restricted;
     bool takes_program; /* accepts a program after `--` */
     bool has_verdict;   /* --help lists the exit codes */

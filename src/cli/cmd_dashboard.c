@@ -113,6 +113,7 @@ static int dashboard_main(const struct options *options) {
 const struct subcommand cmd_dashboard = {
     .name = "",
     .operands = "[SYSTEM|SCENARIO|TRACE]",
+    .operand_traits = OPERANDS_ONE | OPERANDS_FILES | OPERANDS_SCENARIOS,
     .options = { dashboard_options, shared_options, screen_options },
     .settings = ALL_SETTINGS,
     .restricted = { ALL_SETTINGS, NEEDS(NEW_RUN) },

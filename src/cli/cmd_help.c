@@ -117,6 +117,7 @@ static int help_main(const struct options *options) {
 const struct subcommand cmd_help = {
     .name = "help",
     .operands = "[TOPIC...]",
+    .operand_traits = OPERANDS_MANY,
     .summary = "show the manual, or look up a term",
     .operand_choice = get_topic,
     .main = help_main,

@@ -314,6 +314,7 @@ static int run_main(const struct options *options) {
 const struct subcommand cmd_run = {
     .name = "run",
     .operands = "SCENARIO...",
+    .operand_traits = OPERANDS_MANY | OPERANDS_REQUIRED | OPERANDS_FILES | OPERANDS_SCENARIOS,
     .operands_help = "a scenario: a file, or one of `ringleader list scenarios`",
     .example = "leader-dies",
     .summary = "run and check scenarios without the dashboard (- = stdin)",

@@ -554,7 +554,7 @@ static bool requests_entry_help(char *const *program) {
 }
 
 static bool takes_scenarios(const struct subcommand *command) {
-    return strstr(command->operands, "SCENARIO") != NULL;
+    return (command->operand_traits & OPERANDS_SCENARIOS) != 0;
 }
 
 static bool names_scenario(const char *word) {
@@ -634,7 +634,7 @@ static enum err check_operand(const struct subcommand *command, const char *word
                             command_set.unknown_hint);
     if (command == &cmd_dashboard)
         return reject_first_word(word, info);
-    if (command->operands[0] != '\0')
+    if (command->operand_traits != 0)
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "`%.60s` is not a system or an example program%s", word,
@@ -698,19 +698,17 @@ static enum err check_required_properties(const struct options *self, struct err
 
 /* ---- the whole command line ---- */
 
-/* Returns ERR_USAGE unless the number of operands matches command->operands, where "..." allows
- * many and "[" allows none.  For a command that reads traces or logs, the operand defaults to "-"
- * if stdin has input. */
+/* Applies the default operand, and returns ERR_USAGE if there are too many or too few. */
 static enum err check_operands(struct options *self, const struct subcommand *command,
                                struct err_info *info) {
     static char dash[] = "-", *const only_stdin[] = { dash };
     const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
-    /* Without "..." a command takes one operand, or none if its syntax is empty. */
-    const int operands_max = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
+    const unsigned traits = command->operand_traits;
+    const int operands_max = (traits & OPERANDS_MANY) != 0 ? INT_MAX : (traits & OPERANDS_ONE) != 0;
     struct stat input;
 
     /* `journalctl | ringleader explain` */
-    if (self->operand_count == 0 && strstr(syntax, "TRACE") != NULL && command != &cmd_dashboard &&
+    if (self->operand_count == 0 && (traits & OPERANDS_STDIN) != 0 &&
         fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
         self->operands = only_stdin;
         self->operand_count = 1;
@@ -725,7 +723,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
         return err_describe(info, ERR_USAGE, "unexpected argument `%.60s`; usage: %s [OPTIONS]%s%s",
                             self->operands[operands_max], subcommand_invocation(command).data,
                             blank, syntax);
-    if (self->operand_count > 0 || operands_max == 0 || syntax[0] == '[')
+    if (self->operand_count > 0 || (traits & OPERANDS_REQUIRED) == 0)
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",

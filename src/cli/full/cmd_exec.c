@@ -39,6 +39,7 @@ static int exec_main(const struct options *options) {
 const struct subcommand cmd_exec = {
     .name = "exec",
     .operands = "NODE CMD...",
+    .operand_traits = OPERANDS_MANY | OPERANDS_REQUIRED,
     .operands_help = "a node and a command",
     .example = "B -- redis-cli info",
     .summary = "run a command inside a node of a real system",

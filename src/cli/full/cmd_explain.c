@@ -200,6 +200,7 @@ static int explain_main(const struct options *options) {
 const struct subcommand cmd_explain = {
     .name = "explain",
     .operands = "[LOG...|TRACE...|RESULTS...]",
+    .operand_traits = OPERANDS_MANY | OPERANDS_FILES | OPERANDS_STDIN,
     .summary = "explain logs, traces or saved results",
     .options = { trace_options, log_options, output_options },
     .settings = TRACE_LIMITS,

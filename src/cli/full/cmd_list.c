@@ -241,6 +241,7 @@ static int list_main(const struct options *options) {
 const struct subcommand cmd_list = {
     .name = "list",
     .operands = "[WHAT]",
+    .operand_traits = OPERANDS_ONE,
     .summary = "list the built-in scenarios, systems, settings, keys and more",
     .operand_choice = get_list_name,
     .main = list_main,

@@ -121,6 +121,7 @@ static int new_main(const struct options *options) {
 const struct subcommand cmd_new = {
     .name = "new",
     .operands = "FILE",
+    .operand_traits = OPERANDS_ONE | OPERANDS_REQUIRED | OPERANDS_FILES,
     .operands_help = "the name of a file",
     .example = "node.py",
     .summary = "create a node program or a scenario from a template",

@@ -34,6 +34,7 @@
  *     const struct subcommand cmd_head = {
  *         .name = "head",
  *         .operands = "TRACE",
+ *         .operand_traits = OPERANDS_ONE | OPERANDS_REQUIRED | OPERANDS_FILES,
  *         .summary = "the first events of a trace",
  *         .options = { head_options },
  *         .main = head_main,

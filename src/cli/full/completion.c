@@ -83,7 +83,7 @@ static enum completion offer_settings(const struct subcommand *command, const ch
 /* Offers a command's operands, and also the command names if `is_first`. */
 static enum completion offer_operands(const struct subcommand *command, const char *typed,
                                       bool is_first) {
-    const char *word, *help, *syntax = command->operands;
+    const char *word, *help;
     for (int i = 1; is_first && command_set.list[i] != NULL; i++)
         offer(typed, "", command_set.list[i]->name, command_set.list[i]->summary);
     if (is_first && typed[0] == '\0')
@@ -91,14 +91,12 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     for (int i = 0; command->operand_choice != NULL && command->operand_choice(i, &word, &help);
          i++)
         offer(typed, "", word, help);
-    if (strstr(syntax, "SCENARIO") != NULL)
+    if ((command->operand_traits & OPERANDS_SCENARIOS) != 0)
         offer_builtins(typed, builtins, builtin_count);
     if (command->takes_program)
         offer_builtins(typed, systems, system_count);
 
-    const bool is_path = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
-                         strstr(syntax, "FILE") != NULL;
-    return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
+    return (command->operand_traits & OPERANDS_FILES) != 0 ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
 enum completion completion_print(const char *line) {
