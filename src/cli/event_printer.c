@@ -229,7 +229,7 @@ static void print_vote(const struct event_printer *self, const struct event *fol
         state_named_leader(state, follow->node, follow->t_us) != NODE_NONE)
         return;
 
-    const bool votes = state->subject->has_vote_timeout && state->elect.policy != QUORUM_NONE;
+    const bool votes = state->subject->has_known_rules && state->elect.policy != QUORUM_NONE;
     print_quote(self, follow->t_us, follow->node,
                 text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
 }

@@ -193,7 +193,7 @@ struct incident_step {
         uint8_t property;     /* VIOLATION */
         uint8_t custom_flags; /* for steps with custom_info */
     };
-    /* voter_count and quorum_size are 0 unless subject->has_known_quorum. */
+    /* voter_count and quorum_size are 0 unless subject->has_known_rules. */
     uint8_t node_count, voter_count, quorum_size;
     bool needs_other_votes; /* `node` cannot lead by its own vote alone */
     bool affects_leader;    /* for a cause: it affected or isolated a leader */

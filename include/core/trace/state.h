@@ -266,12 +266,12 @@ struct node_set state_electable(const struct state *self);
 /* Returns the nodes that vote or can lead. */
 struct node_set state_participants(const struct state *self);
 /* Returns true if the running, connected nodes must be able to elect a leader.  For subjects
- * without has_known_quorum. */
+ * without has_known_rules. */
 bool state_can_elect(const struct state *self);
 /* Returns how many of these nodes are voters. */
 uint8_t state_count_votes(const struct state *self, struct node_set votes);
 /* Returns true if `nodes` includes more than half of the voters.  This is the assumed quorum of a
- * subject without has_known_quorum. */
+ * subject without has_known_rules. */
 bool state_is_majority(const struct state *self, struct node_set nodes);
 /* Returns the current quorum size under the run's quorum policy. */
 uint8_t state_quorum_size(const struct state *self);

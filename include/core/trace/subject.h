@@ -38,15 +38,11 @@ struct subject {
 
     /* ---- election traits ---- */
 
-    /* The subject uses the rules and timers of election/, so its steps can be explained and
-     * predicted.  Otherwise only the node count, ring and hop of its elect_config are real: the
-     * other timers are just units for scenarios, and the policy is QUORUM_NONE. */
+    /* The subject uses the rules and timers of election/: the voters and the quorum size are known,
+     * every lease is backed by votes that expire, and steps can be explained and predicted.
+     * Otherwise only the node count, ring and hop of its elect_config are real: the other timers
+     * are just units for scenarios, and the policy is QUORUM_NONE. */
     bool has_known_rules;
-    /* The voters and the quorum size are known. */
-    bool has_known_quorum;
-    /* Votes expire, and every lease is backed by such votes.  A node can keep the leader role after
-     * its lease has expired. */
-    bool has_vote_timeout;
     /* A leader with a term and no lease is assumed to need a majority to commit, as in Raft. */
     bool commits_by_majority;
 

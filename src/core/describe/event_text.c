@@ -415,7 +415,7 @@ static void announce_role(const struct event *event, const struct state *before,
 /* Returns true if this is the node's first lease as leader, or its first in a new term. */
 static bool is_newly_elected(const struct state *before, const struct event *lease) {
     const struct state_node *node = &before->node[lease->node];
-    return !node->has_led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
+    return !node->has_led || (before->subject->has_known_rules && node->lease_term != lease->term);
 }
 
 bool event_describe_announcement(const struct event *event, const struct state *before,

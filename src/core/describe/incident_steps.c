@@ -233,7 +233,7 @@ struct incident_step incident_step_make(const struct state *state, int kind, int
     step.other = NODE_NONE;
     step.competing_leader = NODE_NONE;
     step.node_count = state->elect.nodes;
-    if (state->subject->has_known_quorum) {
+    if (state->subject->has_known_rules) {
         step.voter_count = set_count(state_voters(state));
         step.quorum_size = state_quorum_size(state);
         step.needs_other_votes = !state_is_quorum(state, step.nodes);

@@ -79,7 +79,7 @@ static struct node_set nodes_with_status(const struct state *state, enum node_st
                                          int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (state->subject->has_known_quorum && !state_reaches_quorum(state, node))
+        if (state->subject->has_known_rules && !state_reaches_quorum(state, node))
             continue;
         if (state_status(state, node, now_us) == status)
             set = set_with(set, node);
@@ -115,7 +115,7 @@ bool situation_any_node_started(const struct state *state) {
 }
 
 struct node_set situation_joining_nodes(const struct state *state) {
-    if (!state->subject->has_known_quorum)
+    if (!state->subject->has_known_rules)
         return SET_EMPTY; /* learners are not waiting to join */
     return set_minus(state_live(state), state_voters(state));
 }
@@ -125,7 +125,7 @@ struct node_set situation_joining_nodes(const struct state *state) {
 /* Returns how to restore a quorum: heal if enough voters are running, resume if enough are running
  * or paused, else revive. */
 static enum advice advice_for_quorum(const struct state *state) {
-    const uint8_t needed = state->subject->has_known_quorum
+    const uint8_t needed = state->subject->has_known_rules
                                ? state_quorum_size(state)
                                : (uint8_t)(set_count(state_voters(state)) / 2 + 1);
     if (state_count_votes(state, state_running(state)) >= needed)

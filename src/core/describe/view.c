@@ -348,7 +348,7 @@ static void record_arrival(struct view *self, const struct event *event) {
 static uint8_t find_committer(const struct state *before, const struct event *event,
                               struct node_set side) {
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
-        const bool enough = !before->subject->has_known_quorum ||
+        const bool enough = !before->subject->has_known_rules ||
                             state_is_quorum(before, set_intersect(event->votes, side));
         const bool is_valid = event->lease_until_us > event->t_us;
         return enough && is_valid && set_has(side, event->node) ? event->node : NODE_NONE;

@@ -75,7 +75,7 @@ bool property_is_defined_by(enum property property, const struct subject *subjec
 bool property_applies(enum property property, const struct subject *subject,
                       enum quorum_policy policy) {
     const bool needs_quorum = (property_info(property)->traits & NEEDS_QUORUM) != 0;
-    const bool has_no_quorum = subject->has_known_quorum && policy == QUORUM_NONE;
+    const bool has_no_quorum = subject->has_known_rules && policy == QUORUM_NONE;
     if ((needs_quorum && has_no_quorum) || property_is_on_request(property))
         return false;
     if (property < PROPERTY_FIRST_CUSTOM)

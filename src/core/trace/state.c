@@ -99,7 +99,7 @@ uint8_t state_accepted_leader(const struct state *self, uint8_t node, int64_t no
         return NODE_NONE;
     if (state_is_leader(self, node, now_us))
         return node;
-    if (!self->subject->has_vote_timeout)
+    if (!self->subject->has_known_rules)
         return n->follows;
 
     return n->voted_for == n->follows && now_us < n->vote_until_us ? n->follows : NODE_NONE;

@@ -103,7 +103,7 @@ static void on_start(struct state *self, struct state_node *node, const struct e
         failovers_handle_wipe(&self->availability.failovers, self, event->node, event->t_us);
     }
 
-    if (self->subject->has_vote_timeout && event->voted_for < self->elect.nodes)
+    if (self->subject->has_known_rules && event->voted_for < self->elect.nodes)
         node->voted_for = event->voted_for;
 
     if (previous.started)
@@ -228,7 +228,7 @@ static bool follows_elected_leader(const struct state *self, const struct state_
 
     const struct state_node *chosen = &self->node[follower->follows];
     return chosen->has_led &&
-           (!self->subject->has_vote_timeout || chosen->lease_term == follower->follows_term);
+           (!self->subject->has_known_rules || chosen->lease_term == follower->follows_term);
 }
 
 /* Applies an event that concerns only its own node, which must exist. */

@@ -77,6 +77,4 @@ const struct subject subject_builtin = {
     .checker = &election_checker_ops,
     .exempt_properties = PROPERTY_BIT(NODE_PROTOCOL),
     .has_known_rules = true,
-    .has_known_quorum = true,
-    .has_vote_timeout = true,
 };

@@ -44,7 +44,7 @@ static bool can_elect_leader(const struct dashboard *d) {
     const struct subject_tui *tui = subject_tui_of(state->subject);
     if (tui->choose_targets != NULL)
         return tui->choose_targets(state, d->now_us, d->selected_node).can_elect_leader;
-    if (!state->subject->has_known_quorum)
+    if (!state->subject->has_known_rules)
         return true;
 
     return state_is_quorum(state, state_main_component(state)) || state_quorum_is_pending(state);

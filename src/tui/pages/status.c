@@ -216,7 +216,7 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
     const uint8_t live = set_count(state_live(state));
 
     /* The quorum of programs is unknown. */
-    if (state->subject->has_known_quorum && live > 0)
+    if (state->subject->has_known_rules && live > 0)
         add_quorum(state, strip);
     else if (set_count(state_voters(state)) < state->elect.nodes && live > 0)
         strip_add(strip, 10, STYLE_PLAIN, "voter%s %s", plural(set_count(state_voters(state))),

@@ -26,7 +26,6 @@ TEST(the_traits_of_a_subject_fit_together) {
         const struct subject *it = *each;
         assert_true(it->has_known_rules != it->reports_roles);
         assert_true(it->has_known_rules != it->has_message_types);
-        assert_true(implies(it->has_vote_timeout, it->has_known_quorum));
         assert_true(implies(it->is_polled, it->reports_roles));
         assert_true(implies(it->sends_packets, it->has_message_types));
         assert_true(implies(it->speaks_node_protocol, it->runs_command));

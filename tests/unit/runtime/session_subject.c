@@ -82,8 +82,6 @@ static const struct subject toy = {
     .session = &toy_session,
     .settings = &toy_settings,
     .has_known_rules = true,
-    .has_known_quorum = true,
-    .has_vote_timeout = true,
 };
 
 static struct trace_header header;
