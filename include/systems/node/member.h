@@ -6,14 +6,11 @@
  */
 #pragma once
 
-#include <stdint.h>
-
-#include "core/base/error.h"
 #include "core/base/time.h"
-#include "core/trace/event.h"
 #include "systems/subject/trace/events.h"
 
 #define MEMBER_ARGUMENT "--member"
+#define MEMBER_PROCESS_NAME "ringleader-node" /* the name of a member's own processes in /proc */
 #define MEMBER_NEEDS_LINUX                                                                         \
     "real systems require Linux network namespaces; on macOS, run ringleader in a Linux virtual "  \
     "machine"
@@ -25,32 +22,13 @@ enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_LOOKUP, JOB_REP
  * status of JOB_START.  If it cannot start, the last line on stderr gives the reason. */
 _Noreturn void member_main(void);
 
-/* Environment variable with the path of the pipe to which member_exec() atomically writes a struct
- * member_exec_notice. */
-#define MEMBER_EXEC_PIPE_VARIABLE "RINGLEADER_EXEC_PIPE"
-#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR" /* the value of launcher.parent_dir */
-struct member_exec_notice {
-    uint8_t node;
-    char command_line[EVENT_TEXT_BYTES];
-};
-
-/* Runs `command` in the sandbox of `node`, which belongs to another ringleader process, and waits
- * for it.  Notifies that process first, so that it can record the command in its trace.
- * ringleader_pid may be 0 if only one ringleader is running.  *status is the exit status as a shell
- * reports it.
- *
- * The caller must have no threads, and stays in the sandbox afterwards.  Returns ERR_USAGE if there
- * is no such node or there are several, and ERR_UNSUPPORTED if the sandbox cannot be entered.
- */
-enum err member_exec(long ringleader_pid, uint8_t node, char *const *command, int *status,
-                     struct err_info *info);
-
 /* Delay before a service instance that has exited is restarted. */
 #define MEMBER_RESTART_DELAY_US US_PER_S
 /* Environment variables for the init process.  A service instance also gets its output patterns
  * (indexed by enum work_kind), and the ports and host name of its lock store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
-#define MEMBER_NAMES_VARIABLE "RINGLEADER_NAMES" /* the value of --names */
+#define MEMBER_NAMES_VARIABLE "RINGLEADER_NAMES"       /* the value of --names */
+#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR" /* the value of launcher.parent_dir */
 /* The node's letter, EXTERNAL_CLIENT_NAME or APP_NAME. */
 #define MEMBER_SELF_VARIABLE "RINGLEADER_SELF"
 extern const char *const member_pattern_variables[WORK_ENDS + 1];

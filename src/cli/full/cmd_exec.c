@@ -7,7 +7,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "runtime/session/setup.h"
-#include "systems/node/member.h"
+#include "systems/node/member_exec.h"
 
 static const struct option_row exec_options[] = {
     { "run", "PID", "select the cluster by ringleader's process ID", TAKES_NUMBER, .min = 1,

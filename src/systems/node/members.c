@@ -31,6 +31,7 @@
 #include "systems/node/config.h"
 #include "systems/node/environment.h"
 #include "systems/node/member.h"
+#include "systems/node/member_exec.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/state_line.h"
 #include "systems/subject/trace/app.h"

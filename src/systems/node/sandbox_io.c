@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -48,4 +49,11 @@ void sandbox_io_exec_shell(const char *command, const char *verb, int input, int
     (void)dup2(errors, STDERR_FILENO);
     execl("/bin/sh", "sh", "-c", command, "sh", verb, (char *)NULL);
     sandbox_io_fail("cannot start a shell: ", strerror(errno));
+}
+
+int sandbox_io_wait(pid_t pid) {
+    int status = 0;
+    while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
+        continue;
+    return process_shell_status(status);
 }

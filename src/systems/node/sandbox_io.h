@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "core/base/text.h"
 #include "runtime/program/process.h"
@@ -30,3 +31,6 @@ _Noreturn void sandbox_io_fail(const char *context, const char *reason);
  * stdin, stdout and stderr.  An `input` of -1 means /dev/null. */
 _Noreturn void sandbox_io_exec_shell(const char *command, const char *verb, int input, int output,
                                      int errors);
+
+/* Waits for a child to exit, and returns its status as a shell reports it. */
+int sandbox_io_wait(pid_t pid);
