@@ -6,7 +6,8 @@ WEB_CC ?= clang
 WEB_MAIN_REPLACES := cli/main.o cli/start.o cli/pager.o
 WEB_DISPLAY_REPLACES := $(patsubst %,tui/terminal/%.o,display keyboard output_queue signal_pipe terminfo tty)
 WEB_SYSTEM_REPLACES := runtime/threads/sys.o
-WEB_PROGRAMS_REPLACES := runtime/program/launcher.o runtime/program/pool.o runtime/program/process.o runtime/session/programs.o runtime/io/example_programs.table.o
+WEB_PROGRAMS_REPLACES := runtime/program/launcher.o runtime/program/pool.o runtime/program/process.o runtime/program/procfs.o \
+    runtime/session/programs.o runtime/io/example_programs.table.o
 WEB_REPLACED := $(WEB_MAIN_REPLACES) $(WEB_DISPLAY_REPLACES) $(WEB_SYSTEM_REPLACES) $(WEB_PROGRAMS_REPLACES)
 WEB_OBJECTS := $(filter-out $(addprefix %/,$(WEB_REPLACED)),$(DASHBOARD_OBJECTS:$(BUILD)/%=$(WEB)/%)) \
     $(patsubst src/%.c,$(WEB)/%.o,$(wildcard src/web/*.c))

@@ -2,7 +2,6 @@
  * directory, $NODE_DIR, and a log file that receives its stderr.  Not thread-safe. */
 #pragma once
 
-#include <dirent.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -112,19 +111,6 @@ enum { SHELL_SIGNAL_BASE = 128 };
 /* Converts a status of waitpid() to the number that a shell would report. */
 int process_shell_status(int status);
 
-/* Information about any process, from /proc. */
-struct process_info {
-    pid_t pid, parent, group;
-    char name[16];
-    bool is_active;            /* state R (runnable) or D (uninterruptible sleep) */
-    unsigned long cpu_ticks;   /* including reaped children */
-    unsigned long start_ticks; /* since boot */
-};
-
-/* Reads the next process from `proc`, which is opendir("/proc").  Returns false if there are no
- * more. */
-bool process_next_info(DIR *proc, struct process_info *out);
-
 /* Writes queued input until the pipe is full.  Returns true if all input was written, or if the
  * process has closed its stdin. */
 bool process_flush(struct process *self);
@@ -138,9 +124,6 @@ void process_remove_node_dir(const struct process *self);
 /* Returns whether any process in the group is running or waiting for a CPU or a disk, and sets
  * *cpu_ns to the group's total CPU time.  Returns false without /proc. */
 bool process_is_busy(const struct process *self, int64_t *cpu_ns);
-
-/* Reads /proc/PID/stat.  Returns false if there is no such process. */
-bool process_inspect(long pid, struct process_info *out);
 
 /* Runs /bin/sh with `in` and `out` as its stdin and stdout.  Its stderr is appended to the file
  * `log`, as is its stdout if `out` is negative.  `spawn_flags` is POSIX_SPAWN_SETPGROUP or

@@ -14,6 +14,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "runtime/program/process.h"
+#include "runtime/program/procfs.h"
 #include "runtime/threads/sys.h"
 
 #ifdef __linux__
@@ -71,9 +72,9 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
     }
 
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
-    struct process_info process;
+    struct procfs_process process;
     if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 &&
-        process_inspect(self->guard_pid, &process))
+        procfs_read(self->guard_pid, &process))
         self->guard_start_ticks = process.start_ticks;
 #endif
     return ERR_NONE;
@@ -93,10 +94,10 @@ static bool kill_orphans(const struct launcher *self) {
         if (proc == NULL)
             return true;
 
-        struct process_info process;
+        struct procfs_process process;
         any = false;
 
-        while (process_next_info(proc, &process)) {
+        while (procfs_read_next(proc, &process)) {
             if (process.parent != getpid() || process.start_ticks <= self->guard_start_ticks)
                 continue;
             (void)kill(process.pid, SIGKILL);

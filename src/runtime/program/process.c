@@ -24,6 +24,7 @@
 #include "core/base/time.h"
 #include "runtime/program/stderr_tail.h"
 #include "runtime/program/launcher.h"
+#include "runtime/program/procfs.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
@@ -88,58 +89,15 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
     return error;
 }
 
-/* ---- /proc -------------------------------------------------------------------------- */
-
-bool process_inspect(long pid, struct process_info *out) {
-    /* fields of /proc/PID/stat, counted after the name */
-    enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, START_TIME = 19 };
-    char path[64], line[400];
-    snprintf(path, sizeof path, "/proc/%ld/stat", pid);
-    if (pid <= 0 || !sys_read_file(path, line, sizeof line))
-        return false;
-
-    const char *at = strrchr(line, ')'); /* the name may contain one, too */
-    if (at == NULL || at[1] != ' ')
-        return false;
-
-    const char *name = line + strcspn(line, "(") + 1;
-    /* The state letter follows the name. */
-    *out = (struct process_info){ .pid = (pid_t)pid, .is_active = at[2] == 'R' || at[2] == 'D' };
-    snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
-
-    for (int i = 0; i <= START_TIME && (at = strchr(at, ' ')) != NULL; i++) {
-        const unsigned long value = strtoul(++at, NULL, 10);
-        if (i == PARENT)
-            out->parent = (pid_t)value;
-        if (i == GROUP)
-            out->group = (pid_t)value;
-        /* Sum utime, stime, cutime and cstime. */
-        if (i >= FIRST_TIME && i <= LAST_TIME)
-            out->cpu_ticks += value;
-        if (i == START_TIME)
-            out->start_ticks = value;
-    }
-
-    return true;
-}
-
-bool process_next_info(DIR *proc, struct process_info *out) {
-    for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-        if (process_inspect(strtol(entry->d_name, NULL, 10), out))
-            return true;
-    }
-    return false;
-}
-
 bool process_is_busy(const struct process *self, int64_t *cpu_ns) {
-    struct process_info info;
+    struct procfs_process info;
     bool is_active = false;
     DIR *proc = opendir("/proc");
     if (proc == NULL)
         return false;
 
     *cpu_ns = 0;
-    while (process_next_info(proc, &info)) {
+    while (procfs_read_next(proc, &info)) {
         if (info.group != self->pid)
             continue;
         is_active |= info.is_active;

@@ -12,7 +12,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "runtime/program/process.h"
+#include "runtime/program/procfs.h"
 
 #define POLL_INTERVAL_US US_PER_S
 enum { OUTGOING_MAX = 256, LISTENERS_MAX = 32 };
@@ -95,14 +95,14 @@ static bool is_known(const char *name) {
 
 /* In a container that cannot mount its own /proc, /proc lists the processes of the whole
  * machine. */
-static bool is_in_sandbox(const struct process_info *process) {
+static bool is_in_sandbox(const struct procfs_process *process) {
     struct stat self_ns, other;
     return stat("/proc/self/ns/net", &self_ns) == 0 &&
            stat(text_temp("/proc/%ld/ns/net", (long)process->pid), &other) == 0 &&
            self_ns.st_ino == other.st_ino;
 }
 
-static bool is_intermediary(const struct process_info *process, const struct sockets *sockets,
+static bool is_intermediary(const struct procfs_process *process, const struct sockets *sockets,
                             bool has_local_clients) {
     if (is_known(process->name))
         return is_in_sandbox(process);
@@ -145,7 +145,8 @@ bool intermediary_poll(struct intermediary *self, int64_t now_us, bool uses_requ
     if (proc == NULL)
         return false;
 
-    for (struct process_info process; self->name[0] == '\0' && process_next_info(proc, &process);) {
+    for (struct procfs_process process;
+         self->name[0] == '\0' && procfs_read_next(proc, &process);) {
         if (is_intermediary(&process, &sockets, sockets.used_port_count > uses_request_option))
             text_format(self->name, sizeof self->name, "%s", process.name);
     }

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #include "core/base/text.h"
-#include "runtime/program/process.h"
+#include "runtime/program/procfs.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/component.h"
 
@@ -86,7 +86,7 @@ static enum component component_of(const struct components *self, pid_t pid) {
 /* Returns true if the process belongs to the component and descends from us, other than through
  * exempt_pid. */
 static bool belongs_to_component(const struct components *self, enum component component,
-                                 pid_t exempt_pid, struct process_info process) {
+                                 pid_t exempt_pid, struct procfs_process process) {
     enum component nearest = component_of(self, process.pid);
     if (component == COMPONENT_MANAGER ? nearest != component : !is_alive(process.pid))
         return false;
@@ -94,7 +94,7 @@ static bool belongs_to_component(const struct components *self, enum component c
     while (process.pid != exempt_pid) {
         if (process.parent == getpid())
             return nearest == component;
-        if (!process_inspect(process.parent, &process))
+        if (!procfs_read(process.parent, &process))
             return false;
         if (nearest == COMPONENT_COUNT)
             nearest = component_of(self, process.pid);
@@ -117,7 +117,7 @@ bool components_have_processes(const struct components *self, enum component com
         return false;
 
     bool found = false;
-    for (struct process_info seen; !found && process_next_info(proc, &seen);)
+    for (struct procfs_process seen; !found && procfs_read_next(proc, &seen);)
         found = belongs_to_component(self, component, exempt_pid, seen);
     closedir(proc);
     return found;
@@ -149,8 +149,8 @@ int components_pause(struct components *self, enum component component, pid_t ex
     /* A process may have forked just before its signal, so rescan until no more are found. */
     for (int before = -1; before != pid_list->count; rewinddir(proc)) {
         before = pid_list->count;
-        for (struct process_info seen;
-             pid_list->count < PIDS_MAX && process_next_info(proc, &seen);) {
+        for (struct procfs_process seen;
+             pid_list->count < PIDS_MAX && procfs_read_next(proc, &seen);) {
             if (is_listed(pid_list, seen.pid) ||
                 !belongs_to_component(self, component, exempt_pid, seen))
                 continue;
@@ -187,9 +187,9 @@ int components_stop(struct components *self, enum component component, pid_t exe
     stopping->count = 0;
 
     for (int i = 0; i < count; i++) {
-        struct process_info seen;
+        struct procfs_process seen;
         stopping->pid[stopping->count++] = pid_list->pid[i];
-        if (process_inspect(pid_list->pid[i], &seen) && !is_listed(pid_list, seen.parent))
+        if (procfs_read(pid_list->pid[i], &seen) && !is_listed(pid_list, seen.parent))
             (void)kill(seen.pid, signal_number);
     }
 
@@ -226,7 +226,7 @@ void components_thaw(const struct components *self) {
         return;
     }
 
-    for (struct process_info seen; process_next_info(proc, &seen);) {
+    for (struct procfs_process seen; procfs_read_next(proc, &seen);) {
         if (seen.pid != getpid() && !is_listed(manager, seen.pid) && !is_listed(server, seen.pid))
             (void)kill(seen.pid, SIGCONT);
     }

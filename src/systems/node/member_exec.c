@@ -12,7 +12,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "runtime/program/process.h"
+#include "runtime/program/procfs.h"
 #include "systems/clock/member_clock.h"
 #include "systems/node/member.h"
 #include "systems/node/sandbox.h"
@@ -48,12 +48,12 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
 static enum err find_member(long ringleader_pid, uint8_t node, pid_t *out, struct err_info *info) {
     enum { RUNS_MAX = 20 };
     struct text list = text_local(200);
-    struct process_info seen;
+    struct procfs_process seen;
     pid_t runs[RUNS_MAX];
     int count = 0;
     DIR *proc = opendir("/proc");
 
-    while (proc != NULL && count < RUNS_MAX && process_next_info(proc, &seen)) {
+    while (proc != NULL && count < RUNS_MAX && procfs_read_next(proc, &seen)) {
         struct text name = text_local(8);
         int known = 0;
         /* A member's parent is the ringleader that runs it. */
