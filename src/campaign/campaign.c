@@ -16,7 +16,7 @@
 #include "core/base/time.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/print.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
@@ -84,7 +84,7 @@ struct campaign_run *campaign_execute_one(const struct campaign *self,
     scratch_reserve(&job->run.scratch);
     job_execute(job);
 
-    (void)exit_code_report(job->run.result.err, &job->run.result.info);
+    (void)diagnostics_report(job->run.result.err, &job->run.result.info);
     job->campaign = NULL;
     return &job->run;
 }
@@ -144,7 +144,7 @@ static void end_early(struct scheduler *self, enum campaign_ending ending) {
 }
 
 static void end_on_error(struct scheduler *self, enum err err, const struct err_info *info) {
-    if (exit_code_report(err, info) != EXIT_PASS)
+    if (diagnostics_report(err, info) != EXIT_PASS)
         end_early(self, ENDING_ERROR);
 }
 
@@ -338,7 +338,7 @@ static void print_output(struct scheduler *self, const struct job *job) {
     if (job->stderr_text != NULL)
         print_lines(stderr, job->stderr_text);
     if (result->err != ERR_NONE && !text_equal(result->info.text, self->last_error.text)) {
-        (void)exit_code_report(result->err, &result->info);
+        (void)diagnostics_report(result->err, &result->info);
         self->last_error = result->info;
     }
 }

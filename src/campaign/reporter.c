@@ -21,12 +21,12 @@
 #include "runtime/io/interrupt.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/threads/waiting.h"
 
 static void report_error(struct reporter *self, enum err err, const struct err_info *info) {
     self->write_error_exit =
-        exit_code_most_severe(self->write_error_exit, exit_code_report(err, info));
+        exit_code_most_severe(self->write_error_exit, diagnostics_report(err, info));
 }
 
 int reporter_open(struct reporter *self, const struct results_kind *kind,
@@ -44,7 +44,7 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
     struct err_info info;
     if (request->save_path != NULL &&
         output_check_dir_writable(request->save_path, &info) != ERR_NONE)
-        return exit_code_report(ERR_WRITE, &info);
+        return diagnostics_report(ERR_WRITE, &info);
 
     self->results.command_line = &self->request.report.line;
     self->results.command =

@@ -6,6 +6,7 @@
 #include "cli/option_rules.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_session.h"
 #include "tui/reference.h"
 #include "tui/themes.h"
@@ -15,7 +16,6 @@
 #include "core/scenario/setting.h"
 #include "runtime/io/file_type.h"
 #include "runtime/session/history.h"
-#include "runtime/session/setup.h"
 #include "tui/tui_options.h"
 
 static const struct option_row dashboard_options[] = {
@@ -97,7 +97,7 @@ static bool detect_trace(struct tui_options *request) {
 static int dashboard_main(const struct options *options) {
     struct tui_options request = options_tui(options);
     if (request.source_count > 0 && !detect_trace(&request))
-        return exit_code_report(ERR_NO_MEMORY, NULL);
+        return diagnostics_report(ERR_NO_MEMORY, NULL);
 
     const unsigned unmet = request.is_replay
                                ? NEEDS(NEW_RUN)

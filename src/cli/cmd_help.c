@@ -13,7 +13,7 @@
 #include "runtime/io/manual.h"
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "core/base/error.h"
 #include "tui/reference.h"
 
@@ -94,7 +94,7 @@ static int help_main(const struct options *options) {
     const enum err err =
         catalog->help != NULL ? catalog->help(word.data, &catalog_text, &info) : ERR_NONE;
     if (err != ERR_NONE)
-        return exit_code_report(err, &info);
+        return diagnostics_report(err, &info);
 
     struct pager pager;
     bool found = true;
@@ -110,8 +110,9 @@ static int help_main(const struct options *options) {
     if (found)
         return code;
 
-    return setup_usage_error("help: no topic matches `%.60s`%s (`ringleader help` lists the pages)",
-                             word.data, subcommand_suggest(&cmd_help, word.data).data);
+    return diagnostics_usage_error(
+        "help: no topic matches `%.60s`%s (`ringleader help` lists the pages)", word.data,
+        subcommand_suggest(&cmd_help, word.data).data);
 }
 
 const struct subcommand cmd_help = {

@@ -18,6 +18,7 @@
 #include "core/trace/header.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "core/scenario/scenario.h"
@@ -101,9 +102,9 @@ static int make_spec(const struct options *options, const struct settings *setti
 
     if (diagnostics.exit_code == EXIT_PASS && row->scenario->count == 0 &&
         row->spec.min_duration_us == 0)
-        return setup_usage_error("%.300s: the scenario has only settings; add a line such as "
-                                 "`expect leader`, or use --time",
-                                 row->spec.source_name);
+        return diagnostics_usage_error("%.300s: the scenario has only settings; add a line such as "
+                                       "`expect leader`, or use --time",
+                                       row->spec.source_name);
 
     return diagnostics_print(&diagnostics);
 }
@@ -115,9 +116,10 @@ static int configure_row(const struct options *options, const char *with,
     struct settings overrides, merged = options->settings;
     struct statement_error error;
     if (!settings_parse(&overrides, text_equal(with, "as-is") ? "" : with, &error))
-        return setup_usage_error("--with `%.100s`: %s", with, error.message);
+        return diagnostics_usage_error("--with `%.100s`: %s", with, error.message);
     if (options_has(options, "seeds") && settings_have(&overrides, SETTING_SEED))
-        return setup_usage_error("--with `%.100s`: cannot set a seed together with --seeds", with);
+        return diagnostics_usage_error("--with `%.100s`: cannot set a seed together with --seeds",
+                                       with);
 
     struct text name = text_init(row->name, ROW_NAME_BYTES);
     if (options->operand_count > 1)
@@ -135,7 +137,7 @@ static int configure_row(const struct options *options, const char *with,
 
     const int code = make_spec(options, &merged, row);
     return code == EXIT_USAGE
-               ? setup_usage_error("--with `%.100s` is invalid; nothing was run", with)
+               ? diagnostics_usage_error("--with `%.100s` is invalid; nothing was run", with)
                : code;
 }
 
@@ -177,7 +179,7 @@ static int set_trace_paths(const char *pattern, struct scenario_row rows[], int 
         err = output_check_overwrite(row->spec.overwrite, row->trace_path, OUTPUT_TRACE, &info);
     }
 
-    return exit_code_report(err, &info);
+    return diagnostics_report(err, &info);
 }
 
 /* ---- execution ---- */
@@ -225,7 +227,7 @@ static int finish_dry_run(const struct scenario_row rows[], int count) {
         struct err_info info;
         const enum err err = session->dry_run(header, &note, &unchecked, &info);
         if (err != ERR_NONE)
-            return exit_code_report(err, &info);
+            return diagnostics_report(err, &info);
         if (i == 0)
             print_lines(stderr, note.data);
     }
@@ -244,20 +246,21 @@ static int check_options(const struct options *options) {
         from_stdin += text_equal(options->operands[i], "-");
 
     if (from_stdin > 1)
-        return setup_usage_error("run: stdin (-) can be read only once");
+        return diagnostics_usage_error("run: stdin (-) can be read only once");
     if (trace != NULL && options->operand_count > 1 && strchr(trace, '%') == NULL)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "--trace: with several scenarios FILE must contain %%, which becomes "
             "the scenario's name");
     if (trace != NULL && options->repeated_count > 1 && strchr(trace, '%') == NULL)
-        return setup_usage_error("--trace: with several configurations FILE must contain %%, which "
-                                 "becomes the configuration's name");
+        return diagnostics_usage_error(
+            "--trace: with several configurations FILE must contain %%, which "
+            "becomes the configuration's name");
     if (is_series(options) && options_is(options, "trace", "-"))
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "--trace: with --seeds or --repeat, specify a file; it receives the first failing run");
     if (count_seeds(options) > SERIES_SEEDS_MAX)
-        return setup_usage_error("run: --seeds: `%.60s`; at most %d seeds",
-                                 options_text(options, "seeds"), SERIES_SEEDS_MAX);
+        return diagnostics_usage_error("run: --seeds: `%.60s`; at most %d seeds",
+                                       options_text(options, "seeds"), SERIES_SEEDS_MAX);
 
     return EXIT_PASS;
 }
@@ -290,7 +293,7 @@ static int run_main(const struct options *options) {
     REQUIRE(count > 0);
     struct scenario_row *rows = calloc((size_t)count, sizeof *rows);
     if (rows == NULL)
-        return exit_code_report(ERR_NO_MEMORY, NULL);
+        return diagnostics_report(ERR_NO_MEMORY, NULL);
 
     for (int i = 0; i < count; i += rows_each) {
         const char *source = is_inline ? INLINE_SCENARIO_SOURCE : options->operands[i / rows_each];

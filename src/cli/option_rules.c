@@ -6,7 +6,7 @@
 #include "core/scenario/setting.h"
 #include "report/command_line.h"
 #include "report/option_needs.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 
 /* Unlike options_has(), also finds run settings. */
 static const struct parsed_option *find_given(const struct options *self, const char *name) {
@@ -90,8 +90,8 @@ int options_check_needs(const struct options *self, unsigned unmet) {
     for (int i = 0; i < self->given_count; i++) {
         const struct parsed_option *given = &self->given[i];
         if ((given->needs & unmet) != 0)
-            return setup_usage_error("%s %s", as_typed(given).data,
-                                     messages[__builtin_ctz(given->needs & unmet)]);
+            return diagnostics_usage_error("%s %s", as_typed(given).data,
+                                           messages[__builtin_ctz(given->needs & unmet)]);
     }
 
     return EXIT_PASS;

@@ -17,8 +17,8 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "runtime/io/print.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
-#include "runtime/session/setup.h"
 
 enum {
     COLUMNS_MIN = 30,
@@ -138,7 +138,7 @@ int pager_close(struct pager *self) {
 
     if (fclose(self->manual.out) != 0 || self->text == NULL) {
         free(self->text);
-        return exit_code_report(ERR_NO_MEMORY, NULL);
+        return diagnostics_report(ERR_NO_MEMORY, NULL);
     }
 
     int lines = 0;

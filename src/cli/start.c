@@ -17,8 +17,8 @@
 #include "core/base/text.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/version.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
-#include "runtime/session/setup.h"
 #include "tui/tui_main.h"
 
 /* Assertion handler: restores the terminal, then prints `text` and how to report the bug.
@@ -62,7 +62,7 @@ int start_run_command(int argc, char **argv) {
 
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE)
-        return exit_code_report(err, &info);
+        return diagnostics_report(err, &info);
 
     const int code = subcommand_run(&options);
     /* The launcher is shared by all runs, so it is closed only here. */

@@ -12,6 +12,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "runtime/io/builtin.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 

@@ -16,7 +16,7 @@
 #include "report/markdown.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 
 bool document_format_of(const char *path, enum document_format *out) {
     const char *dot = strrchr(path, '.');
@@ -103,7 +103,7 @@ int report_files_check(const struct report_request *request) {
     for (int i = 0; i < request->path_count && err == ERR_NONE; i++)
         err = check_file(request->overwrite, request->paths[i], &info);
 
-    return exit_code_report(err, &info);
+    return diagnostics_report(err, &info);
 }
 
 int report_files_write(const struct report_request *request, const struct document *document) {
@@ -115,7 +115,7 @@ int report_files_write(const struct report_request *request, const struct docume
         struct err_info info = { "" };
 
         const enum err err = report_file_write(request->overwrite, path, document, &info);
-        code = exit_code_most_severe(code, exit_code_report(err, &info));
+        code = exit_code_most_severe(code, diagnostics_report(err, &info));
         if (err == ERR_NONE && !request->is_quiet)
             print(stderr, "The report is in %s.\n", path);
     }

@@ -8,9 +8,9 @@
 #include "core/base/error.h"
 #include "core/base/time.h"
 #include "runtime/io/interrupt.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
-#include "runtime/session/setup.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 #include "tui/dispatch.h"
@@ -304,7 +304,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asc
     waiting_disable(); /* the status line reports long waits from here on */
     const enum err err = display_open(!d->next_run->command_line->no_terminal, &info);
     if (err != ERR_NONE)
-        return exit_code_report(err, &info);
+        return diagnostics_report(err, &info);
 
     /* May have arrived before the display installed its handlers. */
     dashboard_exit_on_signal(d, signals_pending());

@@ -20,6 +20,7 @@
 #include "core/base/time.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
@@ -252,7 +253,7 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
     struct statement_error error;
     size_t length;
     if (from_stdin && has_terminal)
-        return setup_usage_error("--keys -: the dashboard uses stdin" EXCLUSIVE_ADVICE);
+        return diagnostics_usage_error("--keys -: the dashboard uses stdin" EXCLUSIVE_ADVICE);
 
     const int code = setup_read_file(path, bytes, SCRIPT_BYTES_MAX, &length);
     if (code != EXIT_PASS) {

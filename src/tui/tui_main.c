@@ -17,6 +17,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/comparison.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/trace_source.h"
@@ -60,7 +61,7 @@ static int reject_without_terminal(const struct tui_options *options, const char
         /* Open the trace only to learn whether it can be read. */
         const enum err err = trace_source_open(&source, options->sources[0], &info);
         if (err != ERR_NONE)
-            return exit_code_report(err, &info);
+            return diagnostics_report(err, &info);
 
         trace_source_close(&source);
         text_append(&alternative, "explain -vv");
@@ -82,7 +83,7 @@ static int reject_without_terminal(const struct tui_options *options, const char
                  "the dashboard needs a terminal, but %s is not one\n"
                  "            headless: ringleader %s",
                  stream, alternative.data);
-    return exit_code_report(ERR_NO_TERMINAL, &info);
+    return diagnostics_report(ERR_NO_TERMINAL, &info);
 }
 
 /* Checks that the cluster of --compare can be opened next to the run with header `first`, and
@@ -92,13 +93,13 @@ static int check_comparison(const struct trace_header *first) {
     if (next.number > 1 || next.command_line->compare == NULL)
         return EXIT_PASS;
     if (first->subject->runs_in_real_time && next.command_line->is_replay)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "--compare: this cluster cannot be simulated; see ringleader run --with");
 
     /* A trial only; the dashboard opens its own. */
     struct comparison *trial = comparison_open(first, &next.comparison, &error);
     if (trial == NULL)
-        return setup_usage_error("--compare: %s", error.text);
+        return diagnostics_usage_error("--compare: %s", error.text);
 
     comparison_close(trial);
     return EXIT_PASS;
@@ -111,19 +112,19 @@ static int open_outputs(const struct tui_options *options, struct asciicast *cas
     const char *record = cast->file == NULL ? options->record_path : NULL;
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
-        return setup_usage_error("the dashboard uses stdout; specify a file instead of -");
+        return diagnostics_usage_error("the dashboard uses stdout; specify a file instead of -");
     if (record != NULL && screenshot_format_from_path(record, &(enum screenshot_format){ 0 }))
-        return setup_usage_error("--record writes an asciicast; name it NAME.cast");
+        return diagnostics_usage_error("--record writes an asciicast; name it NAME.cast");
     if ((trace != NULL && output_check_overwrite(tui_options_overwrite_policy(options), trace,
                                                  OUTPUT_TRACE, &info) != ERR_NONE) ||
         (record != NULL && output_check_overwrite(tui_options_overwrite_policy(options), record,
                                                   OUTPUT_RECORDING, &info) != ERR_NONE))
-        return exit_code_report(ERR_USAGE, &info);
+        return diagnostics_report(ERR_USAGE, &info);
 
     if (trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL)
-            return exit_code_report(ERR_WRITE, &info);
+            return diagnostics_report(ERR_WRITE, &info);
         session_write_trace(&session, file);
     }
 
@@ -132,7 +133,7 @@ static int open_outputs(const struct tui_options *options, struct asciicast *cas
 
     cast->file =
         output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
-    return cast->file != NULL ? EXIT_PASS : exit_code_report(ERR_WRITE, &info);
+    return cast->file != NULL ? EXIT_PASS : diagnostics_report(ERR_WRITE, &info);
 }
 
 /* Returns true if the scenario, which may be NULL, is part of the course or waits for the user. */
@@ -180,7 +181,7 @@ static int show_session(const char *warning, struct asciicast *cast) {
         return code;
 
     if (!loop_open(&dashboard, &session, &next))
-        return exit_code_report(ERR_NO_MEMORY, NULL);
+        return diagnostics_report(ERR_NO_MEMORY, NULL);
 
     code = loop_run(&dashboard, options->at_us, warning, cast->file != NULL ? cast : NULL);
     session_count_unreached(&session);
@@ -215,12 +216,12 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
     if (command_line->no_terminal && (replay || next.header.engine == ENGINE_SIM))
         clock_set_manual();
     if (session_open(&session, &open_options) != ERR_NONE)
-        return exit_code_report(session.err, &session.info);
+        return diagnostics_report(session.err, &session.info);
 
     const int shown = show_session(warning, cast);
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end_by_signal(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
-    const int closed = exit_code_report(session_close(&session), &session.info);
+    const int closed = diagnostics_report(session_close(&session), &session.info);
     if (shown != EXIT_PASS)
         return shown;
 
@@ -257,13 +258,13 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     free(next.scenario);
     /* If a later run could not start, the verdict of the previous one is not the result. */
     if (code != EXIT_USAGE && code != EXIT_ENVIRONMENT && final_verdict_print(stdout) != ERR_NONE)
-        code = exit_code_most_severe(code, exit_code_report(ERR_NO_MEMORY, NULL));
+        code = exit_code_most_severe(code, diagnostics_report(ERR_NO_MEMORY, NULL));
 
     /* After a system error, such as a failed write, do not report a second one. */
     if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const enum err err = output_close(cast->file, options->record_path, &info);
-        code = exit_code_most_severe(code, exit_code_report(err, &info));
+        code = exit_code_most_severe(code, diagnostics_report(err, &info));
     }
 
     return code;
@@ -289,7 +290,7 @@ int tui_main(const struct tui_options *options) {
     char *script = malloc(SCRIPT_BYTES_MAX);
     struct asciicast *cast = calloc(1, sizeof *cast);
     const int code = script != NULL && cast != NULL ? show_runs(options, script, cast)
-                                                    : exit_code_report(ERR_NO_MEMORY, NULL);
+                                                    : diagnostics_report(ERR_NO_MEMORY, NULL);
     free(script);
     free(cast);
     return no_terminal ? output_end(code) : code;

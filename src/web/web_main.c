@@ -13,7 +13,7 @@
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
 #include "runtime/io/version.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
@@ -40,11 +40,11 @@ int main(int argc, char **argv) {
 
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE)
-        return exit_code_report(err, &info);
+        return diagnostics_report(err, &info);
 
     const struct subcommand *command = subcommand_find(options.command);
     if (options_has(&options, "help") || options_has(&options, "version"))
-        return setup_usage_error("this is %s; press ? for help", program_version);
+        return diagnostics_usage_error("this is %s; press ? for help", program_version);
 
     if (!settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;

@@ -9,6 +9,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"

@@ -1,30 +1,21 @@
 /* Loads scenarios, and builds a run's header (its complete configuration) from a scenario and
- * settings. */
+ * settings.  Functions that take `diagnostics` clear them first. */
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
 #include "core/base/error.h"
 #include "core/base/time.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
+#include "runtime/session/diagnostics.h"
 
 /* Default message latency for node programs.  It is far above a program's response time. */
 #define PROGRAM_HOP_US (5 * US_PER_MS)
 
 #define INLINE_SCENARIO_SOURCE "--scenario"
-
-/* Errors and warnings.  The setup_load...() functions and setup_build_header() start by clearing
- * them. */
-struct diagnostics {
-    const char *source; /* the scenario's file; borrowed */
-    int exit_code;      /* of the first error; EXIT_PASS if there are only warnings */
-    struct err_info first_error;
-    char lines[16384]; /* all messages, as printed by diagnostics_print() */
-};
 
 /* Loads a scenario from the file `path` (`-` is stdin).  If there is no such file, loads the
  * built-in scenario of that name.  The caller frees the result.  Returns NULL on error. */
@@ -53,17 +44,3 @@ bool setup_build_header(const struct settings *overrides, const struct scenario 
  * --max-downtime.  Otherwise sets *info. */
 bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
                         struct err_info *info);
-/* Adds an error, or a warning if `exit` is EXIT_PASS.  Line 0 means the command line.  The first
- * error also sets self->exit_code and self->first_error. */
-void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
-                     const char *message);
-
-/* Prints all errors and warnings on stderr, and returns the exit code of the first error. */
-int diagnostics_print(const struct diagnostics *self);
-
-/* Prints the error on stderr, and returns its exit code.  For ERR_NONE and ERR_PIPE_CLOSED, prints
- * nothing and returns EXIT_PASS.  `info` may be NULL. */
-int exit_code_report(enum err err, const struct err_info *info);
-
-/* Prints a usage error on stderr, and returns EXIT_USAGE. */
-int setup_usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -17,7 +17,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/threads/cluster.h"
 
 /* A run that is being set up. */

@@ -7,7 +7,7 @@
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "tui/model/limits.h"
 #include "tui/tui_options.h"
 

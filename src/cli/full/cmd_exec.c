@@ -6,7 +6,7 @@
 #include "cli/subcommands.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "systems/node/member_exec.h"
 
 static const struct option_row exec_options[] = {
@@ -25,7 +25,7 @@ static int exec_main(const struct options *options) {
     /* A non-letter gives an out-of-range node, so an empty name is rejected before name[1] is
      * read. */
     if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
 
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
@@ -33,7 +33,7 @@ static int exec_main(const struct options *options) {
 
     /* The process has partly entered the sandbox, so skip the exit handlers: LeakSanitizer's would
      * hang. */
-    _exit(err == ERR_NONE ? status : exit_code_report(err, &info));
+    _exit(err == ERR_NONE ? status : diagnostics_report(err, &info));
 }
 
 const struct subcommand cmd_exec = {

@@ -27,7 +27,7 @@
 #include "report/sections.h"
 #include "report/terminal.h"
 #include "report/timeline.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 
 static const struct option_row output_options[] = {
     RESULTS_FORMAT_OPTION,
@@ -66,7 +66,7 @@ static const struct option_row log_options[] = {
 /* Implements --line: prints how the log rules match one line. */
 static int explain_line(const struct options *options) {
     if (options->operand_count > 0 && !text_equal(options->operands[0], "-"))
-        return setup_usage_error("cannot use both --line and `%.100s`", options->operands[0]);
+        return diagnostics_usage_error("cannot use both --line and `%.100s`", options->operands[0]);
     if (options_check_needs(options, NEEDS(FILES) | NEEDS(TRACES) | NEEDS(VERDICT)) != EXIT_PASS)
         return EXIT_USAGE;
 
@@ -76,7 +76,7 @@ static int explain_line(const struct options *options) {
     if (err == ERR_NONE)
         err = one_line_explain(reader, options_text(options, "line"), &info);
     log_reader_close(reader);
-    return exit_code_report(err, &info);
+    return diagnostics_report(err, &info);
 }
 
 static enum err print_analysis(const struct analysis *analysis, const struct options *options) {
@@ -119,12 +119,12 @@ static int write_analysis_report(const struct analysis *analysis,
 static int describe_logs(const struct analysis *analysis, const struct options *options) {
     const struct reporter_request output = options_reporter(options);
     if (output.format != RESULTS_TEXT && output.format != RESULTS_JSON)
-        return setup_usage_error("explain: --format %s needs a verdict, and logs have none",
-                                 options_text(options, "format"));
+        return diagnostics_usage_error("explain: --format %s needs a verdict, and logs have none",
+                                       options_text(options, "format"));
 
     int code = report_files_check(&output.report);
     if (code == EXIT_PASS)
-        code = exit_code_report(print_analysis(analysis, options), NULL);
+        code = diagnostics_report(print_analysis(analysis, options), NULL);
     if (code == EXIT_PASS && output.report.path_count > 0)
         code = write_analysis_report(analysis, &output.report);
     return code;
@@ -178,7 +178,7 @@ static int explain_main(const struct options *options) {
     if (options_has(options, "line"))
         return explain_line(options);
     if (options->operand_count == 0)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "explain: expected log files, traces, saved results or a directory, or "
             "one of them on stdin (ringleader explain --help)");
 
@@ -192,7 +192,7 @@ static int explain_main(const struct options *options) {
     struct explain_input input;
     const enum err err = explain_input_open(&input, &request, &info);
     const int code =
-        err == ERR_NONE ? describe_input(&input, options) : exit_code_report(err, &info);
+        err == ERR_NONE ? describe_input(&input, options) : diagnostics_report(err, &info);
     explain_input_close(&input);
     return code;
 }

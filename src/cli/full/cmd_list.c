@@ -23,7 +23,7 @@
 #include "runtime/io/manual.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_program.h"
 #include "systems/adapters.h"
 #include "systems/subject/session/stores.h"
@@ -225,8 +225,9 @@ static int list_main(const struct options *options) {
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
     if (list->name == NULL)
-        return setup_usage_error("list: unknown list `%.60s`%s (`ringleader list` shows them all)",
-                                 name, subcommand_suggest(&cmd_list, name).data);
+        return diagnostics_usage_error(
+            "list: unknown list `%.60s`%s (`ringleader list` shows them all)", name,
+            subcommand_suggest(&cmd_list, name).data);
     if (list->print == NULL) {
         print_lines(stdout, help_text(name));
         return EXIT_PASS;

@@ -14,7 +14,7 @@
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "systems/subject/session/systems.h"
 #include "systems/adapters.h"
 
@@ -71,10 +71,10 @@ static int new_main(const struct options *options) {
         store != NULL ? store : system_find(options->settings.programs.command);
     const bool is_scenario = system == NULL && dot != NULL && text_equal(dot, ".ring");
     if (options->program != NULL && system == NULL)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "new: expected the name of a system after -- (ringleader list systems)");
     if (!is_scenario && (dot == NULL || !text_equal(dot, ".py")))
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "new: `%.100s`: the name must end in .py, or in .ring for a scenario "
             "(other languages: ringleader help nodes)",
             path);
@@ -89,11 +89,11 @@ static int new_main(const struct options *options) {
     else if (system != NULL)
         err = find_subclass(system, name.data, &text, &info);
     if (err != ERR_NONE)
-        return exit_code_report(err, &info);
+        return diagnostics_report(err, &info);
 
     FILE *out = output_create(path, false, &info);
     if (out == NULL)
-        return exit_code_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
+        return diagnostics_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
     if (text != NULL)
         print_lines(out, text);
     else
@@ -101,7 +101,7 @@ static int new_main(const struct options *options) {
 
     err = output_close(out, path, &info);
     if (err != ERR_NONE || is_scenario)
-        return exit_code_report(err, &info);
+        return diagnostics_report(err, &info);
 
     (void)chmod(path, 0755);
     text_append_shell_path(&quoted, path);

@@ -11,6 +11,7 @@
 #include "cli/option_rules.h"
 #include "cli/options.h"
 #include "runtime/io/output.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/setup.h"
@@ -45,7 +46,7 @@ static const struct option_row survey_options[] = {
 
 static int make_header(const struct options *options, struct trace_header *out) {
     if (!systems_match(&options->settings.programs))
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "survey: expected a real system (ringleader list systems), a server with --works "
             "PATTERN or --state COMMAND (ringleader help embedded), or a service with --store "
             "(ringleader help locks); for a JSON node, use `ringleader test`");
@@ -66,8 +67,8 @@ static int choose_faults(const struct options *options, struct survey_request *r
         if (fault != NULL)
             is_chosen[survey_fault_index(fault)] = (names >> i & 1) != 0;
         else if ((names >> i & 1) != 0 && request->requires_all_faults)
-            return setup_usage_error("--only: `%s` %s", name,
-                                     survey_fault_unsupported_reason(name, header));
+            return diagnostics_usage_error("--only: `%s` %s", name,
+                                           survey_fault_unsupported_reason(name, header));
     }
 
     for (int i = 0; i < SURVEY_FAULTS_MAX; i++) {
@@ -89,7 +90,8 @@ static int check_needs(const struct options *options, const struct survey_reques
 
 static int check_traces(const struct survey_request *request) {
     if (strchr(request->output.trace_path, '%') == NULL)
-        return setup_usage_error("--trace: FILE must contain %%, which becomes the fault's name");
+        return diagnostics_usage_error(
+            "--trace: FILE must contain %%, which becomes the fault's name");
 
     struct err_info info;
     enum err err = ERR_NONE;
@@ -99,7 +101,7 @@ static int check_traces(const struct survey_request *request) {
         err = output_check_overwrite(request->spec.overwrite, path.data, OUTPUT_TRACE, &info);
     }
 
-    return exit_code_report(err, &info);
+    return diagnostics_report(err, &info);
 }
 
 static int survey_main(const struct options *options) {

@@ -22,6 +22,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/command.h"
 #include "runtime/io/output.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
@@ -164,7 +165,7 @@ static int check_trace(const struct options *options) {
         output_check_overwrite(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     if (err == ERR_NONE)
         err = output_check_writable(path, &info);
-    return exit_code_report(err, &info);
+    return diagnostics_report(err, &info);
 }
 
 /* Checks that each --send message is a one-line JSON object with a "type". */
@@ -174,11 +175,11 @@ static int check_messages(const struct test_request *request) {
         struct reader reader;
         char body[NOTE_BYTES];
         if (strchr(text, '\n') != NULL)
-            return setup_usage_error("--send: the message must be on one line");
+            return diagnostics_usage_error("--send: the message must be on one line");
 
         reader_init(&reader, text, strlen(text), NODES_MAX);
         if (!reader_json_message(&reader, body, sizeof body) && !reader_fail(&reader))
-            return setup_usage_error("--send: %s", reader.error.message);
+            return diagnostics_usage_error("--send: %s", reader.error.message);
     }
 
     return EXIT_PASS;
@@ -187,12 +188,14 @@ static int check_messages(const struct test_request *request) {
 static int prepare_clusters(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
     if (settings.programs.checks_stability)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "test: `stable` is for simulations, not for a real system or a service");
     if (request->searches != 1 << SEARCH_RANDOM)
-        return setup_usage_error("test: a real system or a service supports only random faults");
+        return diagnostics_usage_error(
+            "test: a real system or a service supports only random faults");
     if (request->has_nodes && request->nodes.first != request->nodes.last)
-        return setup_usage_error("test: a real system or a service needs a fixed number of nodes");
+        return diagnostics_usage_error(
+            "test: a real system or a service needs a fixed number of nodes");
 
     if (request->has_nodes) {
         settings.specified_mask |= SETTING_BIT(NODES);
@@ -207,7 +210,7 @@ static int prepare_clusters(const struct options *options, struct test_request *
 static int prepare_simulation(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
     if (request->permanent_faults != PERMANENT_NO && request->fault_phase_us > 0)
-        return setup_usage_error(
+        return diagnostics_usage_error(
             "test: `fault-time` ends all faults, so it cannot be combined with `permanent-faults`");
 
     const int code = check_messages(request);

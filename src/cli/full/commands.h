@@ -8,7 +8,7 @@
  *     #include "cli/parse.h"
  *     #include "cli/subcommands.h"
  *     #include "runtime/io/print.h"
- *     #include "runtime/session/setup.h"
+ *     #include "runtime/session/diagnostics.h"
  *     #include "runtime/session/trace_source.h"
  *
  *     static const struct option_row head_options[] = {
@@ -28,7 +28,7 @@
  *             print(stdout, "%s\n", event_name(&event));
  *
  *         trace_source_close(&trace);
- *         return exit_code_report(err, &info);
+ *         return diagnostics_report(err, &info);
  *     }
  *
  *     const struct subcommand cmd_head = {

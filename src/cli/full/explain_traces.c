@@ -29,6 +29,7 @@
 #include "report/phrases.h"
 #include "report/run_record.h"
 #include "report/terminal.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/history.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_builtin.h"
@@ -223,7 +224,7 @@ static enum err report_trace(struct trace_check *self, struct reporter *reporter
     const bool has_details = is_read && (wants_incident(request) || request->query != NULL);
 
     if (result->cause == CAUSE_ERROR)
-        (void)exit_code_report(result->err, &result->info);
+        (void)diagnostics_report(result->err, &result->info);
     if (has_details)
         result->details.incident = (struct incident_summary){ 0 };
 
@@ -297,5 +298,5 @@ int explain_traces(struct explain_input *input, const struct traces_request *req
         return reporter_close(&reporter);
 
     results_free(&reporter.results);
-    return exit_code_report(err, &info);
+    return diagnostics_report(err, &info);
 }

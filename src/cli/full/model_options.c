@@ -13,7 +13,7 @@
 #include "core/base/macros.h"
 #include "core/base/time.h"
 #include "core/trace/property.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 
 enum { FIRST_PASS_STATES = 50000 }; /* program states; takes about 0.1 s */
 enum { BASE_BYTES = 6 << 20 };      /* resident memory outside the search */
@@ -103,8 +103,9 @@ static struct search_limits read_limits(const struct options *options) {
 static int read_for_programs(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
     if ((options_choice_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
-        return setup_usage_error("test: --set property: programs support only election-safety, "
-                                 "single-leader, vote-and-term, known-leader and recovery");
+        return diagnostics_usage_error(
+            "test: --set property: programs support only election-safety, "
+            "single-leader, vote-and-term, known-leader and recovery");
 
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
     out->has_atomic_responses = options_has(options, "atomic-replies");
@@ -137,7 +138,8 @@ static int read_for_election(const struct options *options, const struct test_re
         options_has(options, "liveness") ||
         (options_choice_bits(options, "property", 0) >> PROPERTY_RECOVERY & 1) != 0;
     if (out->checks_liveness && out->elect.policy == QUORUM_NONE)
-        return setup_usage_error("test: --set liveness: --quorum none does not guarantee a leader");
+        return diagnostics_usage_error(
+            "test: --set liveness: --quorum none does not guarantee a leader");
 
     return EXIT_PASS;
 }
@@ -146,8 +148,8 @@ int model_options_read(const struct options *options, const struct test_request 
                        struct model_request *out) {
     const struct number_range nodes = search_model_cluster_sizes(test);
     if (nodes.last > EXPLORE_NODES_MAX)
-        return setup_usage_error("test: the model checker supports at most %d nodes",
-                                 EXPLORE_NODES_MAX);
+        return diagnostics_usage_error("test: the model checker supports at most %d nodes",
+                                       EXPLORE_NODES_MAX);
 
     *out = (struct model_request){
         .config = { .elect.nodes = (uint8_t)nodes.first,
@@ -168,5 +170,6 @@ int model_options_read(const struct options *options, const struct test_request 
 
     struct err_info info = { "" };
     const int code = read_for_election(options, test, &out->config);
-    return code != EXIT_PASS ? code : exit_code_report(model_request_configure(out, &info), &info);
+    return code != EXIT_PASS ? code
+                             : diagnostics_report(model_request_configure(out, &info), &info);
 }

@@ -18,7 +18,7 @@
 #include "report/command_line.h"
 #include "report/option_needs.h"
 #include "report/phrases.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/trace/setup.h"
@@ -173,7 +173,7 @@ static int check_all_faults(struct survey *self) {
         struct err_info error_info, info;
         const enum err err = check_fault(self, fault, &error_info);
         if (err != ERR_NONE)
-            return exit_code_report(
+            return diagnostics_report(
                 err_describe(&info, err, "--only %s: %s", fault->name, error_info.text), &info);
     }
 
@@ -218,7 +218,7 @@ int survey_execute(const struct survey_request *request) {
     struct survey_shared *shared = self != NULL ? sys_shared_memory(sizeof *shared) : NULL;
     if (shared == NULL) {
         free(self);
-        return exit_code_report(ERR_NO_MEMORY, NULL);
+        return diagnostics_report(ERR_NO_MEMORY, NULL);
     }
 
     self->request = request;

@@ -20,6 +20,7 @@
 #include "core/scenario/waiver.h"
 #include "core/trace/header.h"
 #include "core/trace/survives.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 
 static const char *const names[TEST_SCENARIO_COUNT] = {

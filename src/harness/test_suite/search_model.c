@@ -22,6 +22,7 @@
 #include "core/base/require.h"
 #include "core/scenario/setting.h"
 #include "report/command_line.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/waiting.h"
 

@@ -21,6 +21,7 @@
 #include "core/trace/state.h"
 #include "core/trace/state_faults.h"
 #include "runtime/io/version.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 
@@ -251,7 +252,7 @@ struct scenario *trial_to_scenario(const struct trial *self) {
     const size_t bytes = (self->recorded.command_count + (size_t)1) * STATEMENT_BYTES;
     char *memory = malloc(bytes);
     if (memory == NULL) {
-        (void)exit_code_report(ERR_NO_MEMORY, NULL);
+        (void)diagnostics_report(ERR_NO_MEMORY, NULL);
         return NULL;
     }
 

@@ -9,7 +9,7 @@
 #include "campaign/run.h"
 #include "core/base/require.h"
 #include "core/trace/event.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 
 /* Attempts per subset of scheduled faults, since removing faults changes the timing of races. */
 enum { VARIATIONS = 3 };
@@ -126,7 +126,7 @@ int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_
     REQUIRE(trial->has_failed);
     struct shrink_state *self = calloc(1, sizeof *self);
     if (self == NULL) {
-        (void)exit_code_report(ERR_NO_MEMORY, NULL);
+        (void)diagnostics_report(ERR_NO_MEMORY, NULL);
         return 0;
     }
 
@@ -147,7 +147,7 @@ int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_
         shrink(self, keep_scheduled_faults, trial->reached_fault_count);
     }
 
-    (void)exit_code_report(self->result.err, &self->result.info);
+    (void)diagnostics_report(self->result.err, &self->result.info);
     max_node_starts -= self->starts_left;
     free(self);
     return max_node_starts;

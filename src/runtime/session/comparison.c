@@ -21,6 +21,7 @@
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
 #include "runtime/session/catalog.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/history.h"
 #include "runtime/session/programs.h"

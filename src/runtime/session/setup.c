@@ -2,7 +2,6 @@
 #include "runtime/session/setup.h"
 
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,66 +35,13 @@
 #include "runtime/io/version.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/comparison.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/waiting.h"
 
-enum { SCENARIO_BYTES_MAX = 1 << 20, ERRORS_SHOWN_MAX = 20 };
+enum { SCENARIO_BYTES_MAX = 1 << 20 };
 /* One byte more than a scenario may have, so that parse() notices a longer one. */
 enum { LOADED_BYTES = SCENARIO_BYTES_MAX + 1 };
-
-/* ---- errors ----------------------------------------------------------------------------- */
-
-int exit_code_report(enum err err, const struct err_info *info) {
-    if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
-        return EXIT_PASS;
-
-    const bool has_message = info != NULL && info->text[0] != '\0';
-    fputs("ringleader: ", stderr);
-    print_lines(stderr, has_message ? info->text : err_text(err));
-    fputs("\n", stderr);
-    return err_exit_code(err);
-}
-
-int setup_usage_error(const char *format, ...) {
-    va_list arguments;
-    va_start(arguments, format);
-    fputs("ringleader: ", stderr);
-    print_va_list(stderr, format, arguments);
-    fputs("\n", stderr);
-    va_end(arguments);
-    return EXIT_USAGE;
-}
-
-/* Empties the diagnostics, and sets the file name for further messages. */
-static void clear(struct diagnostics *self, const char *source) {
-    self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
-    self->exit_code = EXIT_PASS;
-    self->lines[0] = '\0';
-}
-
-void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
-                     const char *message) {
-    const char *location = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
-    const size_t length = strlen(self->lines);
-    (void)text_format(self->lines + length, sizeof self->lines - length, "%s%s%s\n",
-                      line > 0 ? location : "ringleader: ", exit == EXIT_PASS ? "warning: " : "",
-                      message);
-    if (self->exit_code != EXIT_PASS)
-        return;
-
-    err_info_set(&self->first_error, "%s%s", location, message);
-    self->exit_code = exit;
-}
-
-static void add_errors(struct diagnostics *self, const struct statement_error *errors, int count) {
-    for (int i = 0; i < count; i++)
-        diagnostics_add(self, EXIT_USAGE, errors[i].line, errors[i].column, errors[i].message);
-}
-
-int diagnostics_print(const struct diagnostics *self) {
-    print_lines(stderr, self->lines);
-    return self->exit_code;
-}
 
 /* ---- loading a scenario ----------------------------------------------------------------- */
 
@@ -183,9 +129,10 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (!text_equal(diagnostics->source, INLINE_SCENARIO_SOURCE))
         text_append_n(&name, base, (size_t)(end - base));
 
-    struct statement_error errors[ERRORS_SHOWN_MAX];
-    add_errors(diagnostics, errors,
-               scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
+    struct statement_error errors[DIAGNOSTICS_SHOWN_MAX];
+    diagnostics_add_errors(
+        diagnostics, errors,
+        scenario_parse(bytes, length, name.data, scenario, errors, DIAGNOSTICS_SHOWN_MAX));
     scenario->text_hash = hash_bytes(bytes, length);
     if (diagnostics->exit_code == EXIT_PASS)
         check_only_builtins(scenario, diagnostics);
@@ -255,7 +202,7 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     if (builtin_find(path) != NULL && !setup_is_readable_file(path))
         return setup_load_builtin(path, diagnostics);
 
-    clear(diagnostics, path);
+    diagnostics_init(diagnostics, path);
     const struct builtin *listed = catalog_find_scenario(path);
     if (listed != NULL && !setup_is_readable_file(path))
         return parse(listed->contents, listed->length, diagnostics);
@@ -280,7 +227,7 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
 
 struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagnostics) {
     const struct builtin *builtin = builtin_find(name);
-    clear(diagnostics, name);
+    diagnostics_init(diagnostics, name);
 
     struct scenario *scenario = parse(builtin->contents, builtin->length, diagnostics);
     if (scenario != NULL)
@@ -289,7 +236,7 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
 }
 
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics) {
-    clear(diagnostics, INLINE_SCENARIO_SOURCE);
+    diagnostics_init(diagnostics, INLINE_SCENARIO_SOURCE);
     char *loaded = allocate(LOADED_BYTES, diagnostics);
     if (loaded == NULL)
         return NULL;
@@ -341,7 +288,7 @@ static void warn_about_drift(const struct scenario *scenario, const struct subje
     if ((scenario_expected_violations(scenario, subject) >> PROPERTY_SINGLE_LEADER & 1u) != 0)
         return;
 
-    for (int i = 0, warned = 0; i < scenario->count && warned < ERRORS_SHOWN_MAX; i++) {
+    for (int i = 0, warned = 0; i < scenario->count && warned < DIAGNOSTICS_SHOWN_MAX; i++) {
         const struct scenario_line *line = &scenario->line[i];
         struct text warning = text_local(160);
 
@@ -552,10 +499,11 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
     const struct subject *subject = run->subject;
     const struct scenario *scenario = draft->scenario;
     struct diagnostics *diagnostics = draft->diagnostics;
-    struct statement_error errors[ERRORS_SHOWN_MAX];
+    struct statement_error errors[DIAGNOSTICS_SHOWN_MAX];
 
     if (scenario != NULL)
-        add_errors(diagnostics, errors, scenario_validate(scenario, run, errors, ERRORS_SHOWN_MAX));
+        diagnostics_add_errors(diagnostics, errors,
+                               scenario_validate(scenario, run, errors, DIAGNOSTICS_SHOWN_MAX));
     if (subject_session_of(subject)->check_machine != NULL)
         subject_session_of(subject)->check_machine(draft);
     if (diagnostics->exit_code != EXIT_PASS)
@@ -581,7 +529,7 @@ bool setup_build_header(const struct settings *overrides, const struct scenario 
     struct run_draft draft = { .options = overrides,
                                .scenario = scenario,
                                .diagnostics = diagnostics };
-    clear(diagnostics, source != NULL ? source : "");
+    diagnostics_init(diagnostics, source != NULL ? source : "");
     if (scenario != NULL)
         draft.settings = scenario->settings;
     else

@@ -17,6 +17,7 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/realtime.h"
 #include "runtime/program/lockstep.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"

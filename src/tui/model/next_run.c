@@ -20,6 +20,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
 #include "runtime/session/comparison.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
@@ -219,7 +220,8 @@ int next_run_prepare_first(struct next_run *self, const struct tui_options *comm
     };
     settings_init(&self->comparison);
     if (self->has_comparison && !comparison_parse(&self->comparison, command_line->compare, &error))
-        return setup_usage_error("--compare `%.100s`: %s", command_line->compare, error.message);
+        return diagnostics_usage_error("--compare `%.100s`: %s", command_line->compare,
+                                       error.message);
     /* A recording has its own header, so there is no run to prepare. */
     if (command_line->is_replay)
         return EXIT_PASS;
@@ -230,7 +232,7 @@ int next_run_prepare_first(struct next_run *self, const struct tui_options *comm
     if (!prepare(self))
         return diagnostics_print(&self->diagnostics);
 
-    return exit_code_report(open_log_dir(self, &info), &info);
+    return diagnostics_report(open_log_dir(self, &info), &info);
 }
 
 /* ---- replacing the run ------------------------------------------------------------------ */

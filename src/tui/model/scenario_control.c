@@ -6,6 +6,7 @@
 #include "core/base/text.h"
 #include "core/scenario/scenario.h"
 #include "runtime/io/builtin.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "tui/model/action.h"

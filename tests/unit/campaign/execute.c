@@ -8,6 +8,7 @@
 #include "harness/worker_pool/worker_executor.h"
 #include "campaign/campaign.h"
 #include "runtime/program/launcher.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
 #include "runtime/session/setup.h"

@@ -16,6 +16,7 @@
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
 
 #include "unit/test.h"

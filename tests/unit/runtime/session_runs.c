@@ -23,6 +23,7 @@
 #include "runtime/session/engine.h"
 #include "runtime/session/history.h"
 #include "runtime/session/comparison.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/cluster.h"

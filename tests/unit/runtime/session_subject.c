@@ -20,6 +20,7 @@
 #include "core/trace/subject_trace.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/comparison.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_builtin.h"

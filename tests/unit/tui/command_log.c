@@ -17,6 +17,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/cluster.h"

@@ -15,7 +15,7 @@
 #include "core/trace/state.h"
 #include "runtime/io/builtin.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_session.h"
 #include "systems/adapters.h"
 #include "systems/subject/session/saved_logs.h"
