@@ -19,6 +19,7 @@
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "core/scenario/scenario.h"
@@ -95,8 +96,7 @@ static int make_spec(const struct options *options, const struct settings *setti
     row->spec.min_duration_us = options_duration_us(options, "time", 0);
     row->spec.observes_last_fault = true;
 
-    (void)setup_build_header(settings, row->scenario, row->operand, &row->spec.header,
-                             &diagnostics);
+    (void)run_header_build(settings, row->scenario, row->operand, &row->spec.header, &diagnostics);
     if (options_has(options, "seeds"))
         row->spec.header.seed = options_value(options, "seeds").range.first;
 

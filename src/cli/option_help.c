@@ -13,7 +13,7 @@
 #include "core/scenario/setting.h"
 #include "core/scenario/subject_settings.h"
 #include "core/trace/subject.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 
 /* ---- settings ---- */
 

@@ -11,8 +11,8 @@
 #include "core/trace/state.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/engine.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/session.h"
-#include "runtime/session/setup.h"
 #include "runtime/threads/sys.h"
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
@@ -94,7 +94,7 @@ static inline void open_ring(const char *settings) {
     clock_set_manual();
     settings_init(&none);
     assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
-    assert_true(setup_build_header(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    assert_true(run_header_build(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };

@@ -1,19 +1,12 @@
-/* Loads scenarios, and builds a run's header (its complete configuration) from a scenario and
- * settings.  Functions that take `diagnostics` clear them first. */
+/* Loads the scenario of a run from a file, the built-in examples or the command line.  Functions
+ * that take `diagnostics` clear them first. */
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "core/base/error.h"
-#include "core/base/time.h"
 #include "core/scenario/scenario.h"
-#include "core/scenario/setting.h"
-#include "core/trace/header.h"
 #include "runtime/session/diagnostics.h"
-
-/* Default message latency for node programs.  It is far above a program's response time. */
-#define PROGRAM_HOP_US (5 * US_PER_MS)
 
 #define INLINE_SCENARIO_SOURCE "--scenario"
 
@@ -33,14 +26,3 @@ bool setup_is_readable_file(const char *path);
 /* Reads at most `bytes` bytes from a file, or from stdin for "-".  Returns EXIT_PASS on success.
  * On failure, sets errno and returns EXIT_USAGE for a wrong path, or EXIT_ENVIRONMENT otherwise. */
 int setup_read_file(const char *path, char *out, size_t bytes, size_t *length);
-
-/* Applies `overrides` to the scenario's header (or to the defaults if `scenario` is NULL), derives
- * the timers and validates the result.  An unspecified seed is chosen at random.  `source` names
- * the scenario's file in messages, and may be NULL.  Returns false on error. */
-bool setup_build_header(const struct settings *overrides, const struct scenario *scenario,
-                        const char *source, struct trace_header *out,
-                        struct diagnostics *diagnostics);
-/* Returns true if the recorded run with header `run` can be checked against `limits`, such as
- * --max-downtime.  Otherwise sets *info. */
-bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
-                        struct err_info *info);

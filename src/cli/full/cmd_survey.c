@@ -12,7 +12,7 @@
 #include "cli/options.h"
 #include "runtime/io/output.h"
 #include "runtime/session/diagnostics.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/setup.h"
 
@@ -52,7 +52,7 @@ static int make_header(const struct options *options, struct trace_header *out) 
             "(ringleader help locks); for a JSON node, use `ringleader test`");
 
     struct diagnostics diagnostics;
-    (void)setup_build_header(&options->settings, NULL, NULL, out, &diagnostics);
+    (void)run_header_build(&options->settings, NULL, NULL, out, &diagnostics);
     return diagnostics_print(&diagnostics);
 }
 

@@ -23,7 +23,7 @@
 #include "core/trace/command.h"
 #include "runtime/io/output.h"
 #include "runtime/session/diagnostics.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/setup.h"
@@ -203,7 +203,7 @@ static int prepare_clusters(const struct options *options, struct test_request *
     }
 
     struct diagnostics diagnostics;
-    (void)setup_build_header(&settings, NULL, NULL, &request->spec.header, &diagnostics);
+    (void)run_header_build(&settings, NULL, NULL, &request->spec.header, &diagnostics);
     return diagnostics_print(&diagnostics);
 }
 
@@ -223,7 +223,7 @@ static int prepare_simulation(const struct options *options, struct test_request
     for (settings.nodes = (uint8_t)request->nodes.last; settings.nodes >= request->nodes.first;
          settings.nodes--) {
         struct diagnostics diagnostics;
-        if (!setup_build_header(&settings, NULL, NULL, &request->spec.header, &diagnostics))
+        if (!run_header_build(&settings, NULL, NULL, &request->spec.header, &diagnostics))
             return diagnostics_print(&diagnostics);
     }
 

@@ -31,7 +31,7 @@
 #include "report/terminal.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/history.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/trace_source.h"
 
@@ -266,7 +266,7 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
     enum err err =
         explain_input_open_next_trace(input, &trace, &run->spec.source_name, &open_error);
     text_copy(run->name, sizeof run->name, run->spec.source_name);
-    if (err == ERR_NONE && !setup_check_limits(request->limits, &trace.header, info)) {
+    if (err == ERR_NONE && !run_header_check_limits(request->limits, &trace.header, info)) {
         err = ERR_USAGE;
     } else {
         if (err == ERR_NONE)

@@ -21,6 +21,7 @@
 #include "core/trace/header.h"
 #include "core/trace/survives.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/setup.h"
 
 static const char *const names[TEST_SCENARIO_COUNT] = {
@@ -84,7 +85,7 @@ static const char *adapt_scenario(const struct test_request *request, struct sce
         return "every node would have to vote";
     if (settings.nodes < request->nodes.first || settings.nodes > request->nodes.last)
         return "a different number of nodes is needed";
-    if (!setup_build_header(&settings, scenario, NULL, out, &diagnostics))
+    if (!run_header_build(&settings, scenario, NULL, out, &diagnostics))
         return "different timers are needed";
 
     scenario_resolve_durations(scenario, &out->elect.timers);

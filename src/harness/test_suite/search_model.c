@@ -23,7 +23,7 @@
 #include "core/scenario/setting.h"
 #include "report/command_line.h"
 #include "runtime/session/diagnostics.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 #include "runtime/threads/waiting.h"
 
 enum { ROUND_STATES_MIN = 100000, ROUND_GROWTH = 4, ROUND_STATES_MAX = 25600000 };
@@ -83,8 +83,7 @@ static enum campaign_next next_run(struct campaign *campaign, struct campaign_ru
     settings_unset(&settings, SETTING_MAX_DOWNTIME);
 
     struct diagnostics diagnostics;
-    const bool is_valid =
-        setup_build_header(&settings, NULL, NULL, &run->spec.header, &diagnostics);
+    const bool is_valid = run_header_build(&settings, NULL, NULL, &run->spec.header, &diagnostics);
     ENSURE(is_valid);
 
     run->spec.header.engine = ENGINE_CHECK;

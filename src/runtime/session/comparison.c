@@ -25,8 +25,8 @@
 #include "runtime/session/engine.h"
 #include "runtime/session/history.h"
 #include "runtime/session/programs.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/session.h"
-#include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/cluster.h"
 
@@ -154,7 +154,7 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
                                 "a real system can only be compared with another real system; see "
                                 "ringleader run --with");
 
-        if (!setup_build_header(&all, NULL, NULL, out, &diagnostics))
+        if (!run_header_build(&all, NULL, NULL, out, &diagnostics))
             continue;
 
         text_copy(out->scenario, sizeof out->scenario, first->scenario);

@@ -19,7 +19,7 @@
 #include "runtime/program/lockstep.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/cluster.h"
 

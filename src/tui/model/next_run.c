@@ -21,6 +21,7 @@
 #include "runtime/io/output.h"
 #include "runtime/session/comparison.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
@@ -141,7 +142,7 @@ static bool prepare(struct next_run *self) {
     if (scenario != NULL && self->is_from_examples && !self->is_restart)
         adapt_to_example(&self->options.settings, scenario, builtin);
     const struct settings settings = with_visible_hops(&self->options.settings, scenario);
-    if (!setup_build_header(&settings, scenario, source, &self->header, diagnostics))
+    if (!run_header_build(&settings, scenario, source, &self->header, diagnostics))
         return false;
 
     /* --at applies to the first run, and needs the simulator to reach that time reproducibly. */

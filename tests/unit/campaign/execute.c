@@ -10,8 +10,8 @@
 #include "runtime/program/launcher.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
+#include "runtime/session/run_header.h"
 #include "runtime/threads/sys.h"
-#include "runtime/session/setup.h"
 
 static char consumed_names[400];
 static struct text consumed;
@@ -196,7 +196,7 @@ static enum campaign_next next_long_run(struct campaign *self, struct campaign_r
     struct settings settings;
     struct diagnostics wrong;
     settings_init(&settings);
-    assert_true(setup_build_header(&settings, NULL, NULL, &run->spec.header, &wrong));
+    assert_true(run_header_build(&settings, NULL, NULL, &run->spec.header, &wrong));
 
     run->spec.min_duration_us = run->order.position == 0 ? US_PER_S : 200 * US_PER_S;
     return next(self, run);

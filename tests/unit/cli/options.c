@@ -17,7 +17,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "runtime/session/diagnostics.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 
 #include "unit/test.h"
 
@@ -249,7 +249,7 @@ static void run_with(const char *line, struct text *out) {
     const struct scenario *file = consume(&line, "FILE") ? &scenario : NULL;
     accept(text_temp("run x %s", line));
     assert_true(
-        setup_build_header(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
+        run_header_build(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
     const struct elect_config *elect = &header.elect;
     text_appendf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
                  quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),

@@ -24,8 +24,8 @@
 #include "runtime/session/history.h"
 #include "runtime/session/comparison.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/session.h"
-#include "runtime/session/setup.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/sys.h"
 
@@ -66,7 +66,7 @@ static bool set_up(const char *text) {
     settings_init(&none);
     parse(&opened, text);
     diagnostics = (struct diagnostics){ 0 };
-    return setup_build_header(&none, &opened, "t.ring", &header, &diagnostics);
+    return run_header_build(&none, &opened, "t.ring", &header, &diagnostics);
 }
 
 TEST(a_warning_is_not_the_reason_for_a_rejection) {

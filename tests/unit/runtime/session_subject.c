@@ -21,6 +21,7 @@
 #include "runtime/session/engine.h"
 #include "runtime/session/comparison.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_builtin.h"
@@ -101,7 +102,7 @@ static bool set_up(const char *options, const char *lines) {
 
     struct scenario *scenario = setup_load_inline(lines, &diagnostics);
     assert_non_null(scenario);
-    const bool is_good = setup_build_header(&over, scenario, NULL, &header, &diagnostics);
+    const bool is_good = run_header_build(&over, scenario, NULL, &header, &diagnostics);
     free(scenario);
     return is_good;
 }

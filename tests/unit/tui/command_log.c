@@ -18,8 +18,8 @@
 #include "core/trace/header.h"
 #include "core/trace/state.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/session.h"
-#include "runtime/session/setup.h"
 #include "runtime/threads/cluster.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
@@ -121,7 +121,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     settings_init(&over);
     over.quorum = policy;
     over.specified_mask = SETTING_BIT(QUORUM);
-    assert_true(setup_build_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    assert_true(run_header_build(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
     while (session_next(&again, ENGINE_BLOCK, &event) == ENGINE_EVENT)
