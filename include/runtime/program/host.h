@@ -23,6 +23,7 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
+#include "runtime/program/reported_state.h"
 
 /* Maximum size of a line to a program: a body or stored value, plus the envelope. */
 enum { HOST_LINE_BYTES = PROGRAM_LINE_BYTES + 1024 };

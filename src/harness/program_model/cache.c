@@ -23,6 +23,7 @@
 #include "runtime/program/startup_check.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
+#include "runtime/program/reported_state.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 
@@ -224,7 +225,7 @@ static uint16_t crashed_local(struct cache *self, uint8_t node, struct reported_
     /* Local states are compared as bytes, so the padding must be zero, too. */
     memset(&crashed, 0, sizeof crashed);
     crashed.node = node;
-    crashed.reported = reported_after_crash(&reported);
+    crashed.reported = reported_state_after_crash(&reported);
     crashed.stored = stored;
     return cache_intern_local(self, &crashed);
 }
@@ -320,7 +321,7 @@ static void parse_response(struct cache *self, struct cached_step *step) {
     /* A new incarnation starts as a follower without a leader. */
     if (step->input >= INPUT_INIT) {
         after.is_alive = true;
-        reported_restart(&after.reported);
+        reported_state_restart(&after.reported);
     }
 
     step->is_invalid = step->response_status != RESPONSE_COMPLETE;
@@ -349,7 +350,7 @@ static void parse_response(struct cache *self, struct cached_step *step) {
                 after.memory = cache_intern_value(self, parsed.memory, NULL);
             record_durations(step, &parsed);
             self->reports_leases |= (parsed.fields & STATE_HAS_LEASE) != 0;
-            reports |= reported_update(&after.reported, after.node, &parsed);
+            reports |= reported_state_update(&after.reported, after.node, &parsed);
         }
 
         if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE)
@@ -378,7 +379,7 @@ static void parse_response(struct cache *self, struct cached_step *step) {
 
     const bool follows = (reports & CHANGED_LEADER) != 0 && after.reported.leader != after.node;
     step->followed_leader = follows ? after.reported.leader : NODE_NONE;
-    step->is_leader = reported_is_leader(&after.reported);
+    step->is_leader = reported_state_is_leader(&after.reported);
     step->reports_leading = (reports & CHANGED_LEADERSHIP) != 0;
     step->term = after.reported.term;
     step->term_decreases = term_is_newer(before->reported.term, step->term);
@@ -648,7 +649,7 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
 }
 
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
-    const uint16_t initial = crashed_local(self, node, reported_initial(), 0);
+    const uint16_t initial = crashed_local(self, node, reported_state_initial(), 0);
     return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 },
                       QUERY_REACHABLE);
 }

@@ -26,8 +26,8 @@
 #include "runtime/program/response.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
-#include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
+#include "runtime/program/reported_state.h"
 
 enum {
     CACHE_IDS_MAX = UINT16_MAX, /* per kind: JSON values, local states, sets */

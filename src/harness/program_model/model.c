@@ -28,7 +28,7 @@
 #include "core/base/text.h"
 #include "core/trace/property.h"
 #include "core/trace/term.h"
-#include "runtime/program/node_protocol.h"
+#include "runtime/program/reported_state.h"
 
 /* The fault budget has four bits per kind of fault.  Each constant is one fault of its kind. */
 enum { KILL_UNIT = 1, LOSS_UNIT = 1 << 4, DUPLICATE_UNIT = 1 << 8, RESIGN_UNIT = 1 << 12 };
@@ -593,7 +593,7 @@ static void expand_resign(struct expander *self, uint8_t node) {
     const struct local_state *local = &self->scope.explorer->cache.local[self->state[node]];
     const struct action action = { ACTION_RESIGN, node, NODE_NONE,
                                    .violated_property = PROPERTY_COUNT };
-    if (has_fault_budget(self, RESIGN_UNIT) && reported_is_leader(&local->reported))
+    if (has_fault_budget(self, RESIGN_UNIT) && reported_state_is_leader(&local->reported))
         apply_input(self, action, INPUT_RESIGN_REQUEST);
 }
 

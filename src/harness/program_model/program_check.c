@@ -42,6 +42,7 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
+#include "runtime/program/reported_state.h"
 #include "runtime/threads/buffer.h"
 
 #define RECOVERY_TIMEOUT_US (100 * US_PER_S) /* longer than any counterexample */
@@ -153,7 +154,7 @@ static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t numb
     }
 
     for (int node = 0; node < self->nodes; node++) {
-        if (reported_is_leader(&self->cache.local[state[node]].reported))
+        if (reported_state_is_leader(&self->cache.local[state[node]].reported))
             return true;
     }
 

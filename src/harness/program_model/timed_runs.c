@@ -22,7 +22,7 @@
 #include "core/base/node.h"
 #include "core/base/rng.h"
 #include "core/trace/property.h"
-#include "runtime/program/node_protocol.h"
+#include "runtime/program/reported_state.h"
 
 enum {
     MOVES_MAX = 4096,        /* per run */
@@ -117,7 +117,7 @@ static struct action choose_move(const struct timed_run *self) {
 
 static uint8_t find_leader(const struct timed_run *self) {
     for (uint8_t node = 0; node < self->scope.explorer->nodes; node++) {
-        if (reported_is_leader(&local_state(self, node)->reported))
+        if (reported_state_is_leader(&local_state(self, node)->reported))
             return node;
     }
 
@@ -131,7 +131,7 @@ static bool is_active_leader(const struct timed_run *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     if (explorer->cache.reports_leases)
         return self->at.state[explorer->leases_offset + node] != 0;
-    return reported_is_leader(&local_state(self, node)->reported);
+    return reported_state_is_leader(&local_state(self, node)->reported);
 }
 
 /* Runs until a node other than `old` leads and no more moves are enabled at that time.  Returns

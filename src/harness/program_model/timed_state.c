@@ -18,7 +18,7 @@
 #include "harness/program_model/cache.h"
 #include "harness/program_model/model.h"
 #include "harness/model_checker/config.h"
-#include "runtime/program/node_protocol.h"
+#include "runtime/program/reported_state.h"
 
 enum { AFTER_BOUND_MS = UINT16_MAX };
 
@@ -42,7 +42,7 @@ bool timed_apply_step(const struct explorer *self, uint16_t *state, uint8_t node
     else if (step->wake_ms != DURATION_UNCHANGED)
         *wake_ms = time_after(self, state, step->wake_ms);
 
-    if (!reported_is_leader(&local->reported) || step->lease_ms == 0)
+    if (!reported_state_is_leader(&local->reported) || step->lease_ms == 0)
         *lease_ms = 0;
     else if (step->lease_ms != DURATION_UNCHANGED)
         *lease_ms = time_after(self, state, step->lease_ms);

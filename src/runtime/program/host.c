@@ -36,6 +36,7 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
+#include "runtime/program/reported_state.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 
@@ -307,10 +308,10 @@ static bool update_lease(struct host_node *program, const struct parsed_line *st
 
 void host_handle_state(struct host *self, uint8_t node, const struct parsed_line *state) {
     struct host_node *program = &self->node[node];
-    const bool was_leader = reported_is_leader(&program->reported);
+    const bool was_leader = reported_state_is_leader(&program->reported);
     const uint32_t term = program->reported.term;
     struct text reason = text_local(sizeof program->reason);
-    unsigned changes = reported_update(&program->reported, node, state);
+    unsigned changes = reported_state_update(&program->reported, node, state);
     program->has_reported_leader |= (state->fields & STATE_HAS_LEADER) != 0;
     /* is_leader_unreported should be the opposite of has_reported_leader.  If they are equal, the
      * last ROLE event is out of date. */
@@ -330,7 +331,7 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
         emit_state_event(self, node, EVENT_VOTERS, "");
     if ((changes & CHANGED_ROLE) != 0)
         emit_state_event(self, node, EVENT_ROLE, reason.data);
-    if (reported_is_leader(&program->reported)) {
+    if (reported_state_is_leader(&program->reported)) {
         const bool is_new =
             (changes & CHANGED_LEADERSHIP) != 0 && (!was_leader || program->reported.term != term);
         if (update_lease(program, state, was_leader) || is_new)
@@ -412,7 +413,7 @@ static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_
     if (message->has_src && message->src != NODE_NONE && message->src != node)
         return message->src;
     /* The message is not a relay if the sender leads or has no recent leader message. */
-    if (reported_is_leader(&self->node[node].reported) ||
+    if (reported_state_is_leader(&self->node[node].reported) ||
         self->sim.network.now_us - relay->last_received_us >= RELAY_DELAY_MAX_US)
         return node;
 
@@ -690,7 +691,7 @@ static void on_command(struct network *network, uint8_t node, const struct comma
         program->crashes_mid_response = false;
         break;
     case COMMAND_DRIFT: /* a running lease now ends at another cluster time */
-        if (network->node[node].alive && reported_is_leader(&program->reported) &&
+        if (network->node[node].alive && reported_state_is_leader(&program->reported) &&
             program->lease_local_us != TIME_NEVER && program->lease_local_us > local_us)
             emit_state_event(self, node, EVENT_LEASE, "");
         break;
@@ -739,7 +740,7 @@ static void on_idle(struct network *network) {
     for (uint8_t node = 0; node < network->config.nodes; node++) {
         const struct host_node *program = &self->node[node];
         if (!network_is_running(network, node) || !program->has_reported_state ||
-            reported_is_leader(&program->reported))
+            reported_state_is_leader(&program->reported))
             return;
         if (network->node[node].is_waiting_for_disk ||
             (program->pending_responses > 0 && self->on_lockstep_line == NULL))
@@ -802,7 +803,7 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
     program->output_line_count = 0;
     program->wake_local_us = TIME_NEVER;
     program->reason[0] = '\0';
-    reported_restart(&program->reported);
+    reported_state_restart(&program->reported);
     if (network->node[node].is_wiped)
         program->reported.term = TERM_NONE;
     sim_reschedule(&self->sim, node);
@@ -885,7 +886,7 @@ void host_init(struct host *self, const struct trace_header *header, const char 
         self->sim.network.node[i].clock.local_us = 0;
         node->process.stdin_fd = -1;
         node->process.stdout_fd = -1;
-        node->reported = reported_initial();
+        node->reported = reported_state_initial();
         node->wake_local_us = TIME_NEVER;
     }
 }

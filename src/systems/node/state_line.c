@@ -14,6 +14,7 @@
 #include "logs/read/secrets.h"
 #include "runtime/program/host.h"
 #include "runtime/program/node_protocol.h"
+#include "runtime/program/reported_state.h"
 #include "systems/node/query.h"
 #include "systems/subject/trace/events.h"
 
@@ -99,7 +100,7 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
 bool state_line_emit_changes(struct host *host, uint8_t id, const struct state_line *line,
                              bool reports_leaders) {
     struct host_node *node = &host->node[id];
-    const bool was_leader = reported_is_leader(&node->reported);
+    const bool was_leader = reported_state_is_leader(&node->reported);
     const bool was_starting = text_equal(node->reported.role, ROLE_NAME_STARTING);
     const bool is_starting = text_equal(line->role, ROLE_NAME_STARTING);
     const bool is_responding = !is_starting && !text_equal(line->role, ROLE_NAME_UNKNOWN);

@@ -14,7 +14,7 @@
 #include "core/checker/unchecked.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
-#include "runtime/program/node_protocol.h"
+#include "runtime/program/reported_state.h"
 
 #include "unit/program_fixture.h"
 

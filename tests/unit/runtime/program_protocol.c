@@ -9,6 +9,7 @@
 #include "core/trace/term.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
+#include "runtime/program/reported_state.h"
 #include "runtime/session/subject_program.h"
 
 #include "unit/test.h"
@@ -242,13 +243,13 @@ static struct reported_state node;
 
 static void report(const char *fields, struct text *out) {
     if (consume(&fields, "start")) {
-        node = reported_initial();
-        reported_restart(&node);
+        node = reported_state_initial();
+        reported_state_restart(&node);
         return;
     }
     struct text ignored = text_local(200);
     state_with(fields, &ignored);
-    const unsigned changes = reported_update(&node, 0, &parsed);
+    const unsigned changes = reported_state_update(&node, 0, &parsed);
     text_append(out, changes & CHANGED_ROLE ? "role" : changes ? "same role" : "nothing new");
     if (changes & CHANGED_LEADERSHIP)
         text_append(out, ", leads");
