@@ -6,18 +6,10 @@
 #include <stddef.h>
 
 #include "logs/read/fact.h"
+#include "logs/read/line_limits.h"
+#include "logs/read/record.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
-
-enum {
-    LOG_LINE_BYTES = 65536, /* longer lines are truncated */
-    LOG_PADDING_BYTES = 32, /* readable after a line's NUL, for loads of eight bytes at a time */
-};
-
-struct record_buffers {
-    char message[LOG_LINE_BYTES + LOG_PADDING_BYTES];
-    char pairs[2 * LOG_LINE_BYTES + LOG_PADDING_BYTES];
-};
 
 /* Large, but only the used part is ever touched. */
 struct line_buffers {

@@ -1,6 +1,6 @@
 /* Internal state of the log reader and its inputs.  The bytes of a log pass through
  *
- *     files.c -> input.c -> line.c, timestamp.c, matcher.c -> builder.c
+ *     files.c -> input.c -> line.c, record.c, timestamp.c, matcher.c -> builder.c
  *
  * and reader.c, which owns all inputs, assembles `struct facts` from them.
  */
