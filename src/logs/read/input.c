@@ -13,6 +13,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/builder.h"
+#include "logs/read/date_state.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
@@ -197,8 +198,8 @@ static bool process_line(struct log_input *self, struct log_line *line) {
     struct span at;
     int64_t shift_us = 0;
     const bool has_timestamp =
-        line->timestamp_count > 0 && timestamp_resolve(&origin->date_state, line->timestamps,
-                                                       line->timestamp_count, &at, &shift_us);
+        line->timestamp_count > 0 && date_state_resolve(&origin->date_state, line->timestamps,
+                                                        line->timestamp_count, &at, &shift_us);
     if (shift_us != 0)
         builder_shift_times(&origin->builder, shift_us);
 
@@ -504,7 +505,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct par
     int64_t shift_us;
     out->has_timestamp =
         read.timestamp_count > 0 &&
-        timestamp_resolve(&dates, read.timestamps, read.timestamp_count, &out->at, &shift_us);
+        date_state_resolve(&dates, read.timestamps, read.timestamp_count, &out->at, &shift_us);
     out->has_zone = dates.has_zone;
     out->has_year = dates.has_year;
     out->has_date = dates.has_date;

@@ -12,6 +12,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/builder.h"
+#include "logs/read/date_state.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
@@ -19,7 +20,6 @@
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
-#include "logs/read/timestamp.h"
 
 /* Two logs cover the same days if they end within this time of each other. */
 #define SAME_DAYS_US (31 * US_PER_DAY)
@@ -267,7 +267,7 @@ static int64_t year_correction_us(const struct log_reader *self, const struct da
 
             if (!known->has_year)
                 continue;
-            const int64_t years_us = timestamp_year_shift_us(guessed->last_us, known->last_us);
+            const int64_t years_us = date_state_year_shift_us(guessed->last_us, known->last_us);
             if (llabs(guessed->last_us + years_us - known->last_us) < SAME_DAYS_US)
                 return years_us;
         }

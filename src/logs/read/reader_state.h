@@ -1,6 +1,6 @@
 /* Internal state of the log reader and its inputs.  The bytes of a log pass through
  *
- *     files.c -> input.c -> line.c, record.c, timestamp.c, matcher.c -> builder.c
+ *     files.c -> input.c -> line.c, record.c, timestamp.c, date_state.c, matcher.c -> builder.c
  *
  * and reader.c, which owns all inputs, assembles `struct facts` from them.
  */
@@ -12,6 +12,7 @@
 #include <sys/types.h>
 
 #include "logs/read/builder.h"
+#include "logs/read/date_state.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
