@@ -18,6 +18,7 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 #define NOTABLE_US (2 * US_PER_S)  /* a passing row gets a note for a delay of at least this */
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */

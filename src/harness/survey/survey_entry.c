@@ -31,6 +31,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/trace/writes.h"
 
 #define OTHER_OUTAGES_NOTABLE_US (5 * US_PER_S)

@@ -22,6 +22,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 #include "unit/notation.h"
 

@@ -21,7 +21,6 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
-#include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -205,14 +204,6 @@ struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock_i
 static inline bool work_overlap_is_in_flight(const struct work_overlap *self) {
     return self->after_pause && self->length_us == 0;
 }
-/* Appends a text such as "A continued to work for 2.1 s after B began to work". */
-void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
-                           struct text *out);
-/* Like work_describe_overlap(), for callers that have no struct work. */
-void work_describe_overlap_by_lock_name(const struct work_overlap *self, const char *lock_name,
-                                        bool uses_begin_end, struct text *out);
-/* Appends " under the lock `NAME`", unless `name` is "". */
-void work_append_lock_name(const char *name, struct text *out);
 /* Returns true if the work under a lock consists of discrete jobs with idle time between them.
  * Unlike work_is_scheduled(), also returns true if --begins and --ends lines showed such idle time
  * during warm-up. */
@@ -222,7 +213,3 @@ bool work_needs_fencing(const struct work *self, const struct work_overlap *over
 #define WORK_FENCING_ADVICE                                                                        \
     "No lock can stop work that is in flight: send a fencing token with each write, and let the "  \
     "resource reject old ones."
-/* Appends a sentence on how the work was measured. */
-void work_describe_method(const struct work *self, struct text *out);
-/* Describes a SYSTEM_EVENT_WORK, SYSTEM_EVENT_EXIT or SYSTEM_EVENT_STORE_WAIT. */
-void work_describe_event(const struct event *event, struct text *out);

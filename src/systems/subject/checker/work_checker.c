@@ -22,6 +22,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/checker/write_checker.h"
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/trace/writes.h"
@@ -71,7 +72,7 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
     struct text text =
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
                                "%s work at the same time", short_names(overlap.nodes).data);
-    work_append_lock_name(work->lock[lock].name, &text);
+    work_describe_lock(work->lock[lock].name, &text);
     if (has_no_exclusion)
         text_append(&text, ", and most of the work is done by several instances at the same time");
     else if (!any_fails)

@@ -22,6 +22,7 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 #define OVERLAP_SHOWN_US (10 * US_PER_S) /* how long the status line shows a past overlap */
 

@@ -10,6 +10,7 @@
 #include "core/describe/incident_text.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 /* ---- causes ---- */
 
@@ -112,7 +113,7 @@ static void append_exit(const struct sentence *self) {
 static void append_begins_work(const struct sentence *self) {
     sentence_expand(self, "$ begins to work");
     if (sentence_is_full(self))
-        work_append_lock_name(self->step->text, self->out);
+        work_describe_lock(self->step->text, self->out);
 }
 
 static void append_stops_work(const struct sentence *self) {
@@ -128,7 +129,7 @@ static void append_no_work(const struct sentence *self) {
     }
 
     text_append(self->out, "nobody works");
-    work_append_lock_name(lock, self->out);
+    work_describe_lock(lock, self->out);
 }
 
 static void append_store_wait(const struct sentence *self) {

@@ -25,6 +25,7 @@
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/trace/writes.h"
 
 enum { NARRATED_LINE_BYTES = 200 };
@@ -67,7 +68,7 @@ static void narrate_job(struct narration_sink *sink, const struct work *work,
     struct text line = text_local(NARRATED_LINE_BYTES);
     text_appendf(&line, "%s runs the job `%s`%s", node_name(event->node), job,
                  payload->job_status == JOB_NEW ? "" : " again");
-    work_append_lock_name(event->custom_name, &line);
+    work_describe_lock(event->custom_name, &line);
     sink->put_line(sink, event->t_us, line.data);
 }
 

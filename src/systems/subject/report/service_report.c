@@ -33,6 +33,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/work_summary.h"
 

@@ -38,6 +38,7 @@
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/trace/writes.h"
 
 #define POLL_US (200 * US_PER_MS) /* role polling interval */

@@ -17,8 +17,8 @@
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/stale.h"
-#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/trace/writes.h"
 
 const char *const fence_action_names[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };

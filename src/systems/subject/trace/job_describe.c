@@ -9,6 +9,7 @@
 #include "systems/subject/trace/job_exemptions.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 enum {
     SKIP_LINES_MAX = 5,
@@ -17,7 +18,7 @@ enum {
 
 void job_repeat_describe(const struct job_repeat *self, struct text *out) {
     text_appendf(out, "the job `%s`", self->job.name);
-    work_append_lock_name(self->job.lock, out);
+    work_describe_lock(self->job.lock, out);
     text_appendf(out, " was finished %s",
                  self->times == 2 ? "twice" : text_temp("%" PRIu32 " times", self->times));
     if (!set_is_empty(self->nodes))
@@ -46,7 +47,7 @@ static void append_skipped(const struct job_skip *self, struct text *out) {
         text_appendf(out, "%s jobs starting from %s", short_count((uint64_t)self->count).data,
                      first.name[0] != '\0' ? text_temp("`%s`", first.name) : due.data);
 
-    work_append_lock_name(first.lock, out);
+    work_describe_lock(first.lock, out);
     text_append(out, self->count == 1 ? " was skipped" : " were skipped");
 }
 

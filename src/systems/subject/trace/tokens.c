@@ -10,6 +10,7 @@
 #include "core/trace/event.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 /* An instance has taken over once it works alone for this much longer than the idle timeout. */
 #define TAKEOVER_US US_PER_S
@@ -207,7 +208,7 @@ static void describe_conflict(const struct token_conflict *self, const char *ver
                               const struct work *work, struct text *out) {
     text_appendf(out, "%s %s with ", node_name(self->node), verb);
     token_conflict_describe(self, out);
-    work_append_lock_name(work->lock[self->lock_index].name, out);
+    work_describe_lock(work->lock[self->lock_index].name, out);
 }
 
 void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out) {
