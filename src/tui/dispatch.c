@@ -8,6 +8,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "runtime/threads/sys.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"

@@ -5,7 +5,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/scenario.h"
 #include "core/describe/incident.h"
 #include "core/describe/incident_text.h"

@@ -92,6 +92,11 @@ struct runner {
     } this_page;
 };
 
+/* Returns the statement of the current line, which must exist. */
+static inline const struct statement *runner_statement(const struct runner *self) {
+    return &self->lines[self->line_index].statement;
+}
+
 /* Starts executing lines[0..count) at `now_us`.  If the cluster is still starting, execution begins
  * at EVENT_READY (the end of warm-up). */
 void runner_start(struct runner *self, const struct scenario_line *lines, int count,
@@ -110,6 +115,10 @@ void runner_next(struct runner *self, int64_t now_us, struct runner_action *out)
  * condition_is_endless()).  The condition passes if its line began before `scenario_end_us`. */
 void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
                    struct runner_action *out);
+
+/* Returns when the current line is due.  Relative times count from the end of the previous line,
+ * absolute times from the start of the scenario. */
+int64_t runner_due_us(const struct runner *self);
 
 /* Returns the number of `expect` lines without a result, excluding background ones. */
 int runner_pending_expectations(const struct runner *self);
@@ -133,33 +142,10 @@ enum runner_wait_limit {
 };
 enum runner_wait_limit runner_wait_limit(const struct runner *self);
 
-/* The input that a page waits for.  Each comment describes runner_page.text. */
-enum page_input {
-    PAGE_NOTHING, /* no text; the page advances at due_us */
-    PAGE_KEY,     /* the key's name: `Enter`, `Space`, `t` */
-    PAGE_COMMAND, /* the command to issue */
-    PAGE_EVENT,   /* the condition and the cluster's state: "leader B (nobody leads)" */
-    PAGE_CHOICE,
-    PAGE_RIDDLE,
-};
-
-struct runner_page {
-    /* `step` is 1-based.  Both count pages, or lines if the scenario has no pages. */
-    int step, steps;
-    int line_count, choice_count;
-    const char *line[PAGE_LINES_MAX], *choice[CHOICES_MAX]; /* borrowed from the scenario */
-    enum page_input awaits;
-    bool is_automatic; /* PAGE_EVENT: no user action is needed */
-    char text[EVENT_TEXT_BYTES];
-    int64_t due_us; /* may be TIME_NEVER */
-};
-
-/* Fills *out with the page to display.  Returns false if no scenario is running. */
-bool runner_get_page(const struct runner *self, int64_t now_us, struct runner_page *out);
 /* Returns true if the runner continues only after the user turns the page. */
 bool runner_awaits_page_turn(const struct runner *self);
-/* Returns true if a line of the current page waits for the key `name`. */
-bool runner_page_has_key(const struct runner *self, const char *name);
+/* Returns true if the runner waits for the user to solve a `riddle` statement. */
+bool runner_is_in_riddle(const struct runner *self);
 /* Handles a key, and returns true if the scenario was waiting for it.  Enter turns the page,
  * executes an `ask`, or ends a `wait`.  A digit answers a question. */
 bool runner_handle_key(struct runner *self, const char *name);

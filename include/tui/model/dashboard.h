@@ -13,7 +13,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/scenario.h"
 #include "core/describe/incident.h"
 #include "core/describe/view.h"
@@ -150,7 +150,7 @@ static inline struct event dashboard_event(const struct dashboard *d, size_t num
 
 /* Stores the scenario's current step in *out.  Returns false if no scenario is running. */
 static inline bool dashboard_scenario_step(const struct dashboard *d, struct runner_page *out) {
-    return runner_get_page(&d->session->runner, d->present_us, out);
+    return runner_page_get(&d->session->runner, d->present_us, out);
 }
 
 static inline bool dashboard_is_running_scenario(const struct dashboard *d) {

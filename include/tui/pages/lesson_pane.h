@@ -4,7 +4,7 @@
 #include <stdbool.h>
 
 #include "core/base/text.h"
-#include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/model/dashboard.h"

@@ -26,17 +26,11 @@
 #include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
 
-static const struct statement *current_statement(const struct runner *self) {
-    return &self->lines[self->line_index].statement;
-}
-
 static int64_t length_us(const struct runner *self, struct duration duration) {
     return timers_duration_us(&self->state->elect.timers, duration);
 }
 
-/* Returns when the current line is due.  Relative times count from the end of the previous line,
- * absolute times from the start of the scenario. */
-static int64_t due_us(const struct runner *self) {
+int64_t runner_due_us(const struct runner *self) {
     const struct scenario_line *line = &self->lines[self->line_index];
     return (line->is_relative ? self->done_us : self->origin_us) + length_us(self, line->time);
 }
@@ -44,8 +38,8 @@ static int64_t due_us(const struct runner *self) {
 /* Returns the context for resolving the current command's selectors, given `leader`. */
 static struct selector_context context_of(const struct runner *self, uint8_t leader) {
     struct selector_context context = selector_context_current(self->state, leader);
-    anchor_adjust_context(&self->watch.anchor, &current_statement(self)->command,
-                          &current_statement(self)->selectors, &context);
+    anchor_adjust_context(&self->watch.anchor, &runner_statement(self)->command,
+                          &runner_statement(self)->selectors, &context);
     return context;
 }
 
@@ -54,17 +48,17 @@ static struct selector_context context_of(const struct runner *self, uint8_t lea
 static int commands_of(const struct runner *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const struct selector_context context = context_of(self, leader);
-    return statement_resolve_commands(current_statement(self), &context, out);
+    return statement_resolve_commands(runner_statement(self), &context, out);
 }
 
 /* Returns true if the current command uses `minority`, but the cluster has none. */
 static bool has_empty_minority(const struct runner *self, uint8_t leader) {
     const struct selector_context context = context_of(self, leader);
-    return selectors_have_empty_minority(&context, &current_statement(self)->selectors);
+    return selectors_have_empty_minority(&context, &runner_statement(self)->selectors);
 }
 
 static void update_anchor(struct runner *self, uint8_t leader) {
-    const struct statement *statement = current_statement(self);
+    const struct statement *statement = runner_statement(self);
     const struct selector_context now = selector_context_current(self->state, leader);
     anchor_handle_command(&self->watch.anchor, &statement->command, &statement->selectors,
                           self->state, &now);
@@ -99,8 +93,8 @@ static bool commands_equal(const struct command *a, const struct command *b) {
     return text_equal(text_a.data, text_b.data);
 }
 
-static bool is_in_riddle(const struct runner *self) {
-    return self->stage == STAGE_WATCH && current_statement(self)->kind == STATEMENT_RIDDLE;
+bool runner_is_in_riddle(const struct runner *self) {
+    return self->stage == STAGE_WATCH && runner_statement(self)->kind == STATEMENT_RIDDLE;
 }
 
 static bool is_last_page(const struct runner *self) {
@@ -113,7 +107,7 @@ static bool is_last_page(const struct runner *self) {
 
 /* An interrupted runner ignores the run, unless a `riddle` is pending. */
 static bool is_suspended(const struct runner *self) {
-    return self->is_interrupted && !is_in_riddle(self);
+    return self->is_interrupted && !runner_is_in_riddle(self);
 }
 
 void runner_start(struct runner *self, const struct scenario_line *lines, int count,
@@ -133,7 +127,7 @@ void runner_interrupt(struct runner *self) {
 /* Returns the last instant at which the current condition may come true.  "No deadline" is
  * TIME_NEVER - 1, so that callers can add 1. */
 static int64_t deadline_us(const struct runner *self) {
-    const struct condition *condition = &current_statement(self)->condition;
+    const struct condition *condition = &runner_statement(self)->condition;
     const int64_t wait_timeout_us = self->state->wait_timeout_us;
     const int64_t lag_us = condition_info_of(condition)->lag_us;
     const int64_t end_us = self->start_us + lag_us + condition_duration_us(condition, self->state);
@@ -144,7 +138,7 @@ static int64_t deadline_us(const struct runner *self) {
         return end_us + length_us(self, condition->limit) + wait_timeout_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
         return TIME_NEVER - 1;
-    if (current_statement(self)->kind == STATEMENT_EXPECT)
+    if (runner_statement(self)->kind == STATEMENT_EXPECT)
         return end_us;
 
     /* The user can skip a `wait` or a `riddle`, so only non-interactive runs need a limit. */
@@ -161,7 +155,7 @@ static void poll_condition(struct runner *self, int64_t now_us) {
     if (self->state->now_us > end_us)
         return;
 
-    self->satisfied_us = condition_poll(&self->watch, &current_statement(self)->condition,
+    self->satisfied_us = condition_poll(&self->watch, &runner_statement(self)->condition,
                                         self->state, time_min(now_us, end_us));
 }
 
@@ -196,7 +190,7 @@ void runner_handle_time(struct runner *self, int64_t now_us) {
         return;
 
     /* Keep the sides of a partition fixed while the user cuts one link after another. */
-    if (self->ask_leader == NODE_NONE || current_statement(self)->command.kind != COMMAND_PARTITION)
+    if (self->ask_leader == NODE_NONE || runner_statement(self)->command.kind != COMMAND_PARTITION)
         update_anchor(self, leader);
     self->ask_leader = leader;
 }
@@ -295,7 +289,7 @@ static void add_reason(struct runner_action *failure, const char *reason) {
  * converted here if the timers have changed. */
 static void print_statement(const struct runner *self, struct text *out) {
     struct text written = text_local(EVENT_TEXT_BYTES);
-    statement_print(current_statement(self), &written);
+    statement_print(runner_statement(self), &written);
     if (self->state->has_new_timers)
         event_append_statement(written.data, &self->state->elect.timers, out);
     else
@@ -306,12 +300,12 @@ static void print_statement(const struct runner *self, struct text *out) {
  * line as of done_us.  Always returns true. */
 static bool report_result(struct runner *self, bool is_met, int64_t now_us, int64_t done_us,
                           struct runner_action *out) {
-    const struct condition *condition = &current_statement(self)->condition;
+    const struct condition *condition = &runner_statement(self)->condition;
     struct text text = text_init(out->text, sizeof out->text);
     is_met = is_met && !condition_is_vacuous(condition, &self->watch, self->state, now_us);
     out->kind = RUNNER_EXPECT;
     out->is_met = is_met;
-    out->is_unexecutable = !is_met && current_statement(self)->kind != STATEMENT_EXPECT;
+    out->is_unexecutable = !is_met && runner_statement(self)->kind != STATEMENT_EXPECT;
     out->line = self->lines[self->line_index].line;
     print_statement(self, &text);
     if (!is_met && condition->has_within && condition->has_default_duration)
@@ -362,8 +356,8 @@ void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
 static bool is_wait_futile(const struct runner *self) {
     const struct state *state = self->state;
     if (!state->subject->runs_command || self->is_interactive ||
-        condition_has_flag(&current_statement(self)->condition, WAITS_AFTER_EXIT) ||
-        current_statement(self)->condition.is_sustained)
+        condition_has_flag(&runner_statement(self)->condition, WAITS_AFTER_EXIT) ||
+        runner_statement(self)->condition.is_sustained)
         return false;
 
     bool started = false;
@@ -381,7 +375,7 @@ static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner
     struct text text = text_init(out->commands[0].note, sizeof out->commands[0].note);
     text_appendf(&text, "line %u timed out, and the scenario continues",
                  (unsigned)self->lines[self->line_index].line);
-    condition_explain(&current_statement(self)->condition, &self->watch, false, self->state, now_us,
+    condition_explain(&runner_statement(self)->condition, &self->watch, false, self->state, now_us,
                       &text);
 
     self->stage = STAGE_EFFECT;
@@ -398,8 +392,8 @@ static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner
  * `riddle` never fails, and the user can skip it with Enter. */
 static bool advance_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
     poll_condition(self, now_us);
-    const struct condition *condition = &current_statement(self)->condition;
-    const bool is_expect = current_statement(self)->kind == STATEMENT_EXPECT,
+    const struct condition *condition = &runner_statement(self)->condition;
+    const bool is_expect = runner_statement(self)->kind == STATEMENT_EXPECT,
                is_met = self->satisfied_us != TIME_NEVER;
     /* A condition with `for` must have held continuously since the line began. */
     const bool has_failed =
@@ -420,7 +414,7 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
     self->keeps_page_open =
         !self->is_key_pressed &&
         (self->keeps_page_open || (done_us > self->start_us && is_last_page(self)));
-    if (is_met && is_in_riddle(self)) { /* skip its solution */
+    if (is_met && runner_is_in_riddle(self)) { /* skip its solution */
         set_page_note(self, false, "✓ solved, well done!", "");
         self->this_page.pauses_clock = true;
         self->keeps_page_open = true;
@@ -431,7 +425,7 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
         self->is_interrupted = false;
     }
 
-    if (!is_met && !self->is_interactive && current_statement(self)->kind == STATEMENT_WAIT)
+    if (!is_met && !self->is_interactive && runner_statement(self)->kind == STATEMENT_WAIT)
         return note_wait_timeout(self, now_us, out);
     return is_expect ? report_result(self, is_met, now_us, done_us, out) : next_line(self, done_us);
 }
@@ -440,7 +434,7 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
 static bool begin_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
     self->stage = STAGE_WATCH;
     condition_watch_reset(&self->watch);
-    if (!condition_prepare(&self->watch, &current_statement(self)->condition, self->state, now_us,
+    if (!condition_prepare(&self->watch, &runner_statement(self)->condition, self->state, now_us,
                            out->commands))
         return advance_watch(self, now_us, out);
 
@@ -481,7 +475,7 @@ static int64_t leader_deadline_us(const struct runner *self) {
 /* Returns true for a fault whose selectors, such as `next`, match only nodes that are down, which
  * would make later expectations vacuous.  `all` and named nodes may be down on purpose. */
 static bool targets_only_down_nodes(const struct runner *self, const struct command *command) {
-    const uint16_t selectors = current_statement(self)->selectors.selectors[0];
+    const uint16_t selectors = runner_statement(self)->selectors.selectors[0];
     return command_has_trait(command, NEEDS_LIVE_NODE) &&
            (selectors & ~(1u << SELECTOR_ALL)) != 0 &&
            set_is_empty(set_intersect(command->nodes, state_live(self->state)));
@@ -502,7 +496,7 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
             return wait_until(end_us + 1, out);
 
         const char *no_store =
-            selectors_missing_store_reason(&current_statement(self)->selectors, state);
+            selectors_missing_store_reason(&runner_statement(self)->selectors, state);
         (void)report_result(self, false, now_us, time_min(now_us, end_us), out);
         if (no_store != NULL)
             add_reason(out, no_store);
@@ -560,7 +554,7 @@ static bool await_user(struct runner *self, int64_t now_us, struct runner_action
 /* Starts the current line.  In non-interactive mode, an `ask` is executed, and `riddle` lines, keys
  * and questions are skipped. */
 static bool begin_line(struct runner *self, int64_t now_us, struct runner_action *out) {
-    const struct statement *statement = current_statement(self);
+    const struct statement *statement = runner_statement(self);
     self->start_us = now_us;
     self->satisfied_us = TIME_NEVER;
     self->is_key_pressed = false;
@@ -645,8 +639,8 @@ static bool is_immediate(const struct scenario_line *line) {
 
 /* Returns true if the next line replaces the displayed text. */
 static bool page_ends(const struct runner *self) {
-    return self->line_index == self->line_count || current_statement(self)->kind == STATEMENT_SAY ||
-           current_statement(self)->kind == STATEMENT_END;
+    return self->line_index == self->line_count || runner_statement(self)->kind == STATEMENT_SAY ||
+           runner_statement(self)->kind == STATEMENT_END;
 }
 
 bool runner_awaits_page_turn(const struct runner *self) {
@@ -656,7 +650,7 @@ bool runner_awaits_page_turn(const struct runner *self) {
         return !self->is_page_read || self->keeps_page_open;
 
     /* Lines that are shown below the page may begin while it is still being read. */
-    const enum statement_kind kind = current_statement(self)->kind;
+    const enum statement_kind kind = runner_statement(self)->kind;
     const bool shown_below =
         kind == STATEMENT_STOP_CLOCK || kind == STATEMENT_SLOW ||
         (kind != STATEMENT_COMMAND && is_immediate(&self->lines[self->line_index]));
@@ -682,7 +676,7 @@ static bool await_line(struct runner *self, int64_t now_us, struct runner_action
         /* The delay lets a fault take effect; real processes need a failover time to notice it. */
         if (self->state->subject->runs_in_real_time &&
             !is_immediate(&self->lines[self->line_index])) {
-            const int64_t resume_us = due_us(self) + elect->timers.vote_timeout_us;
+            const int64_t resume_us = runner_due_us(self) + elect->timers.vote_timeout_us;
             if (now_us < resume_us)
                 return wait_until(resume_us, out);
             self->done_us = now_us;
@@ -691,12 +685,12 @@ static bool await_line(struct runner *self, int64_t now_us, struct runner_action
         return next_line(self, self->done_us);
     }
 
-    if (now_us >= due_us(self))
+    if (now_us >= runner_due_us(self))
         return begin_line(self, now_us, out);
 
     /* Let the user see what happens during the delay before the last page closes. */
     self->keeps_page_open |= !page_ends(self) && is_last_page(self);
-    return wait_until(due_us(self), out);
+    return wait_until(runner_due_us(self), out);
 }
 
 void runner_next(struct runner *self, int64_t now_us, struct runner_action *out) {
@@ -754,7 +748,7 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
         return false;
 
     struct text written = text_local(EVENT_TEXT_BYTES), statement = text_local(EVENT_TEXT_BYTES);
-    statement_print(current_statement(self), &written);
+    statement_print(runner_statement(self), &written);
     event_append_statement(written.data, &self->state->elect.timers, &statement);
     *since_us = self->start_us;
     *until_us = TIME_NEVER;
@@ -762,11 +756,11 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
     switch (self->stage) {
     case STAGE_NEXT:
         *since_us = self->done_us;
-        *until_us = due_us(self);
+        *until_us = runner_due_us(self);
         if (self->lines[self->line_index].is_built_in_only &&
             self->state->subject->runs_in_real_time)
             *until_us += self->state->elect.timers.vote_timeout_us; /* see await_line() */
-        if (current_statement(self)->kind == STATEMENT_END)
+        if (runner_statement(self)->kind == STATEMENT_END)
             text_append(out, "the end of the scenario");
         else
             text_appendf(out, "the scenario's next line, `%s`", statement.data);
@@ -782,7 +776,7 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
         if (deadline_us(self) < TIME_NEVER - 1)
             *until_us = deadline_us(self);
         text_appendf(out, "`%s`", statement.data);
-        condition_explain(&current_statement(self)->condition, &self->watch, false, self->state,
+        condition_explain(&runner_statement(self)->condition, &self->watch, false, self->state,
                           now_us, out);
         return true;
     case STAGE_ASK:
@@ -797,11 +791,11 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
 enum runner_wait_limit runner_wait_limit(const struct runner *self) {
     if (self->stage == STAGE_LEADER)
         return LIMIT_WAIT_TIMEOUT;
-    if (self->stage != STAGE_WATCH || current_statement(self)->condition.is_sustained)
+    if (self->stage != STAGE_WATCH || runner_statement(self)->condition.is_sustained)
         return LIMIT_FIXED;
 
-    const struct condition *condition = &current_statement(self)->condition;
-    if (current_statement(self)->kind != STATEMENT_EXPECT ||
+    const struct condition *condition = &runner_statement(self)->condition;
+    if (runner_statement(self)->kind != STATEMENT_EXPECT ||
         (condition->has_default_duration && !condition->has_within))
         return LIMIT_WAIT_TIMEOUT;
     if (condition->kind == CONDITION_OUTAGE)
@@ -813,86 +807,6 @@ enum runner_wait_limit runner_wait_limit(const struct runner *self) {
 }
 
 /* ---- interactive mode ---- */
-
-bool runner_get_page(const struct runner *self, int64_t now_us, struct runner_page *out) {
-    const bool awaits_turn = runner_awaits_page_turn(self);
-    if (self->line_index == self->line_count && !awaits_turn)
-        return false;
-
-    *out = (struct runner_page){ .due_us = TIME_NEVER };
-
-    /* Count the pages, which *out calls steps, and find the current one.
-     * scenario_count_page_lines() is 1 for any line but a `say`.  A scenario without pages counts
-     * its lines. */
-    for (int i = 0; i < self->line_count;
-         i += scenario_count_page_lines(self->lines, self->line_count, i)) {
-        if (self->lines[i].statement.kind != STATEMENT_SAY)
-            continue;
-        out->steps++;
-        if (i < self->line_index || out->step == 0)
-            out->step = out->steps;
-    }
-
-    if (out->steps == 0) {
-        for (int i = 0; i < self->line_count; i++) {
-            out->steps += scenario_line_applies(&self->lines[i], self->state->elect.nodes);
-            if (i <= self->line_index)
-                out->step = out->steps;
-        }
-    }
-
-    for (; out->line_count < self->page_lines; out->line_count++)
-        out->line[out->line_count] = self->lines[self->page + out->line_count].statement.text;
-
-    struct text text = text_init(out->text, sizeof out->text);
-    struct command requested[STATEMENT_COMMANDS_MAX];
-    if (awaits_turn || self->stage == STAGE_KEY) {
-        out->awaits = PAGE_KEY;
-        text_append(&text, awaits_turn ? "Enter" : current_statement(self)->text);
-    } else if (self->stage == STAGE_NEXT) {
-        out->due_us = due_us(self);
-    } else if (self->stage == STAGE_ASK) {
-        out->awaits = PAGE_COMMAND;
-
-        /* Show a partition with resolved node names. */
-        if (current_statement(self)->command.kind == COMMAND_PARTITION &&
-            runner_requested_commands(self, requested) == 1)
-            command_print(&requested[0], &text);
-        else
-            command_print_unresolved(&current_statement(self)->command,
-                                     &current_statement(self)->selectors, &text);
-    } else if (self->stage == STAGE_CHOICE) {
-        out->awaits = PAGE_CHOICE;
-        out->choice_count = scenario_count_choices(self->lines, self->line_count, self->line_index);
-        for (int i = 0; i < out->choice_count; i++)
-            out->choice[i] = self->lines[self->line_index + i].statement.text;
-    } else if (self->stage != STAGE_EFFECT) {
-        const struct condition *condition = &current_statement(self)->condition;
-        out->awaits = is_in_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
-
-        out->is_automatic = current_statement(self)->kind == STATEMENT_EXPECT;
-        if (self->stage == STAGE_LEADER)
-            text_append(&text, "leader");
-        else
-            condition_print(condition, &text);
-        if (!self->is_interrupted)
-            condition_explain(condition, &self->watch, false, self->state, now_us, &text);
-    }
-
-    return true;
-}
-
-bool runner_page_has_key(const struct runner *self, const char *name) {
-    for (int i = self->page + self->page_lines; i < self->line_count; i++) {
-        const struct statement *statement = &self->lines[i].statement;
-        if (statement->kind == STATEMENT_SAY)
-            break;
-        if (statement->kind == STATEMENT_KEY && text_equal(statement->text, name))
-            return true;
-    }
-
-    return false;
-}
 
 bool runner_handle_key(struct runner *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
@@ -909,7 +823,7 @@ bool runner_handle_key(struct runner *self, const char *name) {
         self->keeps_page_open = false;
         return true;
     case STAGE_WATCH:
-        if (!enter || current_statement(self)->kind == STATEMENT_EXPECT)
+        if (!enter || runner_statement(self)->kind == STATEMENT_EXPECT)
             return false;
         self->is_key_pressed = true;
         self->is_page_read = true;
@@ -918,7 +832,7 @@ bool runner_handle_key(struct runner *self, const char *name) {
         self->is_key_pressed = enter;
         break;
     case STAGE_KEY:
-        self->is_key_pressed = enter || text_equal(name, current_statement(self)->text);
+        self->is_key_pressed = enter || text_equal(name, runner_statement(self)->text);
         break;
     case STAGE_CHOICE:
         self->is_key_pressed =
@@ -944,7 +858,7 @@ bool runner_allows(const struct runner *self, const struct command *command) {
     if (!command_disturbs(command))
         return true;
     if (self->stage == STAGE_WATCH)
-        return current_statement(self)->kind == STATEMENT_WAIT;
+        return runner_statement(self)->kind == STATEMENT_WAIT;
 
     struct command requested[STATEMENT_COMMANDS_MAX];
     const int count = runner_requested_commands(self, requested);

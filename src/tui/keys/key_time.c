@@ -3,7 +3,7 @@
 
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/trace/subject.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/session.h"

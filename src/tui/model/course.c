@@ -3,6 +3,7 @@
 
 #include "core/base/text.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/statement.h"
 #include "runtime/io/builtin.h"
 #include "tui/model/status_message.h"

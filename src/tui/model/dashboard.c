@@ -3,7 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/base/time.h"
-#include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "tui/model/status_message.h"
 #include "tui/model/playhead.h"
 #include "tui/subject_tui.h"

@@ -10,6 +10,7 @@
 #include "core/base/time.h"
 #include "core/election/timers.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"

@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"

@@ -6,6 +6,7 @@
 
 #include "core/base/text.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"

@@ -6,7 +6,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
-#include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "runtime/threads/sys.h"

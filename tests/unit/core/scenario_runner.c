@@ -12,6 +12,7 @@
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
@@ -134,7 +135,7 @@ static void append_page(struct text *out) {
         [PAGE_NOTHING] = "", [PAGE_KEY] = "press ", [PAGE_COMMAND] = "do ", [PAGE_EVENT] = "watch "
     };
     struct runner_page page;
-    if (!runner_get_page(&runner, now_us, &page))
+    if (!runner_page_get(&runner, now_us, &page))
         return;
     text_appendf(out, "%d/%d '", page.step, page.steps);
     for (int i = 0; i < page.line_count; i++)
