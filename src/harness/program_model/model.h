@@ -1,5 +1,4 @@
-/* The state space of a cluster of node programs: states, moves (transitions) and symmetry
- * reduction.
+/* The state space of a cluster of node programs: states and moves (transitions).
  *
  * A state is an array of 16-bit numbers, whose layout is in struct explorer.  Links are FIFO
  * queues.  With the message-set abstraction, a link is instead the set of all messages ever sent on
@@ -25,6 +24,16 @@ enum {
                        (EXPLORE_TERMS_MAX + 1) * (EXPLORE_NODES_MAX + 1) +
                        EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * QUEUE_CAPACITY_MAX
 };
+
+/* In a state, the entry of a term holds three sets of nodes, which begin at these bits. */
+enum {
+    LED_SHIFT = 0, /* reported leading in the term */
+    /* The node led, but crashed before reporting it.  Without terms: the node sent a message. */
+    MAY_HAVE_LED_SHIFT = EXPLORE_NODES_MAX,
+    FOLLOWED_SHIFT = 2 * EXPLORE_NODES_MAX, /* followed in the term before having led */
+    NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1,
+};
+_Static_assert(FOLLOWED_SHIFT + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
 struct action {
     enum {
@@ -164,18 +173,3 @@ struct lost_sends model_lost_sends(const struct explorer *self, const uint16_t *
 
 /* Returns the number of faults on the path to a state. */
 int model_fault_count(const struct explorer *self, const uint16_t *state);
-
-/* Allocates self->symmetry, to be released with free().  Records a cache error on failure. */
-void model_symmetry_open(struct explorer *self);
-
-/* Verifies symmetry for the newly cached steps.  Returns false if the nodes are not
- * interchangeable. */
-bool model_symmetry_verify(struct explorer *self);
-
-/* Writes to `out` the canonical representative of `state` under node permutation, and returns the
- * permutation that produces it. */
-int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, uint16_t *out);
-
-/* Writes to `out` the image of `state` under a permutation of the nodes. */
-void model_symmetry_apply(struct explorer *self, int permutation, const uint16_t *state,
-                          uint16_t *out);

@@ -18,6 +18,7 @@
 #include "harness/program_model/cache.h"
 #include "harness/program_model/index.h"
 #include "harness/program_model/model.h"
+#include "harness/program_model/symmetry.h"
 #include "harness/program_model/timed_runs.h"
 #include "harness/program_model/timed_state.h"
 #include "harness/model_checker/config.h"
@@ -97,10 +98,9 @@ static void find_path(struct move_scope scope, const struct search *search, uint
             (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprints[i]);
 
         /* Permute the whole path so that it ends in the state that the search stored. */
-        const int permutation =
-            model_symmetry_canonicalize(self, path[states.length].state, renamed);
+        const int permutation = symmetry_canonicalize(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
-            model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
+            symmetry_apply(self, permutation, path[i + 1].state, renamed);
             states.fingerprints[i] =
                 search_fingerprint(renamed, (size_t)self->state_length * sizeof *renamed);
         }
@@ -378,7 +378,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_NONE;
     check->used_symmetry = symmetric;
     /* Symmetry is tested again after the search, which adds steps to the cache. */
-    if (symmetric && !model_symmetry_verify(self))
+    if (symmetric && !symmetry_verify(self))
         return false;
 
     struct search_limits pass_limits = limits;
@@ -388,7 +388,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         cache_check_allocation(&self->cache, search_run(&model, &pass_limits, &check->stats));
     check->has_seen_leader = self->has_seen_leader;
 
-    const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_verify(self));
+    const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_verify(self));
     const bool is_truncated =
         check->stats.limit_reached == LIMIT_STATES && states < limits.states_max;
     /* If no state has a leader the check fails anyway, so recovery is checked only if one has. */
@@ -706,7 +706,7 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     }
 
     if (check->config.uses_symmetry)
-        model_symmetry_open(self);
+        symmetry_open(self);
     if (check->method.is_timed)
         search_timed(self, limits);
     else

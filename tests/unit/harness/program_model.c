@@ -3,6 +3,7 @@
  * The programs are the random broken elections of tests/data/nodes/random-bugs.c. */
 #include "harness/program_model/model.h"
 #include "harness/program_model/program_check.h"
+#include "harness/program_model/symmetry.h"
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
@@ -175,7 +176,7 @@ static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uin
         struct saved_state *one = &saved_state[saved_count++];
         memcpy(one->state, bytes, (size_t)explorer->state_length * sizeof *one->state);
         if (p > 0)
-            model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
+            symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
         one->key = key_of(explorer, one->state);
     }
     return true;
@@ -214,10 +215,10 @@ static void visit_all(bool sets, bool symmetric) {
     check.uses_sets = false;
     assert_true(model_init(explorer, explorer->path));
     if (symmetric)
-        model_symmetry_open(explorer);
+        symmetry_open(explorer);
     symmetric =
         /* The recovery check has since explored higher terms. */
-        symmetric && model_symmetry_verify(explorer);
+        symmetric && symmetry_verify(explorer);
     if (sets)
         model_switch_to_sets(explorer);
     struct move_scope scope = { explorer, explorer->path->state, symmetric, .uses_sets = sets,
