@@ -14,6 +14,7 @@
  */
 #include "harness/program_model/model.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "harness/program_model/cache.h"
@@ -77,6 +78,18 @@ int model_fault_count(const struct explorer *self, const uint16_t *state) {
     if (self->injections_offset != 0)
         faults += self->check->config.max_injections - state[self->injections_offset];
     return faults;
+}
+
+struct transition *model_extend_path(struct explorer *self) {
+    struct transition *path = cache_check_allocation(
+        &self->cache, realloc(self->path, (self->check->step_count + 2) * sizeof *path));
+    if (path == NULL)
+        return NULL;
+
+    self->path = path;
+    path += ++self->check->step_count;
+    *path = path[-1];
+    return path;
 }
 
 /* ---- links ---- */
