@@ -7,6 +7,7 @@
 
 #include "harness/program_model/model_check.h"
 #include "harness/program_model/program_check.h"
+#include "harness/program_model/program_replay.h"
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search_election.h"
 #include "core/base/error.h"
@@ -271,7 +272,7 @@ static enum err replay_programs(struct path_writer *self, FILE *trace, struct er
     monitor_init(&self->monitor, &check->header, &self->checked_sink);
     self->monitor.checked_properties = UINT32_C(1) << check->violated_property;
     trace_file_begin(&self->trace, &check->header, trace);
-    const bool replayed = program_check_replay(check, &self->monitor.sink);
+    const bool replayed = program_replay(check, &self->monitor.sink);
 
     /* Advance time past any pending checker deadline, for example when two nodes have just begun to
      * lead.  TIME_DISTANT_PAST means that there is none. */

@@ -12,7 +12,6 @@
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
-#include "core/base/time.h"
 #include "core/checker/unchecked.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -62,7 +61,7 @@ struct program_check {
     uint32_t step_count;             /* length of the counterexample */
     uint32_t wait_step_count;        /* steps that only advance time */
     bool has_duplicate;              /* some step duplicates a message */
-    uint32_t replay_step;            /* the step that program_check_replay() is emitting */
+    uint32_t replay_step;            /* the step that program_replay() is emitting */
     bool is_dropping_repeat; /* the replay is dropping a message that equals the last on its link */
     enum unchecked_reason inconclusive_reason; /* why there is no verdict, or UNCHECKED_NONE */
     bool has_memory_gap;                       /* if set, violated_property is meaningless */
@@ -81,8 +80,3 @@ enum err program_check_run(struct program_check *self, const char *command,
 /* Terminates the programs and frees the explorer.  The result stays valid, but can no longer be
  * replayed. */
 void program_check_close(struct program_check *self);
-
-#define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
-/* Emits the events of the counterexample.  In untimed mode, step n is at n * PROGRAM_CHECK_STEP_US.
- * Returns false if out of memory. */
-bool program_check_replay(struct program_check *self, struct event_sink *sink);

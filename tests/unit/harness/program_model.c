@@ -3,6 +3,7 @@
  * The programs are the random broken elections of tests/data/nodes/random-bugs.c. */
 #include "harness/program_model/model.h"
 #include "harness/program_model/program_check.h"
+#include "harness/program_model/program_replay.h"
 #include "harness/program_model/symmetry.h"
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search.h"
@@ -82,7 +83,7 @@ static bool is_confirmed(void) {
     static struct monitor monitor;
     monitor_init(&monitor, &check.header, NULL);
     monitor.checked_properties = UINT32_C(1) << check.violated_property;
-    assert_true(program_check_replay(&check, &monitor.sink));
+    assert_true(program_replay(&check, &monitor.sink));
     const int64_t open_us = monitor_pending_until_us(&monitor, monitor.state.now_us);
     if (open_us != TIME_DISTANT_PAST)
         monitor_check_deadlines(&monitor, open_us + 1);
