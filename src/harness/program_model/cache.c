@@ -12,7 +12,6 @@
 #include "core/base/json.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
-#include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
@@ -25,15 +24,12 @@
 #include "runtime/program/process.h"
 #include "runtime/program/reported_state.h"
 #include "runtime/threads/buffer.h"
-#include "runtime/threads/sys.h"
 
 enum {
     INITIAL_ENTRIES = 1024,
     /* With up to this many messages, a crash may leave any subset of them sent.  With more, it
      * leaves a prefix. */
     SUBSET_MESSAGES_MAX = 6,
-    RANDOM_STEPS = 100, /* in cache_verify_memory() */
-    SEED_TRIALS = 500,  /* minimum number of queries in cache_depends_on_seed() */
     TIME_SHIFT_MS = 1000000000,
 };
 
@@ -410,8 +406,7 @@ static uint32_t seed_for(const struct cache *self, const struct local_state *loc
     return stagger + SEED_UNIT * (1 + slot * EXPLORE_NODES_MAX + local->node);
 }
 
-/* Returns the body of an input other than `init`, as JSON. */
-static const char *input_body(const struct cache *self, uint32_t input) {
+const char *cache_input_body(const struct cache *self, uint32_t input) {
     if (input < INPUT_WAKE)
         return self->value[(uint16_t)input];
     if (input >= INPUT_INJECTED)
@@ -437,7 +432,7 @@ static void write_input(struct cache *self, const struct local_state *local, uin
     program_begin_line(self->header, &head, &line);
 
     if (input < INPUT_INIT) {
-        text_append(&line, input_body(self, input));
+        text_append(&line, cache_input_body(self, input));
     } else {
         program_append_init(self->header, local->node, self->value[local->stored],
                             input - INPUT_INIT, &line);
@@ -523,8 +518,48 @@ static void query_program(struct cache *self, struct cached_step *step, enum que
     parse_response(self, step);
 }
 
-static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
-                            struct memory_gap *gap);
+bool cache_is_reproducible(struct cache *self, uint32_t number, bool with_memory,
+                           struct memory_gap *gap) {
+    const struct cached_step *step = &self->step[number];
+    struct cached_step repeated = { .local = step->local,
+                                    .now_ms = step->now_ms,
+                                    .input = step->input };
+    query_program(self, &repeated, with_memory ? QUERY_WITH_MEMORY : QUERY_CONTINUE);
+    if (self->err != ERR_NONE) {
+        free_step(&repeated);
+        return true;
+    }
+
+    bool same = repeated.outcome[0].local == step->outcome[0].local &&
+                repeated.outcome[0].done_mask == step->outcome[0].done_mask &&
+                repeated.send_count == step->send_count;
+    for (int i = 0; same && i < step->send_count; i++)
+        same =
+            repeated.send[i].to == step->send[i].to && repeated.send[i].body == step->send[i].body;
+    same &= repeated.is_invalid == step->is_invalid;
+    if (self->method.is_timed)
+        same &= repeated.wake_ms == step->wake_ms && repeated.lease_ms == step->lease_ms;
+    else if (explore_checks_property(self->config, PROPERTY_SINGLE_LEADER))
+        same &=
+            /* Untimed mode must not miss a lease that is reported only at another time. */
+            !repeated.is_leader || repeated.lease_ms <= 0;
+
+    if (!same && gap != NULL) {
+        struct text text = text_init(gap->difference, sizeof gap->difference);
+        const char *exit =
+            step->exit_description != NULL ? step->exit_description : repeated.exit_description;
+        response_diff_describe(&step->response, &repeated.response, &text);
+        if (exit != NULL)
+            text_appendf(&text, " (it exited with %s)", exit);
+    }
+
+    /* A misbehaving process would also fail the next query. */
+    if (repeated.is_invalid)
+        process_kill(&self->process[self->local[step->local].node]);
+
+    free_step(&repeated);
+    return same;
+}
 
 /* Aborts the search so that it restarts with self->required_method. */
 static void restart_with_required_method(struct cache *self) {
@@ -539,7 +574,8 @@ static void query_init_in_used_process(struct cache *self, struct cached_step *s
     query_program(self, step, QUERY_REUSE_PROCESS);
     const bool is_sample =
         ++self->reused_init_count <= INIT_SAMPLES || self->reused_init_count % INIT_ONE_IN == 0;
-    if (!step->is_invalid && (!is_sample || is_reproducible(self, self->step_count, true, NULL)))
+    if (!step->is_invalid &&
+        (!is_sample || cache_is_reproducible(self, self->step_count, true, NULL)))
         return;
 
     self->required_method.needs_fresh_process = true;
@@ -550,13 +586,13 @@ static void query_init_in_used_process(struct cache *self, struct cached_step *s
  * its own time. */
 static bool depends_on_time(struct cache *self) {
     self->vary_flags = VARY_TIME;
-    const bool same = is_reproducible(self, self->step_count, true, NULL);
+    const bool same = cache_is_reproducible(self, self->step_count, true, NULL);
     self->vary_flags = 0;
-    return !same && is_reproducible(self, self->step_count, true, NULL);
+    return !same && cache_is_reproducible(self, self->step_count, true, NULL);
 }
 
 /* Restarts an untimed search in timed mode if the newest step reports a lease, or is a sample whose
- * response depends on the time.  cache_verify_memory() catches what the samples miss. */
+ * response depends on the time.  determinism_verify_memory() catches what the samples miss. */
 static void detect_clock_use(struct cache *self, const struct cached_step *step) {
     const bool is_sample =
         self->step_count <= CLOCK_SAMPLES || self->step_count % CLOCK_ONE_IN == 0;
@@ -585,7 +621,7 @@ static void reject_missing_response(struct cache *self, const struct cached_step
                     text_temp("%s did not respond to %s: every response must end with a `state`, "
                               "including the response to a --send message",
                               node_name(self->local[step->local].node),
-                              input_body(self, step->input)));
+                              cache_input_body(self, step->input)));
 }
 
 uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind kind) {
@@ -652,323 +688,4 @@ uint32_t cache_first_step(struct cache *self, uint8_t node) {
     const uint16_t initial = crashed_local(self, node, reported_state_initial(), 0);
     return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 },
                       QUERY_REACHABLE);
-}
-
-/* ---- verifying that `memory` is complete ---- */
-
-static uint16_t local_after(const struct cache *self, uint32_t step) {
-    return self->step[step].outcome[0].local;
-}
-
-/* Repeats the query of step `number`.  Returns true if the response has the same effect as before,
- * or after an error.  Otherwise writes the first difference to `gap`, which may be NULL. */
-static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
-                            struct memory_gap *gap) {
-    const struct cached_step *step = &self->step[number];
-    struct cached_step repeated = { .local = step->local,
-                                    .now_ms = step->now_ms,
-                                    .input = step->input };
-    query_program(self, &repeated, with_memory ? QUERY_WITH_MEMORY : QUERY_CONTINUE);
-    if (self->err != ERR_NONE) {
-        free_step(&repeated);
-        return true;
-    }
-
-    bool same = repeated.outcome[0].local == step->outcome[0].local &&
-                repeated.outcome[0].done_mask == step->outcome[0].done_mask &&
-                repeated.send_count == step->send_count;
-    for (int i = 0; same && i < step->send_count; i++)
-        same =
-            repeated.send[i].to == step->send[i].to && repeated.send[i].body == step->send[i].body;
-    same &= repeated.is_invalid == step->is_invalid;
-    if (self->method.is_timed)
-        same &= repeated.wake_ms == step->wake_ms && repeated.lease_ms == step->lease_ms;
-    else if (explore_checks_property(self->config, PROPERTY_SINGLE_LEADER))
-        same &=
-            /* Untimed mode must not miss a lease that is reported only at another time. */
-            !repeated.is_leader || repeated.lease_ms <= 0;
-
-    if (!same && gap != NULL) {
-        struct text text = text_init(gap->difference, sizeof gap->difference);
-        const char *exit =
-            step->exit_description != NULL ? step->exit_description : repeated.exit_description;
-        response_diff_describe(&step->response, &repeated.response, &text);
-        if (exit != NULL)
-            text_appendf(&text, " (it exited with %s)", exit);
-    }
-
-    /* A misbehaving process would also fail the next query. */
-    if (repeated.is_invalid)
-        process_kill(&self->process[self->local[step->local].node]);
-
-    free_step(&repeated);
-    return same;
-}
-
-bool cache_depends_on_seed(struct cache *self) {
-    /* With few steps, repeat each several times: a node may use its seed only occasionally. */
-    struct rng rng;
-    bool same = true;
-    if (self->step_count == 0)
-        return false;
-
-    rng_init(&rng, 0);
-    for (uint32_t trial = 0; (trial < self->step_count || trial < SEED_TRIALS) && same; trial++) {
-        const uint32_t number = 1 + trial % self->step_count;
-        const struct cached_step *step = &self->step[number];
-        /* Skip invalid responses, and most `init` steps, each of which needs a new process. */
-        const bool is_first = step->input == INPUT_INIT + 1 && trial < self->step_count;
-        if (step->is_invalid || (step->input >= INPUT_INIT && !is_first))
-            continue;
-
-        self->seed_override = 1 + rng_below(&rng, INT32_MAX);
-        same = is_reproducible(self, number, true, NULL);
-    }
-
-    self->seed_override = 0;
-    return !same;
-}
-
-bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
-    /* Sleep for a second, then repeat every wake that had no effect.  A node that tracks a deadline
-     * on its own clock then responds differently. */
-    bool waited = false;
-    for (uint32_t i = 1; i <= self->step_count; i++) {
-        const struct cached_step *step = &self->step[i];
-        if (step->is_invalid || step->input != INPUT_WAKE || step->send_count > 0)
-            continue;
-        if (self->local[local_after(self, i)].memory != self->local[step->local].memory)
-            continue;
-
-        if (!waited)
-            (void)sys_poll(NULL, 0, NS_PER_S);
-        waited = true;
-        if (!is_reproducible(self, i, true, gap))
-            return true;
-    }
-
-    return false;
-}
-
-/* Names an input for the user, for example: "vote" from B. */
-static void describe_input(const struct cache *self, uint32_t input, struct text out) {
-    if (input >= INPUT_INIT) {
-        text_append(&out, "\"init\"");
-        return;
-    }
-
-    const char *type = json_find(input_body(self, input), "type");
-    if (type != NULL)
-        json_copy_raw(type, &out);
-    if (input < INPUT_WAKE)
-        text_appendf(&out, " from %s",
-                     program_peer_name(self->header, (uint8_t)(input >> 16)).data);
-}
-
-/* Returns true if this is the node's first `init` step with this incarnation and stored value. */
-static bool is_new_init(const struct cache *self, uint32_t number) {
-    const struct cached_step *step = &self->step[number];
-    const struct local_state *local = &self->local[step->local];
-    for (const struct cached_step *other = self->step + 1; other < step; other++) {
-        if (other->input == step->input && self->local[other->local].node == local->node &&
-            self->local[other->local].stored == local->stored)
-            return false;
-    }
-
-    return true;
-}
-
-/* Returns true if the response of a step depends on which `init` the process received, even though
- * the memory is passed.  Each attempt needs a new process, so only a few are made. */
-static bool depends_on_init(struct cache *self, uint32_t number) {
-    enum { INITS_MAX = 8 };
-    const uint8_t node = self->local[self->step[number].local].node;
-    int tried = 0, same = 0;
-
-    for (uint32_t i = 1; i <= self->step_count && tried < INITS_MAX; i++) {
-        const struct cached_step *init = &self->step[i];
-        if (init->input < INPUT_INIT || init->is_invalid || self->local[init->local].node != node)
-            continue;
-        if (!is_new_init(self, i))
-            continue;
-
-        /* Query twice to rule out a nondeterministic response. */
-        (void)is_reproducible(self, i, true, NULL);
-        const bool is_same = is_reproducible(self, number, true, NULL);
-        if (is_same != is_reproducible(self, number, true, NULL))
-            return false;
-
-        tried++;
-        same += is_same;
-    }
-
-    return same > 0 && same < tried;
-}
-
-/* Runs `steps` on one node, passing its memory only where a step does not follow from the previous
- * one.  If `memory` is complete, the responses equal the cached ones.  Otherwise returns false and
- * fills in *gap. */
-static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count,
-                         struct memory_gap *gap) {
-    size_t last_with_memory = 0, last = 0; /* last: the step that differs */
-    for (; last < count; last++) {
-        if (self->is_cancelled != NULL && self->is_cancelled())
-            return true;
-
-        const uint16_t local = self->step[steps[last]].local;
-        if (last > 0 && local_after(self, steps[last - 1]) != local)
-            last_with_memory = last;
-        if (!is_reproducible(self, steps[last], last_with_memory == last, gap))
-            break;
-    }
-
-    if (last == count)
-        return true;
-
-    const struct cached_step *step = &self->step[steps[last]];
-    const struct local_state *local = &self->local[step->local];
-    gap->node = local->node;
-    text_copy(gap->memory, sizeof gap->memory,
-              local->memory != 0 ? self->value[local->memory] : "");
-    describe_input(self, step->input, text_init(gap->input, sizeof gap->input));
-
-    if (step->input < INPUT_INIT && depends_on_init(self, steps[last])) {
-        text_copy(gap->source_input, sizeof gap->source_input,
-                  "\"init\": its \"life\" or \"stored\"");
-        return false;
-    }
-
-    /* The missing state comes from the latest step from which the difference still reproduces.
-     * Start progressively earlier, pass the memory only to the first step, and compare only the
-     * last response.  Stop at an `init`, which starts a new process. */
-    for (size_t first = last;
-         first-- > last_with_memory && self->step[steps[first]].input < INPUT_INIT;) {
-        bool same = true;
-        for (size_t i = first; i <= last; i++)
-            same = is_reproducible(self, steps[i], i == first, NULL);
-        if (same)
-            continue;
-
-        describe_input(self, self->step[steps[first]].input,
-                       text_init(gap->source_input, sizeof gap->source_input));
-        break;
-    }
-
-    return false;
-}
-
-/* A transition tour: a sequence of steps of one node that covers all of its cached steps. */
-struct transition_tour {
-    uint32_t *step;
-    size_t count;
-    /* first[local] and next[step] link the steps that start in each local state. */
-    uint32_t *first, *next;
-    uint32_t *pending; /* [step]: not in the tour yet */
-};
-
-/* Returns a step from this local state that is not in the tour yet, or 0. */
-static uint32_t first_pending(const struct transition_tour *tour, uint16_t local) {
-    uint32_t step = tour->first[local];
-    while (step != 0 && !tour->pending[step])
-        step = tour->next[step];
-    return step;
-}
-
-/* Appends every step of the node to the tour, in chains that are as long as possible.  Then appends
- * a random walk, because missing state may show only after many repetitions. */
-static void plan_tour(const struct cache *self, struct transition_tour *tour, uint8_t node) {
-    memset(tour->first, 0, (self->local_count + 1) * sizeof *tour->first);
-    for (uint32_t i = self->step_count; i > 0; i--) {
-        const struct cached_step *step = &self->step[i];
-        if (self->local[step->local].node != node)
-            continue;
-        if (step->is_invalid || step->input >= INPUT_INIT)
-            continue;
-
-        tour->next[i] = tour->first[step->local];
-        tour->first[step->local] = i;
-        tour->pending[i] = true;
-    }
-
-    for (uint32_t i = 1; i <= self->step_count; i++) {
-        while (tour->pending[i]) {
-            /* Take a pending step from here, or a detour to one, or else jump to step i.
-             * The tour is never empty: the caller has begun it with the node's `init`.  A detour
-             * is followed by a pending step, so the tour grows by at most twice the number of
-             * steps. */
-            const uint16_t here = local_after(self, tour->step[tour->count - 1]);
-            uint32_t step = first_pending(tour, here);
-
-            for (uint32_t via = tour->first[here]; via != 0 && step == 0; via = tour->next[via]) {
-                if (first_pending(tour, local_after(self, via)) != 0)
-                    step = via;
-            }
-
-            if (step == 0)
-                step = i;
-            tour->step[tour->count++] = step;
-            tour->pending[step] = false;
-        }
-    }
-
-    struct rng rng;
-    rng_init(&rng, 0);
-    for (int i = 0; i < RANDOM_STEPS; i++) {
-        uint32_t step = tour->first[local_after(self, tour->step[tour->count - 1])], choices = 0;
-        for (uint32_t each = step; each != 0; each = tour->next[each])
-            choices++;
-        if (choices == 0)
-            return;
-
-        for (uint32_t skip = rng_below(&rng, choices); skip > 0; skip--)
-            step = tour->next[step];
-        tour->step[tour->count++] = step;
-    }
-}
-
-/* Returns false if the last step of `path` has an invalid response that does not reproduce.  A
- * timeout is not retried. */
-static bool reproduces_invalid_response(struct cache *self, const uint32_t *path, size_t length) {
-    const uint32_t last = length > 0 ? path[length - 1] : 0;
-    if (last == 0 || !self->step[last].is_invalid ||
-        self->step[last].response_status == RESPONSE_TIMED_OUT)
-        return true;
-    return is_reproducible(self, last, true, NULL);
-}
-
-bool cache_verify_memory(struct cache *self, const uint32_t *path, size_t length,
-                         unsigned vary_flags, struct memory_gap *gap) {
-    /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
-    const size_t steps = self->step_count + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
-    struct transition_tour tour = { .step = calloc(longest + 2 * steps + CACHE_IDS_MAX + 1,
-                                                   sizeof *tour.step) };
-    if (cache_check_allocation(self, tour.step) == NULL)
-        return true;
-
-    tour.next = tour.step + longest;
-    tour.pending = tour.next + steps;
-    tour.first = tour.pending + steps;
-
-    memset(gap, 0, sizeof *gap);
-    self->vary_flags = vary_flags;
-    bool same = vary_flags == 0 || reproduces_invalid_response(self, path, length);
-    for (uint8_t node = 0; node < self->header->elect.nodes && same; node++) {
-        tour.count = 0;
-        tour.step[tour.count++] = cache_first_step(self, node);
-
-        for (size_t i = 0; i < length; i++) {
-            const struct cached_step *step = &self->step[path[i]];
-            /* Step 0 marks a move without a response, such as a loss or a plain crash. */
-            if (path[i] == 0 || step->is_invalid || self->local[step->local].node != node)
-                continue;
-            tour.step[tour.count++] = path[i];
-        }
-
-        plan_tour(self, &tour, node);
-        same = verify_steps(self, tour.step, tour.count, gap);
-    }
-
-    self->vary_flags = 0;
-    free(tour.step);
-    return same;
 }

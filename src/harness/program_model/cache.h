@@ -45,7 +45,7 @@ enum {
 
 enum { DURATION_UNCHANGED = -1 }; /* the response does not change the timer or lease */
 
-/* Flags for cache_verify_memory(): the part of each query to vary. */
+/* Flags for determinism_verify_memory(): the part of each query to vary. */
 enum { VARY_TIME = 1 << 0, VARY_SEED = 1 << 1 };
 
 /* The state of one node between two inputs.  Compared bytewise up to `after_crash`. */
@@ -114,7 +114,7 @@ struct cache {
     uint32_t seed_override; /* if nonzero, the seed of all queries */
     /* reused_init_count: `init` messages sent to a process that had received input. */
     uint32_t query_count, reused_init_count;
-    bool (*is_cancelled)(void); /* aborts cache_verify_memory(); may be NULL */
+    bool (*is_cancelled)(void); /* aborts determinism_verify_memory(); may be NULL */
     enum err err;
     struct err_info info;
     size_t memory_bytes;
@@ -184,16 +184,11 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
 /* Returns the step for the first `init` of a node. */
 uint32_t cache_first_step(struct cache *self, uint8_t node);
 
-/* Returns true if some response changes when `init` carries a different `seed`. */
-bool cache_depends_on_seed(struct cache *self);
+/* Repeats the query of step `number`, and passes the node its memory only if `with_memory` is set.
+ * Returns true if the response has the same effect as before, or after an error.  Otherwise writes
+ * the first difference to `gap`, which may be NULL. */
+bool cache_is_reproducible(struct cache *self, uint32_t number, bool with_memory,
+                           struct memory_gap *gap);
 
-/* Detects programs that read the system clock.  Repeats a `wake` that had no effect, after sleeping
- * for a second.  If it then has an effect, sets gap->difference and returns true. */
-bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap);
-
-/* Checks that `memory` is complete: the nodes must reproduce the cached responses when they run
- * continuously, without being passed their memory.  If they do not, fills in *gap and returns
- * false.  The steps in `path`, a counterexample, are tried first.  `vary_flags` is a mask of
- * VARY_*. */
-bool cache_verify_memory(struct cache *self, const uint32_t *path, size_t length,
-                         unsigned vary_flags, struct memory_gap *gap);
+/* Returns the body of an input other than `init`, as JSON. */
+const char *cache_input_body(const struct cache *self, uint32_t input);

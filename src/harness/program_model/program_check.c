@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "harness/program_model/cache.h"
+#include "harness/program_model/determinism.h"
 #include "harness/program_model/model.h"
 #include "harness/program_model/program_replay.h"
 #include "harness/program_model/recovery_check.h"
@@ -136,7 +137,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         const uint32_t stuck = recovery_check_find_stuck_state(self, &limits);
 
         /* Randomized programs may only appear to be stuck. */
-        if (stuck != STATE_NONE && cache_depends_on_seed(&self->cache)) {
+        if (stuck != STATE_NONE && determinism_depends_on_seed(&self->cache)) {
             check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_DEPENDS_ON_SEED;
         } else if (stuck != STATE_NONE) {
             check->violated_property = PROPERTY_RECOVERY;
@@ -456,7 +457,7 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     const struct program_check *check = self->check;
     struct memory_gap again;
     for (int i = 0; i < GAP_TRIALS; i++) {
-        (void)cache_verify_memory(&self->cache, steps, check->step_count, 0, &again);
+        (void)determinism_verify_memory(&self->cache, steps, check->step_count, 0, &again);
         if (memcmp(&again, &check->gap, sizeof again) != 0)
             return self->cache.is_cancelled != NULL && self->cache.is_cancelled();
     }
@@ -464,17 +465,18 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     return true;
 }
 
-/* Determines why cache_verify_memory() with `vary_flags` found a different response: it depends on
- * the time, on the seed, on inputs before the `init`, on state missing from `memory`, or it is
- * nondeterministic. */
+/* Determines why determinism_verify_memory() with `vary_flags` found a different response: it
+ * depends on the time, on the seed, on inputs before the `init`, on state missing from `memory`, or
+ * it is nondeterministic. */
 static void diagnose_difference(struct explorer *self, const uint32_t *steps, unsigned vary_flags) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    if (vary_flags != 0 && cache_verify_memory(cache, steps, check->step_count, 0, &check->gap)) {
+    if (vary_flags != 0 &&
+        determinism_verify_memory(cache, steps, check->step_count, 0, &check->gap)) {
         const bool by_time =
             vary_flags == VARY_TIME ||
             ((vary_flags & VARY_TIME) != 0 &&
-             !cache_verify_memory(cache, steps, check->step_count, VARY_TIME, &check->gap));
+             !determinism_verify_memory(cache, steps, check->step_count, VARY_TIME, &check->gap));
         cache->required_method.is_timed |= by_time;
         cache->required_method.varies_seeds |= !by_time;
     } else if (!is_gap_reproducible(self, steps)) {
@@ -504,7 +506,7 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     unsigned vary_flags = check->method.is_timed ? 0 : VARY_TIME;
     if (check->violated_property != PROPERTY_COUNT && !check->method.varies_seeds)
         vary_flags |= VARY_SEED;
-    if (!cache_verify_memory(cache, steps, check->step_count, vary_flags, &check->gap))
+    if (!determinism_verify_memory(cache, steps, check->step_count, vary_flags, &check->gap))
         diagnose_difference(self, steps, vary_flags);
     if (cache->is_cancelled != NULL && cache->is_cancelled())
         check->stats.limit_reached = LIMIT_INTERRUPT;
@@ -517,9 +519,9 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
 static enum unchecked_reason no_leader_inconclusive_reason(struct explorer *self) {
     if (self->check->method.is_timed || recovery_check_elects_eventually(self, self->path->state))
         return UNCHECKED_BOUNDS;
-    if (cache_depends_on_real_time(&self->cache, &self->check->gap))
+    if (determinism_depends_on_real_time(&self->cache, &self->check->gap))
         return UNCHECKED_NONDETERMINISTIC;
-    return cache_depends_on_seed(&self->cache) ? UNCHECKED_DEPENDS_ON_SEED : UNCHECKED_NONE;
+    return determinism_depends_on_seed(&self->cache) ? UNCHECKED_DEPENDS_ON_SEED : UNCHECKED_NONE;
 }
 
 static bool needs_other_method(const struct cache *cache) {
