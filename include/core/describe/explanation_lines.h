@@ -35,17 +35,3 @@ bool explanation_add_if_broken(const struct state *state, enum rule rule, struct
 
 /* Sorts the lines by kind; the sort is stable. */
 void explanation_sort(struct explanation *out);
-
-/* A short string that is passed by value.  In `phrase_format(...).data` the string lives only until
- * the end of the statement; store the struct to use it later. */
-struct phrase {
-    char data[EXPLANATION_TEXT_BYTES];
-};
-#define NO_PHRASE ((struct phrase){ "" })
-
-/* Formats like text_appendf(), truncating if necessary. */
-struct phrase phrase_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
-
-static inline bool phrase_is_empty(const struct phrase *phrase) {
-    return phrase->data[0] == '\0';
-}

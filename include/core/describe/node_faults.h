@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "core/base/text.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 
 /* Returns the node's faults, such as "unplugged, its disk is full", or "" if it has none.  Uses

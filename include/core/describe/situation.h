@@ -6,7 +6,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 
 enum { SITUATION_TEXT_BYTES = 200 };

@@ -11,7 +11,7 @@
 #include "core/describe/incident.h"
 #include "core/describe/view.h"
 #include "core/describe/explanation.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"

@@ -17,6 +17,7 @@
 #include "core/describe/explanation_event.h"
 #include "core/describe/explanation_lines.h"
 #include "core/describe/compact.h"
+#include "core/describe/phrase.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 

@@ -9,7 +9,7 @@
 #include "core/election/message.h"
 #include "core/describe/explanation.h"
 #include "core/describe/explanation_event.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 
 /* Adds the rule, guards, what-ifs and consequences of the decision that produced query->event. */

@@ -1,4 +1,4 @@
-/* Builds the lines of an explanation, and formats phrases. */
+/* Builds the lines of an explanation. */
 #include "core/describe/explanation_lines.h"
 
 #include <stdarg.h>
@@ -56,15 +56,4 @@ void explanation_sort(struct explanation *out) {
 
         out->line[at] = line;
     }
-}
-
-struct phrase phrase_format(const char *format, ...) {
-    struct phrase phrase;
-    struct text text = text_init(phrase.data, sizeof phrase.data);
-
-    va_list arguments;
-    va_start(arguments, format);
-    text_vappendf(&text, format, arguments);
-    va_end(arguments);
-    return phrase;
 }

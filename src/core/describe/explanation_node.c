@@ -18,6 +18,7 @@
 #include "core/describe/explanation.h"
 #include "core/describe/explanation_lines.h"
 #include "core/describe/compact.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/term.h"

@@ -6,7 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/describe/subject_describe.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 
 void node_faults_append(struct text *out, const char *fault) {

@@ -12,7 +12,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/describe/situation.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 #include "systems/subject/trace/work.h"
 

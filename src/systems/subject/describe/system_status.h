@@ -6,7 +6,7 @@
 
 #include "core/base/text.h"
 #include "core/describe/situation.h"
-#include "core/describe/explanation_lines.h"
+#include "core/describe/phrase.h"
 #include "core/trace/state.h"
 
 struct phrase system_status_line(const struct state *state, int64_t now_us, struct situation *out);
