@@ -10,8 +10,9 @@
 
 /* clang-format off */
 #define RESULTS_FORMAT_OPTION \
-    { "format", "FORMAT", NULL, TAKES_CHOICE, .choices = WORD_LIST("text", "json", "junit", "tap"), \
-      .default_value = "text", .needs = NEEDS(FILES) }
+    { "format", "FORMAT", NULL, TAKES_CHOICE, \
+      .choices = WORD_LIST("text", "json", "junit", "tap"), .default_value = "text", \
+      .needs = NEEDS(FILES) }
 #define SHARD_OPTION \
     { "shard", "I/N", "run shard I of N; `explain` merges their JSON results", \
       .type = TAKES_SHARD }

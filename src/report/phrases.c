@@ -41,8 +41,10 @@ static const struct report_phrases defaults = {
         [SETTING_PROGRAM] = "The command that each node ran.",
         [SETTING_NAMES] = "What the program calls node A.",
         [SETTING_LEADER_SENDS] = "A node counted as the leader when it sent such a message.",
-        [SETTING_OVERLAP] = ("The test fails if two nodes concurrently lead without durable terms, or acknowledge writes, for longer than this."),
-        [SETTING_RECOVER] = ("The test fails if no node leads this long after the last fault, or if a leader of an older term remains for longer."),
+        [SETTING_OVERLAP] = ("The test fails if two nodes concurrently lead without durable "
+                             "terms, or acknowledge writes, for longer than this."),
+        [SETTING_RECOVER] = ("The test fails if no node leads this long after the last fault, or "
+                             "if a leader of an older term remains for longer."),
         [SETTING_STABLE] = "The test fails if a leader that reaches a majority loses leadership.",
         [SETTING_MAX_DOWNTIME] = "The test fails if an outage lasts longer than this.",
     },

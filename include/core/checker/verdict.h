@@ -47,7 +47,7 @@ struct verdict {
     struct trace_verdict counts;
     struct summary summary;
     bool has_store;
-    struct summary store; /* metrics of a service's lock store; see summary_of_store() */
+    struct summary store; /* metrics of the lock store; see summary_of_store() */
     struct unchecked unchecked;
 
     /* Further inputs of verdict_reason(). */

@@ -1,7 +1,7 @@
 /* A subject is the system under test.  It is one of:
  * - the built-in election;
  * - a node program, which speaks the JSON node protocol;
- * - a real system: a database or server cluster, run in namespaces through an adapter;
+ * - a real system: a database or server cluster, run through an adapter;
  * - a service: the user's program, whose instances compete for a lock in a lock store.
  *
  * A subject consists of traits and one table of hooks per layer.  Any table or hook may be NULL

@@ -8,7 +8,7 @@
  *
  * Downtime counts from the first election, or from when a real system is ready.
  * - With clients, it is the time in which no surviving write is acknowledged, ignoring gaps of up
- *   to WRITES_GAP_US.  If there is an external client, only its writes count.
+ *   to WRITES_GAP_US.  If one client runs outside the cluster, only its writes count.
  * - For a service, it is the time in which no instance works.
  * - Otherwise it is the time in which no leader can act (availability.h) and commit
  *   (state_can_commit()).
@@ -161,7 +161,7 @@ struct summary summary_unmeasured(void);
  * event. */
 struct summary summary_of(const struct state *state, int64_t now_us);
 
-/* Like summary_of(), for a service's lock store (the nodes with the role `store`).  Returns false,
+/* Like summary_of(), for the lock store (the nodes with the role `store`).  Returns false,
  * with nothing measured, if the subject does not measure the lock store or the run has not
  * started. */
 bool summary_of_store(const struct state *state, int64_t now_us, struct summary *out);

@@ -39,8 +39,11 @@ const struct option_row model_options[] = {
 #undef X
     SETTING_FOR(NEEDS(PROGRAM),
             "sends", "K", "maximum number of --send messages sent",
-            TAKES_NUMBER, .max = BOUND_MAX, .default_value = "3", .requires_one_of = WORD_LIST("send")),
-    SETTING("terms", "T", "maximum term spread; for programs, the highest term (default: the term after each node has been a candidate " STRINGIFY(ELECTIONS_PER_NODE) " times)",
+            TAKES_NUMBER, .max = BOUND_MAX, .default_value = "3",
+            .requires_one_of = WORD_LIST("send")),
+    SETTING("terms", "T",
+            "maximum term spread; for programs, the highest term (default: the term after each "
+            "node has been a candidate " STRINGIFY(ELECTIONS_PER_NODE) " times)",
             TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX),
     SETTING("channel", "K", "maximum queued messages for a paused node or on a program's link",
             TAKES_NUMBER, .min = 1, .max = QUEUE_CAPACITY_MAX, .default_value = "2"),

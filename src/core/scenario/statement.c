@@ -43,7 +43,8 @@ static const char *const keywords[STATEMENT_KIND_COUNT] = {
 /* clang-format off */
 const char *const statement_help[][2] = {
     { "expect CONDITION [within D]",
-      "fails unless the condition becomes true within D (default: 20P, or a real system's wait timeout)" },
+      "fails unless the condition becomes true within D (default: 20P, or a real system's wait "
+      "timeout)" },
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
     { "expect outage below D",
       "fails if an outage lasted D or longer; during an outage, it waits for the result" },
@@ -56,7 +57,8 @@ const char *const statement_help[][2] = {
       "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number" },
     { "answer N", "the N-th choice of the last question is the correct one" },
     { "riddle CONDITION",
-      "the reader tries to make this true; the solution follows, up to an `expect` of the same condition" },
+      "the reader tries to make this true; the solution follows, up to an `expect` of the same "
+      "condition" },
     { "stop-clock", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
     { "end", "stop here, without waiting for the effect of the last fault" },

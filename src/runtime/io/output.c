@@ -18,7 +18,7 @@
 #include "runtime/threads/waiting.h"
 
 static const struct {
-    const char *name, *signature;
+    const char *name, *magic;
 } kinds[] = {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
     [OUTPUT_RECORDING] = { "screen recording", "{\"version\": 2, " },
@@ -58,11 +58,11 @@ enum err output_check_overwrite(struct overwrite_policy policy, const char *path
     if (status.st_size == 0 || policy.force)
         return ERR_NONE;
 
-    /* The first bytes identify the kind; `head` is longer than any kinds[].signature. */
+    /* The first bytes identify the kind; `head` is longer than any kinds[].magic. */
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
     const bool same_kind = file >= 0 && read(file, head, sizeof head - 1) > 0 &&
-                           text_starts_with(head, kinds[kind].signature);
+                           text_starts_with(head, kinds[kind].magic);
     if (file >= 0)
         close(file);
     if (same_kind)

@@ -58,12 +58,17 @@ static const struct subject_scenario scenario = {
     .faults = faults,
     .features = {
         [FEATURE_BEFORE_WRITE] = { .is_supported = true },
-        [FEATURE_WIPE] = { .unsupported_message = "the built-in election does not support wiping a disk; programs and real systems do" },
-        [FEATURE_CLOCK] = { .unsupported_message = "the built-in election reads only a monotonic clock, which "
-                                       "never jumps; `drift` changes its rate" },
-        [FEATURE_TELL] = { .unsupported_message = "the built-in election accepts no such messages; `resign` asks a leader to step down" },
-        [FEATURE_HOLD] = { .unsupported_message = "`hold` works only when the nodes run programs; try `delay` or `cut`" },
-        [FEATURE_DISK] = { .unsupported_message = "the built-in election does not support disk faults; programs do" },
+        [FEATURE_WIPE] = { .unsupported_message =
+            "the built-in election does not support wiping a disk; programs and real systems do" },
+        [FEATURE_CLOCK] = { .unsupported_message =
+            "the built-in election reads only a monotonic clock, which never jumps; `drift` "
+            "changes its rate" },
+        [FEATURE_TELL] = { .unsupported_message =
+            "the built-in election accepts no such messages; `resign` asks a leader to step down" },
+        [FEATURE_HOLD] = { .unsupported_message =
+            "`hold` works only when the nodes run programs; try `delay` or `cut`" },
+        [FEATURE_DISK] = { .unsupported_message =
+            "the built-in election does not support disk faults; programs do" },
     },
 };
 

@@ -89,8 +89,8 @@ static const struct subject_scenario scenario = {
         [FEATURE_HOLD] = { .is_supported = true },
         [FEATURE_DISK] = { .is_supported = true },
         [FEATURE_STORE] = { .is_supported = true },
-        [FEATURE_BEFORE_WRITE] = { .unsupported_message = "before-write works only with the built-in "
-                                              "election; the nodes run programs" },
+        [FEATURE_BEFORE_WRITE] = { .unsupported_message =
+            "before-write works only with the built-in election; the nodes run programs" },
     },
     .validate = supports_statement,
 };

@@ -1,4 +1,4 @@
-/* Keeps the screen in sync with the current lesson page. */
+/* Updates the screen to match the current lesson page. */
 #include "tui/model/lesson.h"
 
 #include "core/base/node.h"

@@ -394,7 +394,8 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_APP_SETTLED] = {
         .keyword = "app settled",
         .syntax = "app settled",
-        .help = "the application recovered from the last fault, or its deadline passed, or the cluster is unavailable too",
+        .help = "the application recovered from the last fault, or its deadline passed, or the "
+                "cluster is unavailable too",
         .arguments = ARGUMENTS_NOTHING,
         .evaluator = &app_evaluator,
         .lag_us = 2 * WRITES_LAG_US,
@@ -421,7 +422,8 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_STEADY] = {
         .keyword = "steady",
         .syntax = "steady",
-        .help = "like `served`, while all nodes run and have their roles, and the application has recovered; `ready` compares their data",
+        .help = "like `served`, while all nodes run and have their roles, and the application has "
+                "recovered; `ready` compares their data",
         .arguments = ARGUMENTS_NOTHING,
         .flags = NEEDS_LEADER,
         .evaluator = &streak_evaluator,

@@ -320,7 +320,8 @@ const struct subject_scenario system_scenario = {
         [FEATURE_STORE] = { .is_supported = true },
         [FEATURE_SHUTDOWN] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_VOLUME] = { true, NEEDS_REAL_SYSTEM },
-        [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; plain `unplug` works for all nodes" },
+        [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; plain `unplug` works for all "
+                                   "nodes" },
         [FEATURE_SUCCESSOR] = { true, "only a real system accepts a named successor" },
         [FEATURE_KINDS] = { true, KINDS_NEED_SYSTEM },
         [FEATURE_TELL] = { .unsupported_message = NO_NODE_PROTOCOL },

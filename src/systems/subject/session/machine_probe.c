@@ -41,17 +41,20 @@ static const struct {
     [PROBE_DISK] = {
         .script = UNTIL_IT_FAILS("dd if=/dev/null of=\"$NODE_DIR/probe\" conv=fsync"),
         .disk_us = DISK_FAILS,
-        .error_message = "disk faults are not supported on this machine: they require seccomp in Linux 5.7 or later",
+        .error_message = "disk faults are not supported on this machine: they require seccomp in "
+                         "Linux 5.7 or later",
     },
     [PROBE_FULL_DISK] = {
         /* With the host's /proc, a write may fail by chance: /proc/PID is another process. */
         .script = REQUIRE_OWN_PROC "; " UNTIL_IT_FAILS("echo >> \"$NODE_DIR/probe\""),
         .disk_us = DISK_FULL,
-        .error_message = "a full disk cannot be simulated on this machine: that requires seccomp in Linux 5.7 or later, and a private /proc for each node",
+        .error_message = "a full disk cannot be simulated on this machine: that requires seccomp "
+                         "in Linux 5.7 or later, and a private /proc for each node",
     },
     [PROBE_PROCESSES] = {
         .script = REQUIRE_OWN_PROC,
-        .error_message = "the processes of a node cannot be identified on this machine: that requires a private /proc for each node, which a container may forbid",
+        .error_message = "the processes of a node cannot be identified on this machine: that "
+                         "requires a private /proc for each node, which a container may forbid",
     },
 };
 

@@ -115,7 +115,8 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_CALL] = {
         .keyword = "call",
         .syntax = "call ACTION WHO... [to WHO]",
-        .help = "runs an action of a real system's adapter inside the node, and waits for it to end",
+        .help = "runs an action of a real system's adapter inside the node, and waits for it to "
+                "end",
         .shape = SHAPE_CUSTOM,
         .traits = HAS_TARGET | NEEDS_LIVE_NODE,
         .read = read_call,
@@ -148,7 +149,8 @@ const struct command_info system_commands[] = {
         .syntax = "reset WHO WHO",
         .help = "the TCP connections between two nodes of a real system are reset, at both ends",
         .shape = SHAPE_PAIR,
-        .unsupported_text = "only real systems have TCP connections to reset; `cut` makes a link fail",
+        .unsupported_text = "only real systems have TCP connections to reset; `cut` makes a link "
+                            "fail",
     },
     [SYSTEM_COMMAND_READ] = {
         .keyword = "read",

@@ -332,7 +332,8 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_APP_SERVED] = {
         .name = "app_served",
         .traits = IS_ROUTINE,
-        .help = "a process of the application (0 to 7) printed lines that match --works or --ends, or a --request (8) succeeded",
+        .help = "a process of the application (0 to 7) printed lines that match --works or "
+                "--ends, or a --request (8) succeeded",
         .fields = FIELDS(APP_SOURCE,
                          NUMBER("count", payload.app_count, ALWAYS),
                          POSITIVE_TIME("served_us", payload.printed_us, ALWAYS)),
