@@ -1,30 +1,14 @@
-/* Loads scenarios, and builds a run's header (its complete configuration) from a scenario and
- * settings. */
+/* Loads the scenario of a run from a file, the built-in examples or the command line.  Functions
+ * that take `diagnostics` clear them first. */
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
-#include "core/base/error.h"
-#include "core/base/time.h"
 #include "core/scenario/scenario.h"
-#include "core/scenario/setting.h"
-#include "core/trace/header.h"
-
-/* Default message latency for node programs.  It is far above a program's response time. */
-#define PROGRAM_HOP_US (5 * US_PER_MS)
+#include "runtime/session/diagnostics.h"
 
 #define INLINE_SCENARIO_SOURCE "--scenario"
-
-/* Errors and warnings.  The setup_load...() functions and setup_build_header() start by clearing
- * them. */
-struct diagnostics {
-    const char *source; /* the scenario's file; borrowed */
-    int exit_code;      /* of the first error; EXIT_PASS if there are only warnings */
-    struct err_info first_error;
-    char lines[16384]; /* all messages, as printed by diagnostics_print() */
-};
 
 /* Loads a scenario from the file `path` (`-` is stdin).  If there is no such file, loads the
  * built-in scenario of that name.  The caller frees the result.  Returns NULL on error. */
@@ -42,28 +26,3 @@ bool setup_is_readable_file(const char *path);
 /* Reads at most `bytes` bytes from a file, or from stdin for "-".  Returns EXIT_PASS on success.
  * On failure, sets errno and returns EXIT_USAGE for a wrong path, or EXIT_ENVIRONMENT otherwise. */
 int setup_read_file(const char *path, char *out, size_t bytes, size_t *length);
-
-/* Applies `overrides` to the scenario's header (or to the defaults if `scenario` is NULL), derives
- * the timers and validates the result.  An unspecified seed is chosen at random.  `source` names
- * the scenario's file in messages, and may be NULL.  Returns false on error. */
-bool setup_build_header(const struct settings *overrides, const struct scenario *scenario,
-                        const char *source, struct trace_header *out,
-                        struct diagnostics *diagnostics);
-/* Returns true if the recorded run with header `run` can be checked against `limits`, such as
- * --max-downtime.  Otherwise sets *info. */
-bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
-                        struct err_info *info);
-/* Adds an error, or a warning if `exit` is EXIT_PASS.  Line 0 means the command line.  The first
- * error also sets self->exit_code and self->first_error. */
-void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
-                     const char *message);
-
-/* Prints all errors and warnings on stderr, and returns the exit code of the first error. */
-int diagnostics_print(const struct diagnostics *self);
-
-/* Prints the error on stderr, and returns its exit code.  For ERR_NONE and ERR_PIPE_CLOSED, prints
- * nothing and returns EXIT_PASS.  `info` may be NULL. */
-int exit_code_report(enum err err, const struct err_info *info);
-
-/* Prints a usage error on stderr, and returns EXIT_USAGE. */
-int setup_usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)));

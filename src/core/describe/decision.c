@@ -17,6 +17,7 @@
 #include "core/describe/explanation_event.h"
 #include "core/describe/explanation_lines.h"
 #include "core/describe/compact.h"
+#include "core/describe/phrase.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
@@ -115,20 +116,25 @@ static const struct rule_description by_reason[REASON_COUNT] = {
         .what_if = IF_RULE_OBEYED},
     [REASON_SECOND_VOTE] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
         .what_if = IF_RULE_OBEYED},
-    [REASON_VOTE_STILL_VALID] = {{{FROM_STATE, HAS_VOTED}, {NO, IS_FREE}, {FROM_STATE, TERM_HIGHER}}, .what_ifs = IF_FREE},
-    [REASON_LOW_TERM] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
+    [REASON_VOTE_STILL_VALID] = {{{FROM_STATE, HAS_VOTED}, {NO, IS_FREE},
+        {FROM_STATE, TERM_HIGHER}}, .what_ifs = IF_FREE},
+    [REASON_LOW_TERM] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
+        .what_ifs = IF_TERM},
     [REASON_HIGHER_PRIORITY_LEADER] = {{{YES, IS_BETTER}},
         .what_if = "with quorum active or majority, terms and votes decide, not names"},
     [REASON_QUORUM_VOTED] = {{LEADS_IN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
         .what_ifs = IF_LATE | IF_QUORUM},
     [REASON_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
-        .what_if = "without that request it would stay in its term, and that node could never vote for it (--break higher-term)"},
+        .what_if = "without that request it would stay in its term, and that node could never "
+                   "vote for it (--break higher-term)"},
     [REASON_TERM_TAKEN] = {{{YES, TERM_TAKEN}},
-        .what_if = "had it led in that term, the resource would confuse its writes with another leader's, or refuse them all (--break granted-term)"},
+        .what_if = "had it led in that term, the resource would confuse its writes with another "
+                   "leader's, or refuse them all (--break granted-term)"},
     [REASON_HEARTBEAT] = {{{YES, HEARTBEAT_DUE}},
         .what_if = "a follower sends no heartbeat of its own"},
     [REASON_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
-    [REASON_LEASE_EXPIRED] = {{{YES, LEASE_HAS_EXPIRED}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
+    [REASON_LEASE_EXPIRED] = {{{YES, LEASE_HAS_EXPIRED}, {NO, LEASE_RENEWED}},
+        .what_ifs = IF_RENEWED},
     [REASON_CANDIDATE_TIMEOUT] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would request votes forever (--break candidate-timeout)"},
     [REASON_RESIGNED] = {{{YES, IS_LEADING}},
@@ -139,15 +145,16 @@ static const struct rule_description by_reason[REASON_COUNT] = {
                    "(--break resigned-goes-last)"},
     [REASON_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, VOTE_COVERED}},
         .what_if = "a vote for the same leader in a later term would stay valid"},
-    [REASON_NO_VOTE_TO_RELEASE] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, HAS_VOTED}, {FROM_STATE, VOTE_COVERED}},
-        .what_if = IF_OTHER_LEADER},
+    [REASON_NO_VOTE_TO_RELEASE] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, HAS_VOTED},
+        {FROM_STATE, VOTE_COVERED}}, .what_if = IF_OTHER_LEADER},
 };
 
 /* Why a node ignored a message, indexed by [reason][is_heartbeat]. */
 static const struct rule_description by_drop[DROP_COUNT][2] = {
     [DROP_VOTE_STILL_VALID][0] = {{{NO, IS_FREE}, {FROM_STATE, IS_BETTER}}, .what_ifs = IF_FREE},
     [DROP_LOWER_PRIORITY][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
-        .what_if = "without this node the pre-vote would continue: a better candidate that is free to vote starts its own"},
+        .what_if = "without this node the pre-vote would continue: a better candidate that is "
+                   "free to vote starts its own"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {FROM_STATE, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would request votes now"},
     [DROP_VOTED_MEANWHILE][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {FROM_STATE, HAS_QUORUM}},
@@ -173,14 +180,14 @@ static const struct rule_description by_drop[DROP_COUNT][2] = {
 static const struct rule_description by_message[MESSAGE_COUNT][2] = {
     [MESSAGE_PRE_VOTE][0] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, IS_BETTER}},
         .what_if = "a pre-vote ends at a better candidate, or at a node that is not free to vote"},
-    [MESSAGE_PRE_VOTE][1] = {{{FROM_STATE, IS_FOLLOWER}, {FROM_STATE, IS_FREE}, {FROM_STATE, HAS_QUORUM}},
-        .what_ifs = IF_QUORUM},
-    [MESSAGE_HEARTBEAT][0] = {{{FROM_STATE, HAS_VOTED}, {FROM_STATE, IS_FREE}, {FROM_STATE, TERM_HIGHER}},
-        .what_ifs = IF_TERM},
-    [MESSAGE_HEARTBEAT][1] = {{{FROM_STATE, IS_LEADING}, {FROM_STATE, IN_TERM}, {FROM_STATE, HAS_QUORUM},
-        {FROM_STATE, IN_TIME}}, .what_ifs = IF_QUORUM},
-    [MESSAGE_RESIGNATION][0] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, HAS_VOTED}, {FROM_STATE, VOTE_COVERED}},
-        .what_if = IF_OTHER_LEADER},
+    [MESSAGE_PRE_VOTE][1] = {{{FROM_STATE, IS_FOLLOWER}, {FROM_STATE, IS_FREE},
+        {FROM_STATE, HAS_QUORUM}}, .what_ifs = IF_QUORUM},
+    [MESSAGE_HEARTBEAT][0] = {{{FROM_STATE, HAS_VOTED}, {FROM_STATE, IS_FREE},
+        {FROM_STATE, TERM_HIGHER}}, .what_ifs = IF_TERM},
+    [MESSAGE_HEARTBEAT][1] = {{{FROM_STATE, IS_LEADING}, {FROM_STATE, IN_TERM},
+        {FROM_STATE, HAS_QUORUM}, {FROM_STATE, IN_TIME}}, .what_ifs = IF_QUORUM},
+    [MESSAGE_RESIGNATION][0] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, HAS_VOTED},
+        {FROM_STATE, VOTE_COVERED}}, .what_if = IF_OTHER_LEADER},
     [MESSAGE_RESIGNATION][1] = {
         .what_if = "a node that it did not reach waits until its vote expires, as after a crash"},
 };

@@ -1,5 +1,4 @@
-/* Searches the state space of node programs, looks for states that cannot recover, and replays a
- * counterexample.
+/* Chooses how to search the state space of node programs, and summarizes the result.
  *
  * A check starts untimed.  If the programs read `now_ms` or report leases, it restarts in timed
  * mode (timed_state.c): first with random runs (timed_runs.c), then with an empty cache and an
@@ -16,64 +15,35 @@
 #include <string.h>
 
 #include "harness/program_model/cache.h"
-#include "harness/program_model/index.h"
+#include "harness/program_model/determinism.h"
 #include "harness/program_model/model.h"
+#include "harness/program_model/program_replay.h"
+#include "harness/program_model/recovery_check.h"
+#include "harness/program_model/symmetry.h"
 #include "harness/program_model/timed_runs.h"
-#include "harness/program_model/timed_state.h"
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
-#include "core/base/require.h"
 #include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/reasons.h"
 #include "core/checker/unchecked.h"
-#include "core/network/network.h"
-#include "core/sim/sim.h"
-#include "core/trace/command.h"
-#include "core/trace/event.h"
 #include "core/trace/property.h"
 #include "core/trace/survives.h"
 #include "core/trace/term.h"
-#include "runtime/program/response.h"
-#include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
-#include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
-#include "runtime/threads/buffer.h"
 
-#define RECOVERY_TIMEOUT_US (100 * US_PER_S) /* longer than any counterexample */
 enum {
-    /* Nodes that still send after this many deliveries are assumed never to stop. */
-    DELIVERIES_MAX = 1000,
-    SUSPECTS_MAX = 20, /* states that get a full fault-free search, because elects_soon() failed */
-    SUSPECT_STATES_MAX = 1 << 20, /* state limit of each such search */
-    SUSPECT_EXTRA_TERMS = 2,      /* additional terms in each such search */
-    SET_PASS_STATES = 1 << 20,    /* state limit of the first pass with message sets */
-    PASS_GROWTH = 8,              /* growth factor of the limits per pass */
-    EXTRA_WAKES = 40, /* extra wakes to try before reporting that no leader is elected */
-    GAP_TRIALS = 3,   /* repetitions that must show the same gap in `memory` */
+    SET_PASS_STATES = 1 << 20, /* state limit of the first pass with message sets */
+    PASS_GROWTH = 8,           /* growth factor of the limits per pass */
+    GAP_TRIALS = 3,            /* repetitions that must show the same gap in `memory` */
     WALK_STEPS_MAX = 50,
     SHRINK_BUDGET = 50000, /* steps of walks, then states of a search, spent on shrinking */
-    ROUNDS_MAX = 8,        /* rounds of wakes in which to look for a cycle */
 };
 
 /* ---- counterexample path ---- */
-
-/* Appends a copy of the last move to the path and returns it, or NULL if out of memory. */
-static struct transition *extend_path(struct explorer *self) {
-    struct transition *path = cache_check_allocation(
-        &self->cache, realloc(self->path, (self->check->step_count + 2) * sizeof *path));
-    if (path == NULL)
-        return NULL;
-
-    self->path = path;
-    path += ++self->check->step_count;
-    *path = path[-1];
-    return path;
-}
 
 /* Reconstructs self->path to state number `state` from the fingerprints that the search stored.
  * Unless `violated` is PROPERTY_COUNT, appends the move that violates it. */
@@ -85,7 +55,7 @@ static void find_path(struct move_scope scope, const struct search *search, uint
         cache_set_error(&self->cache, ERR_NO_MEMORY, NULL);
     const uint32_t steps = states.length + (violated != PROPERTY_COUNT);
     while (self->check->step_count < steps && self->cache.err == ERR_NONE)
-        (void)extend_path(self);
+        (void)model_extend_path(self);
 
     struct transition *path = self->path;
 
@@ -96,10 +66,9 @@ static void find_path(struct move_scope scope, const struct search *search, uint
             (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprints[i]);
 
         /* Permute the whole path so that it ends in the state that the search stored. */
-        const int permutation =
-            model_symmetry_canonicalize(self, path[states.length].state, renamed);
+        const int permutation = symmetry_canonicalize(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
-            model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
+            symmetry_apply(self, permutation, path[i + 1].state, renamed);
             states.fingerprints[i] =
                 search_fingerprint(renamed, (size_t)self->state_length * sizeof *renamed);
         }
@@ -115,238 +84,6 @@ static void find_path(struct move_scope scope, const struct search *search, uint
     }
 
     free(states.fingerprints);
-}
-
-/* ---- recovery: states from which no leader is reachable after the faults have ended ----
- *
- * Every message eventually arrives, so only states without messages need checking.  Most of them
- * elect a leader as soon as the timers fire one by one.  The others get a full fault-free search,
- * in which nodes may restart.
- *
- * A cycle with an exit is not a violation: badly timed timeouts can keep any election from
- * terminating (Fischer, Lynch and Paterson, 1985).
- */
-
-/* A state without a leader or messages in flight, with its number and depth in the search. */
-struct quiescent_state {
-    uint64_t fingerprint;
-    uint32_t depth, number;
-    uint16_t state[];
-};
-
-static size_t quiescent_state_bytes(const struct explorer *self) {
-    return sizeof(struct quiescent_state) + ((size_t)self->state_length + 3) / 4 * sizeof(uint64_t);
-}
-
-/* Visitor that saves states without a leader or messages.  Called from any thread.  With message
- * sets, messages are ignored, since they may all be lost.  Returns false if out of memory. */
-static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t number,
-                              uint32_t depth) {
-    struct explorer *self = ((const struct move_scope *)context)->explorer;
-    const uint16_t *state = (const uint16_t *)bytes;
-    const size_t size = (size_t)self->state_length * sizeof *state;
-
-    for (int i = self->links_offset; i < self->state_length && !self->check->uses_sets;
-         i += self->link_capacity) {
-        if (state[i] != 0)
-            return true;
-    }
-
-    for (int node = 0; node < self->nodes; node++) {
-        if (reported_is_leader(&self->cache.local[state[node]].reported))
-            return true;
-    }
-
-    pthread_mutex_lock(&self->lock);
-    const bool reserved = buffer_reserve(&self->quiescent_states, quiescent_state_bytes(self));
-    if (reserved) {
-        struct quiescent_state *quiescent =
-            (struct quiescent_state *)(self->quiescent_states.data + self->quiescent_states.end);
-        *quiescent = (struct quiescent_state){ search_fingerprint(state, size), depth, number };
-        memset(quiescent->state, 0, size);
-        memcpy(quiescent->state, state, (size_t)self->links_offset * sizeof *state);
-        self->quiescent_states.end += quiescent_state_bytes(self);
-    }
-
-    pthread_mutex_unlock(&self->lock);
-    return reserved;
-}
-
-/* Orders states by depth, then by fingerprint, so that the order is independent of thread
- * scheduling. */
-static int compare_quiescent(const void *a, const void *b) {
-    const struct quiescent_state *one = a, *other = b;
-    if (one->depth != other->depth)
-        return one->depth < other->depth ? -1 : 1;
-    return (one->fingerprint > other->fingerprint) - (one->fingerprint < other->fingerprint);
-}
-
-/* One fault-free continuation. */
-struct walk {
-    struct explorer *explorer;
-    struct transition at;
-    bool is_recording; /* steps are appended to the path */
-    bool has_seen_leader, has_overflow;
-};
-
-/* Delivers the first message from `from` to `node`, or wakes or restarts `node` if `from` is
- * NODE_NONE.  Returns false if the move is not enabled or a node has already led. */
-static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
-    if (self->has_seen_leader ||
-        !model_advance(self->explorer, &self->at, from, node, &self->has_overflow))
-        return false;
-
-    self->has_seen_leader = self->at.action.violated_property == PROPERTY_RECOVERY;
-    struct transition *last = self->is_recording ? extend_path(self->explorer) : NULL;
-    if (last != NULL)
-        *last = self->at;
-    return true;
-}
-
-/* Wakes or restarts a node, and delivers all resulting messages. */
-static void walk_wake(struct walk *self, int node) {
-    const int nodes = self->explorer->nodes;
-    bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
-    for (int i = 0; i < DELIVERIES_MAX && moved; i += nodes * nodes) {
-        moved = false;
-        for (int link = 0; link < nodes * nodes; link++)
-            moved |= walk_step(self, (uint8_t)(link / nodes), (uint8_t)(link % nodes));
-    }
-}
-
-/* Starts a walk in `state`, and restarts the nodes that are down. */
-static void walk_begin(struct walk *self, const uint16_t *state) {
-    const struct explorer *explorer = self->explorer;
-    memcpy(self->at.state, state, (size_t)explorer->state_length * sizeof *state);
-    for (int node = 0; node < explorer->nodes; node++) {
-        if (!explorer->cache.local[self->at.state[node]].is_alive)
-            walk_wake(self, node);
-    }
-}
-
-/* Returns true if a leader is elected in any term within `wakes` wakes, either of a single node or
- * round-robin from any node.  Also returns true if a link overflowed, since the dropped message
- * might have elected a leader. */
-static bool elects_within(struct explorer *self, const uint16_t *state, int wakes) {
-    struct walk walk = { .explorer = self };
-    for (int attempt = 0; attempt < 2 * self->nodes && !walk.has_seen_leader; attempt++) {
-        walk_begin(&walk, state);
-        for (int i = 0; i < wakes; i++)
-            walk_wake(&walk, (attempt < self->nodes ? attempt : attempt + i) % self->nodes);
-    }
-
-    return walk.has_seen_leader || walk.has_overflow;
-}
-
-/* Tests a quiescent state cheaply.  The number of wakes is not critical, because a state that fails
- * is searched in full. */
-static bool elects_soon(struct explorer *self, const uint16_t *state) {
-    return elects_within(self, state, 2 * self->nodes);
-}
-
-/* Returns true if no leader is reachable from `state` without faults and within SUSPECT_EXTRA_TERMS
- * more terms.  If the search hits a limit, marks recovery as unchecked and returns false. */
-static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
-                                  struct search_limits limits) {
-    struct move_scope fault_free = { .explorer = self,
-                                     .initial_state = state,
-                                     .is_fault_free = true,
-                                     .max_term = SUSPECT_EXTRA_TERMS };
-    for (int node = 0; node < self->nodes; node++) {
-        const uint32_t term = term_number(self->cache.local[state[node]].reported.term);
-        if (term != TERM_NONE && term + SUSPECT_EXTRA_TERMS > fault_free.max_term)
-            fault_free.max_term = term + SUSPECT_EXTRA_TERMS;
-    }
-
-    if (limits.states_max > SUSPECT_STATES_MAX)
-        limits.states_max = SUSPECT_STATES_MAX;
-    const struct model model = model_for_search(&fault_free);
-    struct search_stats stats = { .limit_reached = LIMIT_MEMORY };
-    search_close(search_run(&model, &limits, &stats));
-    /* The model reports a leader as a recovery "violation"; see model_for_search(). */
-    if (stats.violation_rank >> 8 == PROPERTY_RECOVERY + 1)
-        return false;
-    if (stats.limit_reached != LIMIT_NONE)
-        self->check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_TOO_MANY_SUCCESSORS;
-
-    return stats.limit_reached == LIMIT_NONE;
-}
-
-/* Returns the number of the shallowest quiescent state from which no leader is reachable, or
- * STATE_NONE.  Skips states after a link overflow, which may be an artifact of the bound. */
-static uint32_t find_stuck_state(struct explorer *self, const struct search_limits *limits) {
-    struct cache *cache = &self->cache;
-    const size_t stride = quiescent_state_bytes(self), count = self->quiescent_states.end / stride;
-    if (count > 0)
-        qsort(self->quiescent_states.data, count, stride, compare_quiescent);
-    bool timers = false; /* without timers, a node cannot detect a loss */
-    for (uint32_t i = 1; i <= cache->local_count; i++)
-        timers |= cache->local[i].has_timer;
-
-    struct index tried = { 0 }; /* keyed by the local states, which determine the future */
-    enum search_limit *limit = &self->check->stats.limit_reached;
-    uint32_t stuck = STATE_NONE, suspects = 0;
-
-    for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
-        const struct quiescent_state *quiescent =
-            (const struct quiescent_state *)(self->quiescent_states.data + i * stride);
-        const uint16_t *state = quiescent->state;
-        const uint64_t key = search_fingerprint(state, (size_t)self->budget_offset * sizeof *state);
-        if (state[self->overflow_offset] != 0 || (!timers && model_fault_count(self, state) > 0))
-            continue;
-        if (index_find(&tried, key) != 0)
-            continue;
-
-        (void)cache_index_add(cache, &tried, key, 1);
-        if (search_is_interrupted(limits))
-            *limit = LIMIT_INTERRUPT;
-        if (*limit != LIMIT_INTERRUPT && elects_soon(self, state))
-            continue;
-
-        if (*limit == LIMIT_INTERRUPT || ++suspects > SUSPECTS_MAX) {
-            self->check->unchecked.reason[PROPERTY_RECOVERY] =
-                *limit == LIMIT_INTERRUPT ? UNCHECKED_STOPPED : UNCHECKED_TOO_MANY_SUCCESSORS;
-            break;
-        }
-
-        if (is_leader_unreachable(self, state, *limits) && !elects_within(self, state, EXTRA_WAKES))
-            stuck = quiescent->number;
-    }
-
-    free(tried.entries);
-    return cache->err == ERR_NONE ? stuck : STATE_NONE;
-}
-
-/* Extends the path beyond a stuck state by firing the timers round-robin, until a state repeats or
- * no move is enabled.  If neither happens, terms rise forever, and only the first round is kept.
- * Sets stuck_step, loop_length and has_unbounded_terms. */
-static void extend_stuck_path(struct explorer *self) {
-    uint32_t *steps = &self->check->step_count, first_round = 0;
-    struct walk walk = { .explorer = self, .is_recording = true };
-    self->stuck_step = *steps;
-    walk_begin(&walk, self->path[*steps].state);
-    const uint32_t revived = *steps;
-
-    for (int round = 0; round < ROUNDS_MAX; round++) {
-        const uint32_t before = *steps;
-        for (int node = 0; node < self->nodes; node++)
-            walk_wake(&walk, node);
-        if (*steps == before)
-            return; /* deadlock */
-        for (uint32_t i = revived; i < *steps; i++) {
-            const size_t bytes = (size_t)self->state_length * sizeof *walk.at.state;
-            if (memcmp(self->path[i].state, walk.at.state, bytes) != 0)
-                continue;
-            self->loop_length = *steps - i;
-            return;
-        }
-
-        if (round == 0)
-            first_round = *steps;
-    }
-
-    *steps = first_round;
-    self->has_unbounded_terms = true;
 }
 
 /* ---- search strategy ---- */
@@ -367,7 +104,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     scope.is_guided = mode == SEARCH_GUIDED;
 
     struct model model = model_for_search(&scope);
-    model.visit = check->method.is_timed ? NULL : save_if_quiescent;
+    model.visit = check->method.is_timed ? NULL : recovery_check_visit;
     self->quiescent_states.end = 0;
     self->stuck_step = 0;
     self->loop_length = 0;
@@ -377,7 +114,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_NONE;
     check->used_symmetry = symmetric;
     /* Symmetry is tested again after the search, which adds steps to the cache. */
-    if (symmetric && !model_symmetry_verify(self))
+    if (symmetric && !symmetry_verify(self))
         return false;
 
     struct search_limits pass_limits = limits;
@@ -387,7 +124,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         cache_check_allocation(&self->cache, search_run(&model, &pass_limits, &check->stats));
     check->has_seen_leader = self->has_seen_leader;
 
-    const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_verify(self));
+    const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_verify(self));
     const bool is_truncated =
         check->stats.limit_reached == LIMIT_STATES && states < limits.states_max;
     /* If no state has a leader the check fails anyway, so recovery is checked only if one has. */
@@ -397,16 +134,16 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         check->violated_property = (enum property)((check->stats.violation_rank >> 8) - 1);
         find_path(scope, search, check->stats.violating_state, (uint8_t)check->violated_property);
     } else if (valid && checks_recovery && check->has_seen_leader) {
-        const uint32_t stuck = find_stuck_state(self, &limits);
+        const uint32_t stuck = recovery_check_find_stuck_state(self, &limits);
 
         /* Randomized programs may only appear to be stuck. */
-        if (stuck != STATE_NONE && cache_depends_on_seed(&self->cache)) {
+        if (stuck != STATE_NONE && determinism_depends_on_seed(&self->cache)) {
             check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_DEPENDS_ON_SEED;
         } else if (stuck != STATE_NONE) {
             check->violated_property = PROPERTY_RECOVERY;
             find_path(scope, search, stuck, PROPERTY_COUNT);
             if (!check->uses_sets)
-                extend_stuck_path(self);
+                recovery_check_extend_path(self);
         }
     }
 
@@ -486,7 +223,7 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
         return true;
 
     check->violated_property = (enum property)best[length].action.violated_property;
-    while (check->step_count < length && extend_path(self) != NULL)
+    while (check->step_count < length && model_extend_path(self) != NULL)
         self->path[check->step_count] = best[check->step_count];
     return true;
 }
@@ -565,7 +302,7 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
             return;
 
         /* Message sets cannot prove that a leader is reachable. */
-        (void)elects_soon(self, self->path->state);
+        (void)recovery_check_elects_soon(self, self->path->state);
         /* Without terms, message sets only grow. */
         more = self->cache.has_terms && !check->method.sets_failed;
         if (more && self->has_seen_leader && search_sets(self, limits, scale, &more))
@@ -705,7 +442,7 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     }
 
     if (check->config.uses_symmetry)
-        model_symmetry_open(self);
+        symmetry_open(self);
     if (check->method.is_timed)
         search_timed(self, limits);
     else
@@ -720,7 +457,7 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     const struct program_check *check = self->check;
     struct memory_gap again;
     for (int i = 0; i < GAP_TRIALS; i++) {
-        (void)cache_verify_memory(&self->cache, steps, check->step_count, 0, &again);
+        (void)determinism_verify_memory(&self->cache, steps, check->step_count, 0, &again);
         if (memcmp(&again, &check->gap, sizeof again) != 0)
             return self->cache.is_cancelled != NULL && self->cache.is_cancelled();
     }
@@ -728,17 +465,18 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     return true;
 }
 
-/* Determines why cache_verify_memory() with `vary_flags` found a different response: it depends on
- * the time, on the seed, on inputs before the `init`, on state missing from `memory`, or it is
- * nondeterministic. */
+/* Determines why determinism_verify_memory() with `vary_flags` found a different response: it
+ * depends on the time, on the seed, on inputs before the `init`, on state missing from `memory`, or
+ * it is nondeterministic. */
 static void diagnose_difference(struct explorer *self, const uint32_t *steps, unsigned vary_flags) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    if (vary_flags != 0 && cache_verify_memory(cache, steps, check->step_count, 0, &check->gap)) {
+    if (vary_flags != 0 &&
+        determinism_verify_memory(cache, steps, check->step_count, 0, &check->gap)) {
         const bool by_time =
             vary_flags == VARY_TIME ||
             ((vary_flags & VARY_TIME) != 0 &&
-             !cache_verify_memory(cache, steps, check->step_count, VARY_TIME, &check->gap));
+             !determinism_verify_memory(cache, steps, check->step_count, VARY_TIME, &check->gap));
         cache->required_method.is_timed |= by_time;
         cache->required_method.varies_seeds |= !by_time;
     } else if (!is_gap_reproducible(self, steps)) {
@@ -768,7 +506,7 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     unsigned vary_flags = check->method.is_timed ? 0 : VARY_TIME;
     if (check->violated_property != PROPERTY_COUNT && !check->method.varies_seeds)
         vary_flags |= VARY_SEED;
-    if (!cache_verify_memory(cache, steps, check->step_count, vary_flags, &check->gap))
+    if (!determinism_verify_memory(cache, steps, check->step_count, vary_flags, &check->gap))
         diagnose_difference(self, steps, vary_flags);
     if (cache->is_cancelled != NULL && cache->is_cancelled())
         check->stats.limit_reached = LIMIT_INTERRUPT;
@@ -779,11 +517,11 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
 /* Returns why a complete search without any leader is inconclusive, or UNCHECKED_NONE if the
  * programs are at fault. */
 static enum unchecked_reason no_leader_inconclusive_reason(struct explorer *self) {
-    if (self->check->method.is_timed || elects_within(self, self->path->state, EXTRA_WAKES))
+    if (self->check->method.is_timed || recovery_check_elects_eventually(self, self->path->state))
         return UNCHECKED_BOUNDS;
-    if (cache_depends_on_real_time(&self->cache, &self->check->gap))
+    if (determinism_depends_on_real_time(&self->cache, &self->check->gap))
         return UNCHECKED_NONDETERMINISTIC;
-    return cache_depends_on_seed(&self->cache) ? UNCHECKED_DEPENDS_ON_SEED : UNCHECKED_NONE;
+    return determinism_depends_on_seed(&self->cache) ? UNCHECKED_DEPENDS_ON_SEED : UNCHECKED_NONE;
 }
 
 static bool needs_other_method(const struct cache *cache) {
@@ -854,9 +592,9 @@ static void summarize(struct explorer *self) {
     /* Unlike the search, the trace checkers have time limits for recovery and for overlapping
      * leaders without leases.  Set them to match the counterexample. */
     if (check->violated_property == PROPERTY_RECOVERY)
-        check->header.programs.recover_us = RECOVERY_TIMEOUT_US;
+        check->header.programs.recover_us = PROGRAM_REPLAY_RECOVERY_US;
     check->header.programs.is_recover_assumed = true;
-    check->header.programs.overlap_us = (check->step_count + 1) * PROGRAM_CHECK_STEP_US +
+    check->header.programs.overlap_us = (check->step_count + 1) * PROGRAM_REPLAY_STEP_US +
                                         check->config.until_ms * US_PER_MS * check->method.is_timed;
 }
 
@@ -968,168 +706,4 @@ void program_check_close(struct program_check *self) {
     free(explorer->quiescent_states.data);
     free(explorer);
     self->explorer = NULL;
-}
-
-/* ---- replaying the path in a host, which emits the same events as in any other run ---- */
-
-/* Feeds the cached response of an action to the host, which emits the events.  Dropped messages,
- * crashes and invalid responses are handled as in a real run.  `before` is the state before the
- * action, or NULL for the initial state. */
-static void replay_response(struct explorer *self, struct host *host, const uint16_t *before,
-                            struct action action) {
-    const struct cached_step *step = &self->cache.step[action.step];
-    const uint64_t done = step->outcome[action.outcome].done_mask;
-    const struct lost_sends lost = model_lost_sends(self, before, action);
-    struct sim *sim = &host->sim;
-    const char *line;
-    int bit = 0;
-    /* Leases start at this time, which the host has not set for an `init`. */
-    host->node[action.node].request_local_us = network_local_us(&sim->network, action.node);
-    for (size_t at = 0, length; response_next_line(&step->response, &at, &line, &length);) {
-        /* After a crash partway, the remaining lines were never written. */
-        if (action.outcome > 0 && done >> bit == 0)
-            break;
-
-        /* If the line is a message, it is in flight afterwards, with the id
-         * network.last_message_id. */
-        const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
-        const bool was_sent = (done >> bit & 1) != 0;
-        if (kind == PARSED_MESSAGE && (!was_sent || (lost.all >> bit & 1) != 0)) {
-            self->check->is_dropping_repeat = (lost.repeated >> bit & 1) != 0;
-            const bool is_full = was_sent && !self->check->is_dropping_repeat;
-            ENSURE(sim_drop(sim, sim->network.last_message_id, action.node,
-                            is_full ? DROP_FULL : DROP_LOSS));
-            self->check->is_dropping_repeat = false;
-        }
-
-        bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
-    }
-
-    if (action.outcome > 0)
-        host_end_incarnation(host, action.node);
-    if (step->response_status == RESPONSE_COMPLETE)
-        return;
-
-    /* The host needs the process for its stderr. */
-    struct host_node *node = &host->node[action.node];
-    /* The error message names the type of the pending input.  The host did not send the `init`
-     * itself, so the field is empty. */
-    if (node->request_type[0] == '\0')
-        text_copy(node->request_type, sizeof node->request_type, "init");
-    node->process = self->cache.process[action.node];
-    memset(&self->cache.process[action.node], 0, sizeof node->process);
-    /* The timeout appears only in the error message.  It is longer for a program that has written
-     * nothing yet. */
-    if (step->response_status == RESPONSE_EXITED)
-        host_handle_exit(host, action.node, step->exit_description);
-    else
-        host_report_response_error(host, action.node, step->response_status,
-                                   node->output_line_count == 0 ? RESPONSE_INIT_TIMEOUT_NS
-                                                                : RESPONSE_TIMEOUT_NS);
-}
-
-/* Applies an action in the host, except for the node's response: a crash, wake, restart, request to
- * resign, injected message, or the delivery or loss of the oldest message on a link. */
-static void replay_action(const struct explorer *self, struct host *host, struct action action) {
-    struct sim *sim = &host->sim;
-    struct command command = command_for(COMMAND_KILL, set_of(action.node));
-    command.mid_response = action.outcome > 0;
-    if (action.kind == ACTION_KILL || command.mid_response)
-        network_command(&sim->network, &command);
-    if (action.kind == ACTION_KILL)
-        host_end_incarnation(host, action.node);
-    if (action.kind == ACTION_WAKE)
-        sim_fire_timer(sim, action.node);
-
-    if (action.kind == ACTION_REVIVE || action.kind == ACTION_RESIGN) {
-        command.kind = action.kind == ACTION_REVIVE ? COMMAND_REVIVE : COMMAND_RESIGN;
-        network_command(&sim->network, &command);
-    }
-
-    if (action.kind == ACTION_INJECT) {
-        struct command injection = command_for(COMMAND_TELL, set_of(action.node));
-        text_copy(injection.body, sizeof injection.body,
-                  strchr(self->check->config.messages[action.message], '{'));
-        network_command(&sim->network, &injection);
-    }
-
-    if (action.kind == ACTION_REVIVE) {
-        host->node[action.node].is_init_sent = true; /* start no process: the response is cached */
-        network_start(&sim->network, action.node);
-    }
-
-    if (action.from == NODE_NONE)
-        return;
-
-    /* The list has the node's incoming messages by due time.  Those with id 0 are the host's own
-     * error replies. */
-    const struct sim_entry *oldest = sim->head[action.node];
-    /* The model has made this move, so such a message is in the list. */
-    while (oldest->frame.id == 0 || oldest->frame.message.from != action.from)
-        oldest = oldest->next;
-    const uint64_t id = oldest->frame.id;
-    if (action.kind == ACTION_LOSE)
-        ENSURE(sim_drop(sim, id, action.from, DROP_LOSS));
-    else
-        ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_duplicate(sim, id) : id));
-}
-
-bool program_check_replay(struct program_check *check, struct event_sink *sink) {
-    struct explorer *self = check->explorer;
-    const bool stuck = check->violated_property == PROPERTY_RECOVERY;
-    struct host *host = calloc(1, sizeof *host);
-    if (host == NULL)
-        return false;
-
-    struct network *network = &host->sim.network;
-    host_init(host, &check->header, self->cache.command, self->cache.launcher);
-    network->sink = sink;
-
-    /* Messages stay in flight until the path delivers or drops them. */
-    struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
-    slow.delay_us = TIME_NEVER / 2;
-    (void)network_set_links(network, &slow);
-
-    for (uint8_t node = 0; node < self->nodes; node++) {
-        host->node[node].is_init_sent = true;
-        network_start(network, node);
-    }
-
-    /* The first steps are the nodes' `init`, up to the first invalid response. */
-    for (uint8_t node = 0; node < self->nodes && node < self->cache.step_count; node++) {
-        const struct action init = { .kind = ACTION_REVIVE, .node = node, .step = node + 1u };
-        replay_response(self, host, NULL, init);
-    }
-
-    for (uint32_t i = 0; i <= check->step_count; i++) {
-        /* path[0] is the initial state, replayed above.  A move with step 0 has no response. */
-        const struct action action = self->path[i].action;
-        check->replay_step = i;
-        network->now_us = check->method.is_timed
-                              ? timed_now_ms(self, self->path[i].state) * US_PER_MS
-                              : i * PROGRAM_CHECK_STEP_US;
-        if (i > 0)
-            replay_action(self, host, action);
-        if (i > 0 && action.step != 0)
-            replay_response(self, host, self->path[i - 1].state, action);
-        if (stuck && i == self->stuck_step)
-            network_emit_note(network, NOTE_PLAIN, "from here on no node can become leader");
-        if (self->loop_length > 0 && i == check->step_count - self->loop_length)
-            network_emit_note(network, NOTE_PLAIN,
-                              text_temp("the next %u steps can repeat forever", self->loop_length));
-    }
-
-    /* Advance time until the recovery deadline has passed. */
-    const char *end = "deadlock: no message is in flight and no timer is pending";
-    if (self->loop_length > 0)
-        end = "and so on forever";
-    if (self->has_unbounded_terms)
-        end = "and so on, with increasing terms";
-
-    network->now_us += RECOVERY_TIMEOUT_US + 1;
-    if (stuck)
-        network_emit_note(network, NOTE_PLAIN, end);
-    host_close(host, 0);
-    free(host);
-    return true;
 }

@@ -17,8 +17,9 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/realtime.h"
 #include "runtime/program/lockstep.h"
+#include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
-#include "runtime/session/setup.h"
+#include "runtime/session/run_header.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/cluster.h"
 
@@ -88,8 +89,8 @@ static const struct subject_scenario scenario = {
         [FEATURE_HOLD] = { .is_supported = true },
         [FEATURE_DISK] = { .is_supported = true },
         [FEATURE_STORE] = { .is_supported = true },
-        [FEATURE_BEFORE_WRITE] = { .unsupported_message = "before-write works only with the built-in "
-                                              "election; the nodes run programs" },
+        [FEATURE_BEFORE_WRITE] = { .unsupported_message =
+            "before-write works only with the built-in election; the nodes run programs" },
     },
     .validate = supports_statement,
 };

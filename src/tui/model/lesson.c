@@ -1,10 +1,11 @@
-/* Keeps the screen in sync with the current lesson page. */
+/* Updates the screen to match the current lesson page. */
 #include "tui/model/lesson.h"
 
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/runner.h"
+#include "core/scenario/runner_page.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"

@@ -3,6 +3,8 @@
  * The programs are the random broken elections of tests/data/nodes/random-bugs.c. */
 #include "harness/program_model/model.h"
 #include "harness/program_model/program_check.h"
+#include "harness/program_model/program_replay.h"
+#include "harness/program_model/symmetry.h"
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
@@ -14,7 +16,7 @@
 #include "core/checker/unchecked.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
-#include "runtime/program/node_protocol.h"
+#include "runtime/program/reported_state.h"
 
 #include "unit/program_fixture.h"
 
@@ -81,7 +83,7 @@ static bool is_confirmed(void) {
     static struct monitor monitor;
     monitor_init(&monitor, &check.header, NULL);
     monitor.checked_properties = UINT32_C(1) << check.violated_property;
-    assert_true(program_check_replay(&check, &monitor.sink));
+    assert_true(program_replay(&check, &monitor.sink));
     const int64_t open_us = monitor_pending_until_us(&monitor, monitor.state.now_us);
     if (open_us != TIME_DISTANT_PAST)
         monitor_check_deadlines(&monitor, open_us + 1);
@@ -175,7 +177,7 @@ static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uin
         struct saved_state *one = &saved_state[saved_count++];
         memcpy(one->state, bytes, (size_t)explorer->state_length * sizeof *one->state);
         if (p > 0)
-            model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
+            symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
         one->key = key_of(explorer, one->state);
     }
     return true;
@@ -214,10 +216,10 @@ static void visit_all(bool sets, bool symmetric) {
     check.uses_sets = false;
     assert_true(model_init(explorer, explorer->path));
     if (symmetric)
-        model_symmetry_open(explorer);
+        symmetry_open(explorer);
     symmetric =
         /* The recovery check has since explored higher terms. */
-        symmetric && model_symmetry_verify(explorer);
+        symmetric && symmetry_verify(explorer);
     if (sets)
         model_switch_to_sets(explorer);
     struct move_scope scope = { explorer, explorer->path->state, symmetric, .uses_sets = sets,

@@ -10,8 +10,8 @@
 #include "core/base/time.h"
 #include "core/describe/situation.h"
 #include "core/describe/explanation.h"
-#include "core/describe/explanation_lines.h"
 #include "core/describe/compact.h"
+#include "core/describe/phrase.h"
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 #include "core/trace/leaders.h"
@@ -22,6 +22,7 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_describe.h"
 
 #define OVERLAP_SHOWN_US (10 * US_PER_S) /* how long the status line shows a past overlap */
 

@@ -17,8 +17,8 @@
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/stale.h"
-#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/work_describe.h"
 #include "systems/subject/trace/writes.h"
 
 const char *const fence_action_names[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };
@@ -332,7 +332,8 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_APP_SERVED] = {
         .name = "app_served",
         .traits = IS_ROUTINE,
-        .help = "a process of the application (0 to 7) printed lines that match --works or --ends, or a --request (8) succeeded",
+        .help = "a process of the application (0 to 7) printed lines that match --works or "
+                "--ends, or a --request (8) succeeded",
         .fields = FIELDS(APP_SOURCE,
                          NUMBER("count", payload.app_count, ALWAYS),
                          POSITIVE_TIME("served_us", payload.printed_us, ALWAYS)),
