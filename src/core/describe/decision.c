@@ -816,8 +816,8 @@ static void describe_consequences(const struct decision *decision, const struct 
                                short_time(time_minus(event->lease_until_us, event->t_us)).data);
         if (!explanation_add_if_broken(decision->state, RULE_LEASE_FROM_SEND, out))
             explanation_add_what_if(
-                out, "if it were counted from the heartbeat's return instead of its send time, the "
-                     "lease would outlast the votes that it rests on (--break lease-from-send)");
+                out, "a lease counted from the heartbeat's return instead of its send time would "
+                     "outlast the votes that it rests on (--break lease-from-send)");
         (void)explanation_add_if_broken(decision->state, RULE_GRANTED_TERM, out);
         break;
     case EVENT_DROP:

@@ -57,13 +57,13 @@ static const char *const effects[COMMAND_COUNT] = {
 static const struct fixed_lines by_command[COMMAND_COUNT] = {
     [COMMAND_KILL] = { .what_if = "a paused node would have kept its memory, and under quorum "
                                   "active its place in the membership" },
-    [COMMAND_REVIVE] = { .what_if = "if it stayed down, it would be skipped" },
+    [COMMAND_REVIVE] = { .what_if = "a node that stayed down would be skipped" },
     [COMMAND_PAUSE] = { .consequence =
                             "its clock keeps running, and messages wait for it until its queue "
                             "is full",
                         .what_if = "a killed node would also forget its lease, and when its vote "
                                    "expires" },
-    [COMMAND_RESUME] = { .what_if = "if it stayed paused, it would be skipped" },
+    [COMMAND_RESUME] = { .what_if = "a node that stayed paused would be skipped" },
     [COMMAND_RESIGN] = { .what_if = "had it been killed instead, the others would have to wait "
                                     "until their votes expire" },
     [COMMAND_CLOCK] = { .consequence =
@@ -320,7 +320,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_RESUME] = { "no rule applies: `resume` lets the node continue where it stopped",
                        "if it was the leader and its lease has expired, it steps down before it "
                        "reads any message",
-                       "if it read a message first, it could renew an expired lease while another "
+                       "reading a message first could renew an expired lease while another "
                        "node leads",
                        "ringleader list statements: resume" },
     [EVENT_LEADER_WRITE] = { "a leader sends a write only if its lease is valid at that instant",
@@ -340,7 +340,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_MEMBERSHIP] = { "under quorum active, a quorum is a majority of the membership. A "
                            "killed node leaves it, and a revived one joins it",
                            NULL,
-                           "if it always changed immediately, a quorum of the old membership and a "
+                           "with immediate changes, a quorum of the old membership and a "
                            "quorum of the new one could have no node in common (--break "
                            "membership-delay)",
                            "ringleader help protocol; src/core/election/membership.c" },

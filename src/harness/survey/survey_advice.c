@@ -101,7 +101,7 @@ static struct store_wait wait_causing_outage(const struct survey_row *row,
 }
 
 static void add_wait(struct store_wait wait, struct advice *out) {
-    text_appendf(&out->notes, "%s %s %s for a response from the store\n", node_name(wait.node),
+    text_appendf(&out->notes, "%s %s %s for a reply from the store\n", node_name(wait.node),
                  wait.is_ongoing ? "has waited" : "waited", summary_time(wait.length_us).data);
 }
 
