@@ -64,7 +64,7 @@ static inline const struct facts *read_log(const char *text) {
 /* The results of these functions are valid until the next call. */
 static inline const char *totals(const struct facts *facts) {
     static char bytes[100];
-    return text_format(bytes, sizeof bytes, "%d logs, %d lines, %d damaged, %d without a stamp",
+    return text_format(bytes, sizeof bytes, "%d logs, %d lines, %d damaged, %d without a timestamp",
                        (int)facts->log_count, (int)facts->lines, (int)facts->damaged_lines,
                        (int)facts->lines_without_time);
 }

@@ -290,7 +290,7 @@ static const char *run(struct chaos *self, uint64_t seed, int commands) {
     if (self->violations > 0)
         return "a property was violated";
     if (self->falls > 0)
-        return "time fell";
+        return "time went backwards";
     if (!whole)
         return "events were lost";
     if (err != ERR_NONE)

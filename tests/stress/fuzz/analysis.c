@@ -159,12 +159,14 @@ static void check_entries(const struct analysis *analysis) {
 }
 
 static void check_leadership(const struct analysis *analysis, const struct leadership *lead) {
-    must(lead->node < analysis->node_count, "a lead of nobody");
-    must(lead == analysis->leaderships.data || lead[-1].first <= lead->first, "leads out of order");
-    must(lead->first <= lead->last, "a lead that runs backwards");
-    must(lead->first->fact->has_time && lead->last->fact->has_time, "a lead without a time");
-    must(!lead->is_ended || lead->superseded_by == NULL, "a sequel beside an end");
-    must(!analysis->nodes[lead->node].is_mixed, "a lead in the lines of several nodes");
+    must(lead->node < analysis->node_count, "a leadership of an unknown node");
+    must(lead == analysis->leaderships.data || lead[-1].first <= lead->first,
+         "leaderships out of order");
+    must(lead->first <= lead->last, "a leadership ends before it begins");
+    must(lead->first->fact->has_time && lead->last->fact->has_time, "a leadership without a time");
+    must(!lead->is_ended || lead->superseded_by == NULL,
+         "a leadership both ended and was superseded");
+    must(!analysis->nodes[lead->node].is_mixed, "a leadership in a log of several nodes");
 
     const struct log_entry *const member_rules[] = { lead->first, lead->last, lead->superseded_by };
     for (size_t i = 0; i < COUNT_OF(member_rules); i++)
@@ -174,7 +176,7 @@ static void check_leadership(const struct analysis *analysis, const struct leade
 }
 
 static void check_overlap(const struct overlap *overlap) {
-    must(overlap->earlier->node != overlap->later->node, "a leader beside itself");
+    must(overlap->earlier->node != overlap->later->node, "a leader overlaps with itself");
     must(overlap->interval.length_us == time_max(0, overlap->last->at_us - overlap->first->at_us),
          "a length that is not that between its lines");
 }
@@ -203,7 +205,7 @@ static void check_log_report(const struct analysis *analysis, enum log_report_de
     struct timeline picture = { 0 };
     log_report_add(&document, analysis, extent, extent == LOG_REPORT_ALL ? &picture : NULL);
 
-    must(terminal_count_lines(&document) > 0, "no answer");
+    must(terminal_count_lines(&document) > 0, "the report is empty");
     document_free(&document);
     timeline_free(&picture);
 

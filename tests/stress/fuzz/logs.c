@@ -27,11 +27,13 @@ static uint64_t check_log(const struct log *log) {
     for (size_t i = 0; i < log->fact_count; i++) {
         const struct fact *fact = &log->facts[i];
         const struct log_quote *line = &fact->line;
-        must(line->at.from_us <= line->at.to_us, "a stamp that ends before it begins");
+        must(line->at.from_us <= line->at.to_us, "a timestamp ends before it begins");
         must(i == 0 || fact[-1].position <= fact->position, "out of order");
-        must(i == 0 || fact[-1].backward_jumps <= fact->backward_jumps, "a step is taken back");
-        must(fact->backward_jumps <= log->backward_jumps, "more steps than its log has");
-        must(fact->occurrences > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a fact out of shape");
+        must(i == 0 || fact[-1].backward_jumps <= fact->backward_jumps,
+             "the count of backward jumps decreased");
+        must(fact->backward_jumps <= log->backward_jumps,
+             "a fact has more backward jumps than its log");
+        must(fact->occurrences > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a malformed fact");
         sum = sum * 31 + (uint64_t)line->at.to_us + line->line_no + strlen(fact->names.who) +
               fact->occurrences;
     }
@@ -52,7 +54,7 @@ static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t piec
     const struct facts *facts = log_reader_finish(reader);
     uint64_t sum = facts->lines;
     must(facts->lines_without_time <= facts->lines && facts->damaged_lines <= facts->lines,
-         "more than all lines");
+         "a count exceeds the number of lines");
     for (size_t i = 0; i < facts->log_count; i++)
         sum = sum * 31 + check_log(&facts->logs[i]);
     log_reader_close(reader);
@@ -69,6 +71,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         log = slice_between(between + 4, log.data + size);
     }
     must(read_in_pieces(rules, log, size) == read_in_pieces(rules, log, 1 + size % 13),
-         "once so, once so");
+         "the result is not deterministic");
     return 0;
 }

@@ -23,15 +23,15 @@ static void check_value(const char *value, const char *line, size_t size) {
     if (value == NULL)
         return;
     must(value >= line && value < line + size, "a value outside the line");
-    must(json_length(value) <= (size_t)(line + size - value),
-         "a value that goes on behind the line");
+    must(json_length(value) <= (size_t)(line + size - value), "a value extends past the line");
 }
 
 static void check_error(const struct text *error) {
-    must(!error->truncated, "words that do not fit");
+    must(!error->truncated, "the error message is truncated");
     for (const char *at = error->data; *at != '\0';) {
         const size_t bytes = text_char_length(at, error->length);
-        must(bytes > 0 && !text_is_unprintable(text_decode_char(at, bytes)), "what nobody sees");
+        must(bytes > 0 && !text_is_unprintable(text_decode_char(at, bytes)),
+             "an unprintable character");
         at += bytes;
     }
 }
@@ -41,26 +41,28 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     /* Leave space for the prefix: the node's name and "node protocol: ". */
     struct text error = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
     const bool good = program_parse_line(header, line, size, &parsed, &error);
-    must(good == program_parse_line(header, line, size, &again, &same), "once so, once so");
-    must(text_equal(error.data, same.data), "other words");
+    must(good == program_parse_line(header, line, size, &again, &same),
+         "the result is not deterministic");
+    must(text_equal(error.data, same.data), "the error message is not deterministic");
     must(good == (error.length == 0) || parsed.kind == PARSED_UNKNOWN_DEST,
-         "nothing is said of it");
+         "an invalid line has no error message");
     check_error(&error);
     check_value(parsed.body, line, size);
     check_value(parsed.stored_value, line, size);
     check_value(parsed.reason, line, size);
     check_value(parsed.memory, line, size);
     if (parsed.kind == PARSED_MESSAGE)
-        must(parsed.to < header->elect.nodes, "to nobody");
+        must(parsed.to < header->elect.nodes, "an unknown receiver");
     if (parsed.kind == PARSED_UNKNOWN_DEST)
-        must(parsed.to == NODE_NONE, "to somebody");
+        must(parsed.to == NODE_NONE, "an unexpected receiver");
     if ((parsed.fields & STATE_HAS_LEADER) != 0) {
-        must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes, "nobody leads");
+        must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes,
+             "an unknown leader");
     }
     if ((parsed.fields & STATE_HAS_WAKE) != 0)
-        must(parsed.wake_us > 0, "woken in the past");
+        must(parsed.wake_us > 0, "a wake time in the past");
     if ((parsed.fields & STATE_HAS_LEASE) != 0)
-        must(parsed.lease_us >= 0, "a lease of less than no time");
+        must(parsed.lease_us >= 0, "a negative lease");
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

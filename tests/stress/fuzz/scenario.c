@@ -60,7 +60,8 @@ static void try_statement(const char *text, size_t size, uint8_t nodes) {
     struct text out = text_init(first, sizeof first);
     statement_print(&statement, &out);
     must(!out.truncated, "a statement that does not fit");
-    must(statement_parse(first, out.length, nodes, &again, &error), "the printed text is no good");
+    must(statement_parse(first, out.length, nodes, &again, &error),
+         "the printed statement cannot be parsed");
     out = text_init(second, sizeof second);
     statement_print(&again, &out);
     must(strcmp(first, second) == 0, "printing twice differs");
@@ -73,12 +74,12 @@ static void try_completion(const char *text, size_t size, uint8_t nodes) {
     struct completions candidates;
     const size_t cursor = size / 2;
     completion_find(SYNTAX_STATEMENT, text, cursor, nodes, &candidates);
-    must(candidates.start <= cursor, "completion begins behind the cursor");
+    must(candidates.start <= cursor, "completion begins after the cursor");
     for (int i = 0; i < candidates.count; i++) {
         const size_t typed = cursor - candidates.start;
         must(strlen(candidates.word[i]) >= typed &&
                  memcmp(candidates.word[i], text + candidates.start, typed) == 0,
-             "a candidate that does not go on from what is there");
+             "a candidate does not extend the typed prefix");
     }
 }
 
@@ -90,7 +91,7 @@ static void try_scenario(const char *text, size_t size) {
     const int count = scenario_parse(text, size, "fuzz", &scenario, errors, ERRORS_MAX);
     must(count >= 0 && count <= ERRORS_MAX, "more errors than asked for");
     for (int i = 0; i < count; i++) {
-        must(errors[i].line >= 1 && errors[i].column >= 1, "an error nowhere");
+        must(errors[i].line >= 1 && errors[i].column >= 1, "an error without a position");
         must(i == 0 || errors[i - 1].line <= errors[i].line, "errors out of order");
     }
     if (count > 0)
@@ -104,7 +105,7 @@ static void try_scenario(const char *text, size_t size) {
     scenario_print(&scenario, &out);
     must(!out.truncated, "a scenario that does not fit");
     must(scenario_parse(first, out.length, "fuzz", &again, errors, ERRORS_MAX) == 0,
-         "the printed scenario is no good");
+         "the printed scenario cannot be parsed");
     out = text_init(second, sizeof second);
     scenario_print(&again, &out);
     must(strcmp(first, second) == 0, "printing a scenario twice differs");

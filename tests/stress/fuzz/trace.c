@@ -34,7 +34,7 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     int column;
     print(record, header, first);
     must(jsonl_read_line(first, strlen(first), header, &again, &column, &info) == ERR_NONE,
-         "the written line is no good");
+         "the written line cannot be parsed");
     print(&again, header, second);
     must(strcmp(first, second) == 0, "writing twice differs");
 }
@@ -87,7 +87,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     int lines = 0;
     for (size_t i = 0; i < incident.length; i++)
         lines += incident.data[i] == '\n';
-    must(lines <= LINES_MAX, "the story is too long");
+    must(lines <= LINES_MAX, "the incident summary is too long");
 
     run_record_free(run);
     return 0;

@@ -215,5 +215,5 @@ TEST(a_scratch_trace_is_dropped_beyond_its_limit) {
 
     assert_string_equal(
         run_campaign(&campaign, (struct campaign_limits){ .scratch_bytes_max = 1 << 20 }),
-        "written. the trace of 1 is over 1 MiB (--keep DIR has no limit). ");
+        "written. the trace of 1 exceeds 1 MiB (--keep DIR has no limit). ");
 }

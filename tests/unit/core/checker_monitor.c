@@ -405,7 +405,7 @@ TEST(an_unchecked_property_is_named_with_the_reason) {
     }
 
     EXPECT_TEXT(text.data, "single leader: no node [...] a lease; known leader: no node "
-                           "[...] whom it follows; recovery: requires --recover; "
+                           "[...] its leader; recovery: requires --recover; "
                            "stability: requires --stable");
 }
 

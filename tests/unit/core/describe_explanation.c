@@ -196,7 +196,7 @@ TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
     role.role = ROLE_CANDIDATE;
     role.reason = REASON_PRE_VOTE_WON;
     explain_event(&role, &home, &sent);
-    assert_null(strstr(explanation.line[0].text, "with a quorum"));
+    assert_null(strstr(explanation.line[0].text, "a quorum would vote"));
     assert_line(EXPLANATION_FAILED,
                 "passed on by a quorum: 1 of 5 nodes (B) support the pre-vote, and a quorum is 3");
     assert_line(EXPLANATION_BROKEN,

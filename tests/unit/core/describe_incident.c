@@ -24,7 +24,7 @@ static void put(const struct event *event) {
     state_apply_event(&seen, event);
 }
 
-/* Accepts the lines of trace_fixture.h, and also `lost N` (loses N writes), `story` (prints the
+/* Accepts the lines of trace_fixture.h, and also `lost N` (loses N writes), `incident` (prints the
  * steps with their times in ms) and `rows N` (prints the brief steps that fit in N rows). */
 static void step(const char *text, struct text *out) {
     const char *line = consume_time(text);
@@ -39,7 +39,7 @@ static void step(const char *text, struct text *out) {
     }
 
     const bool brief = text_starts_with(line, "rows ");
-    if (!brief && !text_equal(line, "story")) {
+    if (!brief && !text_equal(line, "incident")) {
         put_line(line);
         return;
     }
@@ -73,7 +73,7 @@ TEST(a_late_follower_has_a_line_of_its_own) {
                  "9000 heal\n"
                  "9100 A is follower\n"
                  "9100 A follows B\n"
-                 "story => 1000 partition: A | BC; 1300 B leads term 2; "
+                 "incident => 1000 partition: A | BC; 1300 B leads term 2; "
                  "1300 A and B claim to lead; 1400 C follows B; 9000 all links are healed; "
                  "9100 A steps down; 9100 A follows B\n");
     a_leads();
@@ -81,16 +81,16 @@ TEST(a_late_follower_has_a_line_of_its_own) {
                  "1300 B leads term 2\n"
                  "1400 C follows B\n"
                  "9000 A follows B\n"
-                 "story => [...] 1400 C follows B; 9000 A follows B\n");
+                 "incident => [...] 1400 C follows B; 9000 A follows B\n");
 }
 
 TEST(a_joined_line_has_the_time_of_its_last_part) {
     a_leads();
     SCRIPT(step, "1000 A stops\n"
                  "1040 B stops\n"
-                 "story => 1040 A and B are killed\n"
+                 "incident => 1040 A and B are killed\n"
                  "1200 C stops\n"
-                 "story => 1040 A and B are killed; 1200 C is killed\n");
+                 "incident => 1040 A and B are killed; 1200 C is killed\n");
 }
 
 TEST(messages_that_are_held_back_are_not_reported_as_a_cut) {
@@ -98,11 +98,11 @@ TEST(messages_that_are_held_back_are_not_reported_as_a_cut) {
     SCRIPT(step,
            "1000 hold C A\n"
            "1000 hold C B\n"
-           "story => 1000 messages to and from C are held\n"
+           "incident => 1000 messages to and from C are held\n"
            "1010 heal A > C\n"
            "1010 heal B > C\n"
            "1020 heal\n"
-           "story => [...]; 1010 messages to C are released; 1020 messages from C are released\n"
+           "incident => [...]; 1010 messages to C are released; 1020 messages from C are released\n"
            "rows 3 => 1000 held: to/from C; 1010 released: to C; 1020 released: from C\n");
 }
 
@@ -112,20 +112,21 @@ TEST(held_links_are_named_by_their_ends_if_they_have_some_in_common) {
                  "1010 hold A > B\n"
                  "1010 hold C > A\n"
                  "1020 heal\n"
-                 "story => 1000 messages from A to C are held back; "
+                 "incident => 1000 messages from A to C are held back; "
                  "1010 messages on A>B and C>A are held; 1020 messages on A>B,A-C are released\n");
 }
 
 TEST(holds_and_cuts_of_one_instant_have_one_line_each) {
     a_leads();
-    SCRIPT(step, "1000 hold C > A\n"
-                 "1000 cut A > C\n"
-                 "1000 hold C > B\n"
-                 "1000 cut B > C\n"
-                 "1010 heal A C\n"
-                 "1010 heal B C\n"
-                 "story => 1000 all messages from C are held back; 1000 one-way cuts: A>C and B>C; "
-                 "1010 all links are healed; 1010 messages from C are released\n");
+    SCRIPT(step,
+           "1000 hold C > A\n"
+           "1000 cut A > C\n"
+           "1000 hold C > B\n"
+           "1000 cut B > C\n"
+           "1010 heal A C\n"
+           "1010 heal B C\n"
+           "incident => 1000 all messages from C are held back; 1000 one-way cuts: A>C and B>C; "
+           "1010 all links are healed; 1010 messages from C are released\n");
 }
 
 TEST(a_heal_that_is_undone_in_the_same_instant_has_no_line) {
@@ -136,35 +137,36 @@ TEST(a_heal_that_is_undone_in_the_same_instant_has_no_line) {
            "1010 cut B > C\n"
            "1020 heal B > C\n"
            "1020 hold B > C\n"
-           "story => 1000 messages from B to C are held back; "
+           "incident => 1000 messages from B to C are held back; "
            "1010 held messages from B to C are lost; 1020 messages from B to C are held back\n");
 }
 
 TEST(a_heal_that_has_let_a_message_through_keeps_its_line) {
     a_leads();
-    SCRIPT(step, "1000 hold B > C\n"
-                 "1000 B sends to C\n"
-                 "1010 heal\n"
-                 "1010 C gets from B\n"
-                 "1010 cut B > C\n"
-                 "story => [...]; 1010 messages from B to C are released; 1010 one-way cut: B>C\n");
+    SCRIPT(step,
+           "1000 hold B > C\n"
+           "1000 B sends to C\n"
+           "1010 heal\n"
+           "1010 C gets from B\n"
+           "1010 cut B > C\n"
+           "incident => [...]; 1010 messages from B to C are released; 1010 one-way cut: B>C\n");
 }
 
 TEST(a_partition_releases_the_messages_within_its_sides) {
     a_leads();
     SCRIPT(step, "1000 hold A B\n"
                  "1010 partition A B | C\n"
-                 "story => [...]; 1010 partition: AB | C; 1010 messages on A-B are released\n");
+                 "incident => [...]; 1010 partition: AB | C; 1010 messages on A-B are released\n");
 }
 
 TEST(a_candidate_keeps_the_term_of_its_time) {
     a_leads();
     SCRIPT(step, "1000 A stops\n"
                  "1400 C is candidate in term 2\n"
-                 "story => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2\n"
+                 "incident => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2\n"
                  "5000 C is candidate in term 121\n"
                  "6000 B is candidate in term 122\n"
-                 "story => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2; "
+                 "incident => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2; "
                  "5000 C is a candidate for the 2nd time; "
                  "6000 B is a candidate in term 122\n");
 }
@@ -189,7 +191,7 @@ TEST(a_later_fault_does_not_change_the_line_of_an_earlier_one) {
     SCRIPT(step, "900 A stops\n"
                  "1000 cut A B\n"
                  "1200 cut A C\n"
-                 "story => [...] 1000 link A-B is cut; 1200 partition: A | BC\n");
+                 "incident => [...] 1000 link A-B is cut; 1200 partition: A | BC\n");
 }
 
 TEST(lost_writes_are_counted_as_of_their_time) {
@@ -198,7 +200,7 @@ TEST(lost_writes_are_counted_as_of_their_time) {
                  "1100 lost 3\n"
                  "1400 B leads term 2\n"
                  "1400 lost 4\n"
-                 "story => 1000 A is killed: it led term 1; 1400 B leads term 2; 1400 7 "
+                 "incident => 1000 A is killed: it led term 1; 1400 B leads term 2; 1400 7 "
                  "acknowledged writes lost\n");
 }
 
@@ -207,7 +209,7 @@ TEST(an_old_leader_that_cannot_commit_is_no_split_brain) {
     SCRIPT(step, "1000 isolate A\n"
                  "1300 B leads term 2\n"
                  "2400 C follows B\n"
-                 "story => 1000 partition: A | BC; 1300 B leads term 2; "
+                 "incident => 1000 partition: A | BC; 1300 B leads term 2; "
                  "1300 A and B claim to lead; 2400 C follows B\n");
 }
 
@@ -229,14 +231,14 @@ TEST(with_clients_a_split_brain_begins_when_both_leaders_acknowledge_writes) {
     SCRIPT(step, "1000 isolate A\n"
                  "1300 B leads term 2\n");
     acknowledge(A, 20, 2000);
-    SCRIPT(step, "story => [...] 1300 A and B claim to lead\n");
+    SCRIPT(step, "incident => [...] 1300 A and B claim to lead\n");
 
     acknowledge(B, 2400, 3000);
-    SCRIPT(step, "story => [...] 1300 A and B claim to lead\n");
+    SCRIPT(step, "incident => [...] 1300 A and B claim to lead\n");
 
     acknowledge(A, 2100, 3100);
     acknowledge(B, 3100, 4000);
-    SCRIPT(step, "story => [...] 1300 A and B claim to lead; 2400 split brain: A and B lead\n");
+    SCRIPT(step, "incident => [...] 1300 A and B claim to lead; 2400 split brain: A and B lead\n");
 }
 
 TEST(an_unresponsive_leader_is_not_reported_as_stepping_down) {
@@ -244,7 +246,7 @@ TEST(an_unresponsive_leader_is_not_reported_as_stepping_down) {
     seen.subject = &subject_system;
     SCRIPT(step, "1000 isolate A\n"
                  "4000 A is unknown\n"
-                 "story => 1000 partition: A | BC; 4000 A stops answering\n");
+                 "incident => 1000 partition: A | BC; 4000 A stops answering\n");
 }
 
 TEST(a_short_summary_keeps_the_fault_the_new_leader_and_the_damage) {
@@ -346,7 +348,7 @@ TEST(a_second_leader_is_called_a_split_brain_only_if_that_has_begun) {
     SCRIPT(step, "3100 C follows B\n");
     acknowledge(A, 2100, 3100);
     acknowledge(B, 3100, 4000);
-    SCRIPT(step, "story => [...] 2400 split brain: A and B lead; 3100 C follows B\n"
+    SCRIPT(step, "incident => [...] 2400 split brain: A and B lead; 3100 C follows B\n"
                  "rows 2 => 1000 partition A|BC; 1300 B leads, as does A\n");
 }
 
@@ -354,11 +356,11 @@ TEST(links_that_leave_a_way_across_are_no_partition) {
     a_leads();
     SCRIPT(step, "1000 cut A > C\n"
                  "1000 cut B > C\n"
-                 "story => 1000 one-way cuts: A>C and B>C\n"
+                 "incident => 1000 one-way cuts: A>C and B>C\n"
                  "1200 cut C > A\n"
                  "1200 cut C > B\n"
                  "1300 heal A C\n"
-                 "story => 1000 one-way cuts: A>C and B>C; 1200 partition: AB | C; "
+                 "incident => 1000 one-way cuts: A>C and B>C; 1200 partition: AB | C; "
                  "1300 link A-C is healed\n");
 }
 
@@ -371,7 +373,7 @@ TEST(a_crash_a_reset_and_an_empty_disk_are_reported_as_such) {
                  "1200 A stops\n"
                  "1300 wipe A\n"
                  "1400 A starts\n"
-                 "story => 1000 TCP reset on A-B and A-C; 1200 A crashes: it led term 1; 1400 A "
+                 "incident => 1000 TCP reset on A-B and A-C; 1200 A crashes: it led term 1; 1400 A "
                  "starts with an "
                  "empty disk\n");
 }
@@ -379,13 +381,14 @@ TEST(a_crash_a_reset_and_an_empty_disk_are_reported_as_such) {
 TEST(a_pulled_cable_and_a_full_disk_are_reported_as_such) {
     a_leads();
     seen.subject = &subject_system;
-    SCRIPT(step, "1000 unplug A\n"
-                 "1200 cut A B\n"
-                 "1400 disk B full\n"
-                 "1500 disk B full\n"
-                 "1600 plug A B\n"
-                 "story => 1000 A is unplugged: it led term 1; 1200 link A-B is cut; 1400 B's disk "
-                 "is full; 1600 A is plugged in\n");
+    SCRIPT(step,
+           "1000 unplug A\n"
+           "1200 cut A B\n"
+           "1400 disk B full\n"
+           "1500 disk B full\n"
+           "1600 plug A B\n"
+           "incident => 1000 A is unplugged: it led term 1; 1200 link A-B is cut; 1400 B's disk "
+           "is full; 1600 A is plugged in\n");
 }
 
 TEST(a_blocked_port_is_reported_once_and_so_is_its_end) {
@@ -394,7 +397,7 @@ TEST(a_blocked_port_is_reported_once_and_so_is_its_end) {
     SCRIPT(step, "1000 block B port 2380\n"
                  "1200 block B port 2380\n"
                  "1400 heal\n"
-                 "story => 1000 port 2380 is blocked on B; 1400 all links are healed\n");
+                 "incident => 1000 port 2380 is blocked on B; 1400 all links are healed\n");
 }
 
 TEST(a_shutdown_is_no_kill_and_a_real_system_is_back_when_it_has_a_role) {
@@ -405,13 +408,13 @@ TEST(a_shutdown_is_no_kill_and_a_real_system_is_back_when_it_has_a_role) {
                  "1400 shutdown B\n"
                  "1600 kill B\n"
                  "1600 B stops\n"
-                 "story => 1000 A is asked to shut down; 1200 A shuts down; "
+                 "incident => 1000 A is asked to shut down; 1200 A has shut down; "
                  "1400 B is asked to shut down; 1600 B is killed\n"
                  "2000 AB start\n"
                  "2000 A is starting\n"
                  "2000 B is starting\n"
                  "3000 A is follower\n"
-                 "story => [...] 2000 A and B start again; 3000 A is back\n");
+                 "incident => [...] 2000 A and B start again; 3000 A is back\n");
 }
 
 TEST(a_leader_is_not_reported_to_stay_before_anyone_can_have_noticed) {
@@ -419,7 +422,7 @@ TEST(a_leader_is_not_reported_to_stay_before_anyone_can_have_noticed) {
     SCRIPT(step, "1000 tell B {\"type\":\"stand\"}\n"
                  "1010 B is candidate in term 2\n"
                  "1015 A is follower in term 2\n"
-                 "story => 1000 B is told stand; 1010 B is a candidate in term 2; "
+                 "incident => 1000 B is told stand; 1010 B is a candidate in term 2; "
                  "1015 A steps down\n");
 }
 

@@ -70,7 +70,7 @@ static void step(const char *line, struct text *out) {
         struct situation summary;
         situation_summarize(&cluster_state, trace.now_us, &summary);
         text_appendf(out, "%s%s", summary.text, advice[summary.advice]);
-    } else if (consume(&line, "story"))
+    } else if (consume(&line, "incident"))
         print_incident(out);
     else
         put_line(line);
@@ -199,7 +199,7 @@ static void programs(void) {
 
 TEST(an_election_of_programs_is_described_by_their_roles_alone) {
     programs();
-    SCRIPT(step, "1210 story => all start; A is a candidate; A leads term 1; B,C follow A\n"
+    SCRIPT(step, "1210 incident => all start; A is a candidate; A leads term 1; B,C follow A\n"
                  "1210 summary => all 3 nodes agree that A leads\n"
                  "1210 A stops\n"
                  "1210 summary => B and C still follow A, which is down\n"
@@ -208,7 +208,7 @@ TEST(an_election_of_programs_is_described_by_their_roles_alone) {
                  "1410 summary => B is a candidate in term 2\n"
                  "1420 B leads term 2\n"
                  "1420 C follows B\n"
-                 "1420 story => A is killed; B is a candidate; B leads term 2; C follows B\n"
+                 "1420 incident => A is killed; B is a candidate; B leads term 2; C follows B\n"
                  "1420 summary => the 2 running nodes agree that B leads\n");
 }
 
@@ -219,12 +219,13 @@ static bool old_leader_lingers(void) {
 
 TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
     programs();
-    SCRIPT(step,
-           "1210 partition A | B C\n"
-           "1410 B is candidate in term 2\n"
-           "1410 B leads term 2\n"
-           "1410 summary => A still claims to lead, but cannot commit with 1 of 3 nodes (heal)\n"
-           "1410 story => partition A|BC; B is a candidate; B leads term 2; A,B claim to lead\n");
+    SCRIPT(
+        step,
+        "1210 partition A | B C\n"
+        "1410 B is candidate in term 2\n"
+        "1410 B leads term 2\n"
+        "1410 summary => A still claims to lead, but cannot commit with 1 of 3 nodes (heal)\n"
+        "1410 incident => partition A|BC; B is a candidate; B leads term 2; A,B claim to lead\n");
     assert_true(set_count(situation_leaders(&cluster_state, trace.now_us)) == 2 &&
                 old_leader_lingers());
     put_line("C leads term 2");
@@ -265,7 +266,7 @@ TEST(the_end_of_a_program_is_one_step_of_the_incident) {
     programs();
     SCRIPT(step, "B fails saying B exited unexpectedly with status 1\n"
                  "B stops\n"
-                 "story => B has ended; A still leads\n");
+                 "incident => B has ended; A still leads\n");
     EXPECT_TEXT(view.reported[B].error, "B exited unexpectedly with status 1");
 }
 

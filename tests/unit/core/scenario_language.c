@@ -146,7 +146,7 @@ TEST(blanks_comments_and_order_do_not_matter) {
 #define CONDITION_LIST                                                                             \
     "leader, no leader, single leader, agreement, ready, stable, role, term, lease, "              \
     "violation"
-#define ENDS "the line ends here, but expected "
+#define ENDS "unexpected end of line: expected "
 
 TEST(an_unknown_or_missing_word_is_reported_with_the_valid_words) {
     SCRIPT(reprint,
@@ -159,7 +159,7 @@ TEST(an_unknown_or_missing_word_is_reported_with_the_valid_words) {
            "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or read, not `expect`\n"
            "until leader => 1: `until` is a dashboard command; use `wait` in a scenario\n"
            "end now => 5: unexpected `now`: expected the end of the line\n"
-           "note => 5: " ENDS "a text\n");
+           "note => 5: " ENDS "text\n");
 }
 
 TEST(a_wrong_node_or_link_is_reported_at_its_column) {
@@ -169,7 +169,7 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
         "kill a => 6: node names are capital letters: `A`\n"
         "kill F => 6: there is no node `F`: the nodes are A to E\n"
         "kill AB => 6: separate the node names with spaces: `A B`\n"
-        "kill A A => 8: `A` is named twice\n"
+        "kill A A => 8: `A` is listed twice\n"
         "kill laeder => 6: unknown word `laeder`; did you mean `leader`? expected " ANY_SELECTOR
         "\n"
         "kill A before-write => 8: [...], all, mid-answer or the end of the line, not "
@@ -177,14 +177,14 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
         "pause A before-write B => 22: unexpected `B`: expected the end of the line\n"
         "partition A B | => 16: " ENDS ANY_SELECTOR "\n"
         "partition A | | B => 15: expected " ANY_SELECTOR ", not `|`\n"
-        "partition A | A => 15: `A` is named twice\n"
+        "partition A | A => 15: `A` is listed twice\n"
         "partition A B C D E | => 22: " ENDS "one of leader, follower, next, others, [...] or all\n"
         "partition leader | B leader => 22: [...] E), follower, [...], | or [...], not `leader`\n"
         "reset A => 8: " ENDS ANY_SELECTOR "\n"
         "reset A > B => 9: expected " ANY_SELECTOR ", not `>`\n"
         "cut A => 6: " ENDS "one of >, " NODE_WORDS " or all\n"
         "cut others > others => 14: [...], next, minority, majority, store or all, not `others`\n"
-        "cut A A => 7: `A` is named twice\n"
+        "cut A A => 7: `A` is listed twice\n"
         "cut A > B C => 11: unexpected `C`: expected the end of the line\n"
         "cut A -> B => 7: unknown word `-`; did you mean `>`? expected one of >, [...]\n"
         "delay 4ms A B => 13: expected `>`, not `B`\n");
@@ -201,14 +201,15 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
            "delay 1000001s => 7: too long: expected at most 1000000s\n"
            "loss 101       => 6: expected a percentage from 0 to 100, not `101`\n"
            "loss ten       => 6: expected a percentage from 0 to 100, not `ten`\n"
-           "clock A 1h     => 9: a step has a sign, a number and a unit [...] such as +1h or -90s\n"
-           "clock A +5     => 9: a step has a sign, a number and a unit [...]\n"
-           "clock A -2P    => 9: a step has a sign, a number and a unit [...]\n"
+           "clock A 1h     => 9: a clock step needs a sign, a number and a unit [...] such as +1h "
+           "or -90s\n"
+           "clock A +5     => 9: a clock step needs a sign, a number and a unit [...]\n"
+           "clock A -2P    => 9: a clock step needs a sign, a number and a unit [...]\n"
            "clock A +0s    => 9: a step of 0 does nothing; `resync` restores the true time\n"
            "clock A -10001d => 9: step too large: expected at most 10000d\n"
            "clock A        => 8: " ENDS "[...]resync or a step such as +1h or -90s\n"
            "drift 5        => 7: expected " ANY_SELECTOR ", not `5`\n"
-           "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock error [...]\n"
+           "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock drift [...]\n"
            "drift A 900001 => 9: [...] a clock drift from -90% to 90%, not `900001`\n");
 }
 
@@ -242,9 +243,9 @@ TEST(bad_utf8_control_characters_and_bad_json_are_rejected) {
                     "note é\xC0\xAF => 7: not UTF-8: byte 0xc0\n"
                     "note \xED\xA0\x80 => 6: not UTF-8: byte 0xed\n"
                     "note \xE2\x82 => 6: not UTF-8: byte 0xe2\n"
-                    "note \x1B[2J => 6: a control character: \\u001b\n"
-                    "note \xC2\x9B => 6: a control character: \\u009b\n"
-                    "note a\rb => 7: a control character: \\u000d\n"
+                    "note \x1B[2J => 6: invalid control character: \\u001b\n"
+                    "note \xC2\x9B => 6: invalid control character: \\u009b\n"
+                    "note a\rb => 7: invalid control character: \\u000d\n"
                     "tell A {\"type\":\"x\",} => 20: invalid JSON: unexpected `}`\n"
                     "tell A {\"type\":\"x\" => 19: invalid JSON: unexpected end of line\n"
                     "tell A {\"type\":\"x\"} B => 21: invalid JSON: unexpected `B`\n"
@@ -283,8 +284,8 @@ TEST(a_ring_that_is_too_small_for_a_statement_is_rejected) {
            "3 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to C\n"
            "3 nodes: partition minority | majority => ok\n"
            "2 nodes: partition minority | majority => 1: `minority` is empty in a ring of 2[...]\n"
-           "2 nodes: expect no leader in minority within 1s => 1: `minority` is nobody [...]\n"
-           "2 nodes: cut majority > minority => 1: `minority` is nobody [...]\n"
+           "2 nodes: expect no leader in minority within 1s => 1: `minority` is empty [...]\n"
+           "2 nodes: cut majority > minority => 1: `minority` is empty [...]\n"
            "2 nodes: kill A minority => ok\n"
            "5 nodes: partition others | next => 1: no node is left for group 2: [...]\n"
            "5 nodes: partition others | next A => ok\n"
@@ -625,14 +626,15 @@ static void breakpoint(const char *line, struct text *out) {
 }
 
 TEST(only_expect_has_a_time_limit) {
-    SCRIPT(reprint, "wait term 3 within 2s => 13: only `expect` has a `within`: [...]");
-    SCRIPT(reprint, "expect stable for 1s within 5s => 22: `within` and `for` need a line [...]\n"
-                    "expect leader within 5s for 1s => 25: `within` and `for` need a line [...]\n");
+    SCRIPT(reprint, "wait term 3 within 2s => 13: only `expect` accepts `within`: [...]");
+    SCRIPT(reprint,
+           "expect stable for 1s within 5s => 22: `within` and `for` cannot be combined: [...]\n"
+           "expect leader within 5s for 1s => 25: `within` and `for` cannot be combined: [...]\n");
     SCRIPT(breakpoint,
-           "leader within 2s => 8: only `expect` has a `within`: [...]\n"
+           "leader within 2s => 8: only `expect` accepts `within`: [...]\n"
            "outage below 2s  => 1: [...]\n"
            "agreemnt         => 1: unknown word `agreemnt`; did you mean `agreement`[...]\n"
-           "2 nodes: no leader in minority => 1: `minority` is nobody [...]\n");
+           "2 nodes: no leader in minority => 1: `minority` is empty [...]\n");
 }
 
 /* ---- files: a semicolon is a newline ---- */
@@ -728,8 +730,8 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
         "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
         "ring A         => 1:7: " ENDS "a node (A to J)\n"
         "voters         => 1:7: " ENDS "a node (A to J)\n"
-        "voters A B A   => 1:12: `A` is named twice\n"
-        "ring A B A     => 1:10: `A` is named twice\n"
+        "voters A B A   => 1:12: `A` is listed twice\n"
+        "ring A B A     => 1:10: `A` is listed twice\n"
         "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
         "name .x        => 1:6: a name cannot begin with a dot\n"
         "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is specified twice; first on line 1\n"
@@ -747,8 +749,9 @@ TEST(a_bad_timed_line_is_reported_with_line_and_column) {
                  "2000000s kill A  => 1:1: too long: expected at most 1000000s\n"
                  "1s end;2s kill A => 2:1: nothing can come after `end`\n"
                  "nodes 3 # é \x80 => 1:13: not UTF-8: byte 0x80\n"
-                 "0s note \x07     => 1:9: a control character: \\u0007\n");
-    EXPECT_TEXT(reprinted("nodes 3\n0s kill A\0B", 19, ""), "2:10: a control character: \\u0000");
+                 "0s note \x07     => 1:9: invalid control character: \\u0007\n");
+    EXPECT_TEXT(reprinted("nodes 3\n0s kill A\0B", 19, ""),
+                "2:10: invalid control character: \\u0000");
 }
 
 TEST(for_each_is_expanded_for_all_nodes_and_a_run_gets_only_its_own_lines) {
@@ -776,14 +779,15 @@ TEST(repeat_is_expanded_and_an_error_in_it_is_reported_once) {
 }
 
 TEST(an_error_in_for_each_is_reported_once) {
-    SCRIPT(file,
-           "for each X;+0s kill X            => 1:1: `for each X` has no matching `done`\n"
-           "for each Y                       => 1:10: [...]X[...]\n"
-           "for each X;1s kill X;done        => 2:1: up to its `done`, [...] such as +1s\n"
-           "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +1s\n"
-           "for each X;for each X;done       => 2:1: up to its `done`, [...] such as +1s\n"
-           "for each X;+0s kill X Q;done     => 2:12: there is no node `Q`: the nodes are A to J\n"
-           "for each X;done;nodes 3          => 3:1: settings must come [...] played\n");
+    SCRIPT(
+        file,
+        "for each X;+0s kill X            => 1:1: `for each X` has no matching `done`\n"
+        "for each Y                       => 1:10: [...]X[...]\n"
+        "for each X;1s kill X;done        => 2:1: a loop body may contain only [...] such as +1s\n"
+        "for each X;+0s end;done          => 2:1: a loop body may contain only [...] such as +1s\n"
+        "for each X;for each X;done       => 2:1: a loop body may contain only [...] such as +1s\n"
+        "for each X;+0s kill X Q;done     => 2:12: there is no node `Q`: the nodes are A to J\n"
+        "for each X;done;nodes 3          => 3:1: settings must come before the first statement\n");
 }
 
 TEST(several_errors_are_reported_together_up_to_a_limit) {
@@ -871,7 +875,7 @@ TEST(a_bad_value_of_an_option_is_rejected) {
                      "lease=0s          => a timer must be longer than 0\n"
                      "lease=1000001s    => too long[...]\n"
                      "drift=1000001     => [...]ppm[...]\n"
-                     "ring=A+A          => `A` is named twice\n"
+                     "ring=A+A          => `A` is listed twice\n"
                      "unsafe=yes        => [...]`yes`[...]\n");
 }
 

@@ -319,8 +319,8 @@ TEST(a_condition_about_the_minority_does_not_hold_before_there_is_a_leader) {
     load("0s expect no leader in minority within 50ms\n"
          "+0s expect no leader in minority within 1s\n");
     SCRIPT(run, "0    => until 50001us\n"
-                "51ms => 1 fails: expect no leader in minority within 50ms (words like `others` "
-                "stand for no node until there has been a leader), [...]\n"
+                "51ms => 1 fails: expect no leader in minority within 50ms (selectors like "
+                "`others` match no node until there has been a leader), [...]\n"
                 "60ms B leads until 100ms => until 100ms\n"
                 "100ms                    => 2 holds, done\n");
 }
@@ -494,7 +494,7 @@ TEST(an_outage_is_checked_once_when_it_is_over_or_too_long) {
                 "4ms C leads until 6ms => 1 holds, note x\n"
                 "4ms ack               => until 12ms\n"
                 "12ms => 3 fails: expect outage below 5ms (nobody leads; the cluster was down for "
-                "6.0 ms from 0.006 s on: C's lease expired), until 212ms\n"
+                "6.0 ms starting at 0.006 s: C's lease expired), until 212ms\n"
                 "13ms B leads term 2 until 60ms => 4 holds, done\n");
 }
 
@@ -507,8 +507,8 @@ TEST(without_a_user_the_runner_performs_the_tasks_and_waiting_never_fails) {
                 "0 ack, C stop           => until 2000001us\n"
                 "5ms A leads until 100ms => until 100ms\n"
                 "100ms                   => until 2100001us\n"
-                "2100001us               => note line 7 has waited in vain, and the scenario goes "
-                "on (nobody leads)\n"
+                "2100001us               => note line 7 timed out, and the scenario continues "
+                "(nobody leads)\n"
                 "2100001us ack           => done\n");
 }
 

@@ -173,8 +173,8 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     record.event.role = ROLE_LEADER;
     record.event.reason = REASON_QUORUM_VOTED;
     EXPECT_TEXT(description(rule_set_with(none, RULE_REPLY_QUORUM)),
-                "B leads, term 4: its heartbeat returned in time, in its term; nobody "
-                "counts its votes (--break reply-quorum)");
+                "B leads, term 4: its heartbeat returned in time, in its term; its votes are not "
+                "counted (--break reply-quorum)");
     EXPECT_TEXT(description(rule_set_with(none, RULE_LEASE_FROM_SEND)),
                 "B leads, term 4: its heartbeat returned, with the votes of a quorum in "
                 "its term; the lease counts from its arrival (--break lease-from-send)");
@@ -320,14 +320,14 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                         "'write','node':'A','term':1,'count':1,'accepted':1,'highest':1 "
                         "=> field `accepted` is 1; expected true or false\n"
                         "'role','node':'A','role':'king','term':1,'why':'' "
-                        "=> field `role` is `king`\n"
+                        "=> field `role` has the unknown value `king`\n"
                         "'role','node':'A','role':'leader','term':1,'why':'so' "
-                        "=> field `why` is `so`\n"
+                        "=> field `why` has the unknown value `so`\n"
                         "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
-                        "'origin':'A' => field `message` is `HELLO`\n"
+                        "'origin':'A' => field `message` has the unknown value `HELLO`\n"
                         "'drop','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
                         "'origin':'A','reason':'dog' "
-                        "=> field `reason` is `dog`\n"
+                        "=> field `reason` has the unknown value `dog`\n"
                         "'membership','version':2,'members':['A'],'pending':['B'] "
                         "=> `pending` has `B`; expected +X or -X\n"
                         "'membership','version':2,'members':['A'],'pending':['+D'] "
@@ -337,7 +337,7 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                         "'command','text':'kill D' "
                         "=> field `text` is `kill D`, which is not a statement\n"
                         "'violation','property':'Z9','detail':'','expected':true "
-                        "=> field `property` is `Z9`\n"
+                        "=> field `property` has the unknown value `Z9`\n"
                         "'stop','node':'A','node':'B' => field `node` appears twice\n"
                         "'clock','skipped_us':-1 "
                         "=> field `skipped_us` is -1; expected 0 to 2305843009213693951\n");
@@ -401,9 +401,9 @@ TEST(a_header_is_read) {
 TEST(a_bad_header_is_rejected) {
     SCRIPT(parse_header,
            "'v':3 => header: schema version 3; this program reads version 2\n"
-           "'quorum':'most' => header: field `quorum` is `most`\n"
+           "'quorum':'most' => header: field `quorum` has the unknown value `most`\n"
            "'engine':'steam' "
-           "=> header: field `engine` is `steam`\n"
+           "=> header: field `engine` has the unknown value `steam`\n"
            "'broken':['luck'] => header: `broken` names the unknown rule `luck`\n"
            "'nodes':['A'],'ring':['A'] "
            "=> header: `nodes` must list 2 to 10 consecutive nodes, starting with A\n"

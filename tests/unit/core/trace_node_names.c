@@ -22,8 +22,8 @@ TEST(invalid_host_names_are_rejected) {
     SCRIPT(named, "node => expected the name\n"
                   "n10 => expected the name\n"
                   "0 => expected the name\n"
-                  "red, => a name begins wit\n"
-                  "a\"b,c => a name begins wit\n"
-                  "red,Red => two nodes would h\n"
-                  "a,b,c,d,e,f,g,h,i,j,k => there are more na\n");
+                  "red, => a name must begin\n"
+                  "a\"b,c => a name must begin\n"
+                  "red,Red => duplicate node na\n"
+                  "a,b,c,d,e,f,g,h,i,j,k => more names than t\n");
 }

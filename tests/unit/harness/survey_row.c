@@ -370,7 +370,7 @@ static void read_setting(const char *word, int64_t us) {
         { "overlap", &header.programs.overlap_us },
     };
 
-    if (text_equal(word, "belief"))
+    if (text_equal(word, "claims"))
         system_setup(&header)->works[0] = '\0';
     loses_writes |= text_equal(word, "loses");
     system_setup(&header)->has_external_client &= !text_equal(word, "inside");
@@ -523,11 +523,11 @@ static void describe_result(const char *line, struct text *out) {
     if (entry->exit_code != EXIT_PASS)
         text_appendf(out, ": %s", entry->reason);
 
-    struct text tokens_of_line = text_local(1000);
-    for (const char *at = entry->notes; results_next_line(&at, &tokens_of_line);)
-        text_appendf(out, "; %s", tokens_of_line.data);
-    for (const char *at = entry->advice; results_next_line(&at, &tokens_of_line);)
-        text_appendf(out, " > %s", tokens_of_line.data);
+    struct text next_line = text_local(1000);
+    for (const char *at = entry->notes; results_next_line(&at, &next_line);)
+        text_appendf(out, "; %s", next_line.data);
+    for (const char *at = entry->advice; results_next_line(&at, &next_line);)
+        text_appendf(out, " > %s", next_line.data);
 }
 
 /* ---- the four phases ---- */
@@ -579,7 +579,7 @@ TEST(a_member_that_does_not_recover_is_named) {
            "db kill: B leads 2, K writes 2, A differs 0..30 => PASS\n"
            "db kill: B leads 2, K writes 2, A syncs 0 => FAIL: the steady state did not "
            "return within [...]: A is syncing\n"
-           "db kill: B leads 2, K writes 2, C differs 0 => FAIL: [...]: C lacks 4 of the "
+           "db kill: B leads 2, K writes 2, C differs 0 => FAIL: [...]: C is missing 4 of the "
            "leader's 9 writes\n"
            "db kill-all: => FAIL: the steady state did not return [...]\n"
            "db rolling-restart: A leads 0, K writes 0 => PASS\n"
@@ -588,10 +588,9 @@ TEST(a_member_that_does_not_recover_is_named) {
 }
 
 TEST(no_fault_is_injected_without_a_baseline) {
-    SCRIPT(
-        describe_result,
-        "kill: B works -1 => FAIL: split brain of A and B[...]\n"
-        "db kill: C differs -1 => FAIL: no steady state was reached within [...]: C lacks [...]\n");
+    SCRIPT(describe_result, "kill: B works -1 => FAIL: split brain of A and B[...]\n"
+                            "db kill: C differs -1 => FAIL: no steady state was reached within "
+                            "[...]: C is missing [...]\n");
     assert_true(row.fault_us == TIME_NEVER);
 }
 
@@ -606,13 +605,12 @@ TEST(an_operator_procedure_runs_only_for_its_fault_and_is_reported) {
 
 TEST(the_evidence_is_in_the_details_and_in_json) {
     run_alone("db kill: B leads 2, K writes 2");
-    EXPECT_TEXT(
-        entry->details,
-        "The leader loses power.\n"
-        "baseline passed: served for 3.0 s in a row; A, B and C healthy, with the leader's data\n"
-        "fault passed: 1 node stopped\n"
-        "failover passed: served for 3.0 s in a row; B led\n"
-        "recovery passed: served [...]");
+    EXPECT_TEXT(entry->details, "The leader loses power.\n"
+                                "baseline passed: served continuously for 3.0 s; A, B and C "
+                                "healthy, with the leader's data\n"
+                                "fault passed: 1 node stopped\n"
+                                "failover passed: served continuously for 3.0 s; B led\n"
+                                "recovery passed: served [...]");
     EXPECT_TEXT(
         printed(RESULTS_JSON, FOR_TERMINAL),
         "[...]\"failover\":{\"result\":\"passed\",[...]"
@@ -655,8 +653,7 @@ TEST(load_extends_a_deadline_by_the_measured_wait) {
         describe_result,
         "db kill: busy 0.5, B leads 85, K writes 85 => PASS\n"
         "db kill: busy 0.5, B leads 95, K writes 95 => FAIL: no node took over within 91.5 s[...]\n"
-        "db kill: busy 0.9, B leads 190, K writes 190 => INCONCLUSIVE: [...] waiting for a core "
-        "[...] "
+        "db kill: busy 0.9, B leads 190, K writes 190 => INCONCLUSIVE: [...] CPU contention [...] "
         "--set wait-timeout=DUR\n");
 }
 
@@ -732,63 +729,64 @@ TEST(the_last_step_has_its_own_column) {
 TEST(a_split_brain_gets_advice_that_matches_the_observations) {
     SCRIPT(
         describe_result,
-        "partition: A works 0, B works 5 => FAIL: A continued to work for 20.9 s after B had begun "
-        "to work; A never noticed that it had lost the lock, or ignored it > check the lock "
+        "partition: A works 0, B works 5 => FAIL: A continued to work for 20.9 s after B began to "
+        "work; A never noticed that it had lost the lock, or ignored it > check the lock "
         "before each batch, and stop working when that fails\n"
 
-        "partition: A works 0..20, A waits 0..20, B works 5, C succeeds 5 => FAIL: A went on "
-        "working for 15.0 s after B began to work; A waited 20.0 s for an answer from the "
-        "store > give the client a timeout below the lease, counting the time between two "
+        "partition: A works 0..20, A waits 0..20, B works 5, C succeeds 5 => FAIL: A continued to "
+        "work for 15.0 s after B began to work; A waited 20.0 s for a reply from the store > give "
+        "the client a timeout below the lease, counting the time between two "
         "renewals, and stop working when one fails\n"
 
-        "partition: A works 0, A waits 1, B works 5 => FAIL: [...]; A has waited 24.9 s for an "
-        "answer from the store > give [...]\n"
+        "partition: A works 0, A waits 1, B works 5 => FAIL: [...]; A has waited 24.9 s for a "
+        "reply from the store > give [...]\n"
 
-        "partition: A works 0, A ends 3, B works 5 => FAIL: [...]; A worked on after a line that "
+        "partition: A works 0, A ends 3, B works 5 => FAIL: [...]; A kept working after a line "
+        "that "
         "matches --ends > stop the work itself when the lock is lost\n"
 
         "partition: A limps 0, B works 5 => FAIL: A continued to work for [...]\n"
 
-        "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] begun to "
+        "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] began to "
         "work > check the lock before each batch, and stop working when that fails\n"
 
-        "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and went on working "
+        "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and continued to work "
         "[...] > check the lock before each batch, and stop working when that fails "
         "> " WORK_FENCING_ADVICE "\n"
 
         "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
-        "that was under way when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
+        "that was in flight when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
 
-        "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
+        "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store lost "
         "all its data\n"
 
-        "reset: A works 0, A ends 25, B works 5 => FAIL: [...] begun to work > check [...]\n"
+        "reset: A works 0, A ends 25, B works 5 => FAIL: [...] began to work > check [...]\n"
 
-        "pause: B works 5..12, C works 8 => FAIL: B continued to work for 4.0 s after C had begun "
-        "to work\n"
+        "pause: B works 5..12, C works 8 => FAIL: B continued to work for 4.0 s after C began to "
+        "work\n"
 
         "store-partition: loses, E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: "
         "[...] > keep the lock in a store whose failover loses no writes, such as etcd\n"
 
         "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...]; the "
-        "store had changed its leader\n");
+        "store changed its leader\n");
 }
 
 TEST(work_that_stops_gets_advice_that_matches_the_observations) {
     SCRIPT(
         describe_result,
-        "crash: lease 5 => FAIL: no instance took over [...] > give the lock a lease, and let "
-        "the waiting copies ask for it again\n"
-        "shutdown: lease 5, A lingers 0, A works 0 => FAIL: the leadership did not move "
+        "crash: lease 5 => FAIL: no instance took over [...] > give the lock a lease, and make the "
+        "waiting instances retry\n"
+        "shutdown: lease 5, A lingers 0, A works 0 => FAIL: leadership did not move "
         "[...] > release the lock on SIGTERM, and exit\n"
-        "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store end silent "
+        "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store close unresponsive "
         "connections[...]\n"
-        "store-kill: lease 5, B waits 2 => FAIL: [...]: B waits for an answer from the "
+        "store-kill: lease 5, B waits 2 => FAIL: [...]: B is waiting for a reply from the "
         "store[...] > give the client a timeout below the lease\n"
         "store-restart: lease 5 => FAIL: [...]: no reachable instance kept working\n"
         "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
-        "copies exited 3 times after the repair, the last time with: READONLY; the store had lost "
-        "all its data > let the service create anew [...]\n");
+        "instances exited 3 times after the repair, the last time with: READONLY; the store lost "
+        "all its data > make the service recreate [...]\n");
 }
 
 TEST(a_wrong_token_is_blamed_on_the_store_only_if_the_store_lost_data) {
@@ -818,8 +816,8 @@ TEST(the_last_step_finds_waiting_instances_that_are_broken) {
         "kill: lease 5, B works 5 => FAIL: [...] > make a waiting instance keep retrying the lock\n"
         "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
         "50.0 s no reachable instance kept working\n"
-        "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked at "
-        "once when the leader was crashed in the last step\n");
+        "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked "
+        "concurrently when the leader was crashed in the last step\n");
 }
 
 TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
@@ -838,25 +836,25 @@ TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
         "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no instance worked for 5.0 s, and "
         "--max-downtime is 3.0 s > shorten the lease[...]\n"
 
-        "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
+        "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no instance "
         "worked for 11.3 s after the store recovered, and --max-downtime is 2.0 s; A waited 28.0 "
-        "s for a response from the store > give the client a timeout below the lease\n");
+        "s for a reply from the store > give the client a timeout below the lease\n");
 }
 
 TEST(a_passing_row_reports_an_unusual_cost) {
     SCRIPT(
         describe_result,
-        "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was "
-        "under way when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
+        "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was in "
+        "flight when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
 
         "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A continued to work for "
         "[...], which --overlap allows\n"
 
         "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
-        "fault by 11.3 s; A waited 28.0 s for a response from the store > give the client a "
-        "timeout, since TCP tries less and less often\n"
+        "fault by 11.3 s; A waited 28.0 s for a reply from the store > give the client a "
+        "timeout, since TCP retransmissions back off exponentially\n"
 
-        "shutdown: B works 5, C succeeds 5 => PASS > for a quicker handover[...]\n"
+        "shutdown: B works 5, C succeeds 5 => PASS > for a faster handover[...]\n"
 
         "shutdown: B works 0.2, C succeeds 5 => PASS\n");
 }
@@ -884,7 +882,7 @@ TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
     SCRIPT(describe_result,
            "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => INCONCLUSIVE: no instance "
            "worked "
-           "[...], but waiting for a core can explain that > [...]\n"
+           "[...], but CPU contention may be the cause > [...]\n"
            "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => INCONCLUSIVE: [...]\n"
            "partition: busy 0.7, A works 0, B works 5 => FAIL: [...]\n");
 }
@@ -892,13 +890,13 @@ TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
 TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
     SCRIPT(describe_result, "store-kill: lease 5, D starts 0 => INCONCLUSIVE: [...]: the store was "
                             "unavailable > to wait "
-                            "longer, give --set wait-timeout=DUR\n");
+                            "longer, use --set wait-timeout=DUR\n");
 }
 
 /* ---- the row without a fault ---- */
 
 TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_instance) {
-    SCRIPT(describe_result, "no-fault: A works 0, B works 61 => FAIL: A went on working [...]\n"
+    SCRIPT(describe_result, "no-fault: A works 0, B works 61 => FAIL: A continued to work [...]\n"
                             "no-fault: A works 0, C succeeds 5 => PASS\n");
     assert_int_equal(row.fault_us, READY_US + 60 * US_PER_S);
     assert_string_equal(short_names(row.targets).data, "B");
@@ -907,7 +905,7 @@ TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_instance) {
 TEST(the_restarted_instance_hides_neither_old_standbys_nor_an_outage) {
     SCRIPT(describe_result,
            "no-fault: lease 5, A works 0, B succeeds 3 => FAIL: no instance took over [...]\n"
-           "no-fault: lease 5, A works 0..30 => FAIL: there was no steady state [...]\n");
+           "no-fault: lease 5, A works 0..30 => FAIL: no steady state was reached [...]\n");
 }
 
 TEST(the_only_standby_grows_old_again_after_its_restart) {
@@ -919,7 +917,7 @@ TEST(the_only_standby_grows_old_again_after_its_restart) {
 TEST(a_lock_that_moves_without_a_fault_is_reported) {
     SCRIPT(describe_result,
            "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: [...]; "
-           "the lock moved every 6.0 s without any fault > see that the holder's renewal "
+           "the lock moved every 6.0 s without any fault > make sure that the holder's renewal "
            "extends the lease\n"
            "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40, C succeeds 1 "
            "=> PASS; the lock moved 3 times without any fault\n"
@@ -931,13 +929,13 @@ TEST(a_lock_that_moves_without_a_fault_is_reported) {
 
 TEST(short_jobs_without_a_lock_fail_before_their_overlaps_add_up) {
     SCRIPT(describe_result,
-           "no-fault: belief, A ticks 0, B ticks 0 => FAIL: split brain of A and B\n");
+           "no-fault: claims, A ticks 0, B ticks 0 => FAIL: split brain of A and B\n");
 }
 
 TEST(a_job_that_is_dropped_at_a_shutdown_gets_advice) {
-    SCRIPT(describe_result, "shutdown: belief, every 2, B works 1 => FAIL: [...] nobody finished "
-                            "it[...] > "
-                            "on SIGTERM, finish the running job or hand it back\n");
+    SCRIPT(describe_result,
+           "shutdown: claims, every 2, B works 1 => FAIL: [...] no node finished it[...] > "
+           "on SIGTERM, finish the running job or hand it back\n");
 }
 
 TEST(a_scheduled_service_is_observed_for_whole_periods) {
@@ -983,16 +981,15 @@ static const char *printed_rows(enum results_format format) {
 }
 
 TEST(the_text_has_each_piece_of_advice_once) {
-    EXPECT_TEXT(
-        printed_rows(RESULTS_TEXT),
-        "It, 3 nodes\n"
-        "  fault      failover  downtime  split brain  verdict\n"
-        "  kill          5.0 s     5.0 s            0  PASS\n[...]"
-        "- reset: A continued to work for 3.0 s after B began to work.\n"
-        "- partition: A never noticed that it had lost the lock, or ignored it.\n"
-        "- A lease of 10s was assumed. Specify yours with --lease.\n"
-        "FAIL  survey: with a partition, A continued to work for 20.9 s after B had begun to "
-        "work; check the lock before each batch, and stop working when that fails\n");
+    EXPECT_TEXT(printed_rows(RESULTS_TEXT),
+                "It, 3 nodes\n"
+                "  fault      failover  downtime  split brain  verdict\n"
+                "  kill          5.0 s     5.0 s            0  PASS\n[...]"
+                "- reset: A continued to work for 3.0 s after B began to work.\n"
+                "- partition: A never noticed that it had lost the lock, or ignored it.\n"
+                "- A lease of 10s was assumed. Specify yours with --lease.\n"
+                "FAIL  survey: with a partition, A continued to work for 20.9 s after B began to "
+                "work; check the lock before each batch, and stop working when that fails\n");
 }
 
 TEST(json_and_junit_have_the_verdict_and_the_advice) {
@@ -1001,5 +998,5 @@ TEST(json_and_junit_have_the_verdict_and_the_advice) {
                 "\"advice\":[\"check the lock[...]");
     EXPECT_TEXT(
         printed_rows(RESULTS_JUNIT),
-        "[...]failures=\"2\"[...]<failure message=\"A went on working[...]check the lock[...]");
+        "[...]failures=\"2\"[...]<failure message=\"A continued to work[...]check the lock[...]");
 }

@@ -255,7 +255,7 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
             assert_string_not_equal(packer, "gzip"); /* the others may not be installed */
             continue;
         }
-        SCRIPT(open_path, text_temp("%s => [...], 6000 lines, 0 damaged, 0 without a stamp\n"
+        SCRIPT(open_path, text_temp("%s => [...], 6000 lines, 0 damaged, 0 without a timestamp\n"
                                     "$ head -c -2000 %s > cut\n"
                                     "cut => [...] lines, 1 damaged, [...]\n",
                                     packer, packer));
@@ -314,7 +314,7 @@ TEST(the_names_in_the_logs_have_a_limit) {
         assert_true(i < 1000);
         snprintf(header, sizeof header, "==> %050000d <==\n", i);
     }
-    EXPECT_TEXT(info.text, "with a.log, the names in the logs exceed 32 MiB: [...]");
+    EXPECT_TEXT(info.text, "at a.log, the names in the logs exceed 32 MiB: [...]");
 }
 
 TEST(the_writers_of_all_files_have_a_limit) {
@@ -324,7 +324,7 @@ TEST(the_writers_of_all_files_have_a_limit) {
         if (i % 100 == 0)
             input = log_input_open(reader, "b.log");
     }
-    EXPECT_TEXT(info.text, "with b.log, the logs exceed 10000 writers: [...]");
+    EXPECT_TEXT(info.text, "at b.log, the logs exceed 10000 log sources: [...]");
 }
 
 TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
@@ -336,7 +336,7 @@ TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
     while (accepted < 600000 && accepts(AT "01 begins\n"))
         accepted++;
     assert_int_equal(accepted, 500000 - 2);
-    EXPECT_TEXT(info.text, "with a.log, the logs exceed 500000 things [...]");
+    EXPECT_TEXT(info.text, "at a.log, the logs exceed 500000 distinct lines [...]");
 }
 
 TEST(a_dir_is_read_recursively_and_each_file_once) {

@@ -214,7 +214,7 @@ TEST(a_truncated_line_yields_no_wrong_fact) {
     const struct facts *facts = end_log();
     EXPECT_TEXT(dates(facts), "2024-03-05 07:05, 2024-03-05 07:07, 2024-03-05 07:08, "
                               "2024-03-05 07:10, 2024-03-05 07:11, 2024-03-05 07:12");
-    EXPECT_TEXT(totals(facts), "1 logs, 9 lines, 4 damaged, 0 without a stamp");
+    EXPECT_TEXT(totals(facts), "1 logs, 9 lines, 4 damaged, 0 without a timestamp");
     assert_int_equal(facts->logs->facts[5].line.line_no, 5);
 }
 
@@ -252,7 +252,7 @@ TEST(each_writer_in_a_file_has_its_own_log) {
                                          "==> A.log <==\n2024-03-05 07:00:00 x\n"
                                          "==> A.sentinel.log <==\n2024-03-05 06:00:00 x\n");
     const struct log *log = facts->logs;
-    EXPECT_TEXT(totals(facts), "4 logs, 6 lines, 0 damaged, 1 without a stamp");
+    EXPECT_TEXT(totals(facts), "4 logs, 6 lines, 0 damaged, 1 without a timestamp");
     EXPECT_TEXT(text_temp("%s %s %s", log[1].source, log[2].source, log[3].source), "b A A");
     assert_true(log[1].fact_count == 1 && log[3].backward_jumps == 0);
     facts = read_log("2024-03-05 07:00:00 x\nName | Role\nit begins\n");
@@ -450,17 +450,17 @@ static void rule_error(const char *rule, struct text *out) {
 
 TEST(an_error_in_the_rules_is_reported_with_its_location) {
     SCRIPT(rule_error,
-           "# nothing             => 1:1: there is no rule[...]\n"
-           "leader became leader  => 1:21: expected two blanks[...]\n"
+           "# nothing             => 1:1: the file contains no rules[...]\n"
+           "leader became leader  => 1:21: expected two spaces[...]\n"
            "2s  x                 => 1:1: expected one of leader,[...]\n"
-           ">a >b  x              => 1:4: a rule has one `>`[...]\n"
+           ">a >b  x              => 1:4: a rule can have at most one `>`[...]\n"
            "> a  x                => 1:1: expected a short name[...]\n"
            "leader  é {trem}      => 1:11: unknown field {trem}; did you mean {term}?[...]\n"
            "leader  {me}...{term} => 1:9: a pattern needs some plain text[...]\n"
            "same  is {who}        => 1:7: `same` needs two names[...]\n"
            "= sahrds              => 1:3: unknown word `sahrds`; did you mean `shards`?[...]\n"
            "= leads alone always  => 1:15: unexpected `always`[...]\n"
-           "stop  \x1b[2J         => 1:7: a control character: \\u001b[...]\n");
+           "stop  \x1b[2J         => 1:7: invalid control character: \\u001b[...]\n");
     assert_int_equal(load_rules("\nleeder  x"), ERR_USAGE);
     EXPECT_TEXT(info.text, "[...]:2:1: unknown word `leeder`; did you mean `leader`?[...]");
 }

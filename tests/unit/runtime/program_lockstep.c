@@ -284,9 +284,9 @@ TEST(a_counter_that_is_missing_from_the_memory_is_reported) {
 /* A late second state counts as the next response, so there may be other errors. */
 TEST(a_second_state_is_reported_once) {
     run_node(&first, NODE("after='send ringleader state'"), 1, LOCKSTEP_CHECK_DETERMINISM);
-    const char *found = strstr(errors(&first), "writes more after its \"state\"");
+    const char *found = strstr(errors(&first), "wrote more output after its \"state\"");
     assert_non_null(found);
-    assert_null(strstr(found + 1, "writes more after its \"state\""));
+    assert_null(strstr(found + 1, "wrote more output after its \"state\""));
 }
 
 /* ---- the search ---- */

@@ -162,7 +162,7 @@ TEST(a_wrong_field_is_left_out_and_the_first_one_is_reported) {
         "'voters':[['A']]  => state ! [...]; expected a list of names, each one of A, B, C\n"
         "'voters':3        => state ! [...]; expected a list of names, each one of A, B, C\n"
         "'why':[]          => state ! 'why' of 'state' is []; expected a string\n"
-        "'colour':5        => state ! 'state' has no field 'colour'; it may have role, term, "
+        "'colour':5        => state ! 'state' has no field 'colour'; valid fields are role, term, "
         "leader, wake_in_ms, lease_ms, why, memory, voters\n"
         "'wake_ms':5,'term':'x','role':'leader' => state role=leader ! 'state' has no field "
         "'wake_ms'; did you mean 'wake_in_ms'?\n");
@@ -195,7 +195,8 @@ TEST(a_message_for_ringleader_has_a_type_that_it_knows) {
            "{'type':'store','value':[2,'B']} => store [2,'B']\n"
            "{'type':'store','valu':1}        => [...] ! 'store' has no field 'value'\n"
            "{'type':'error','code':10}       => ignored\n"
-           "{'type':'stat'} => ignored ! 'stat' is not a message that ringleader knows; did you "
+           "{'type':'stat'} => ignored ! 'stat' is not a valid type for a message to ringleader; "
+           "did you "
            "mean 'state'?\n");
 }
 
@@ -205,16 +206,20 @@ static void send_to(const char *receiver, struct text *out) {
 
 TEST(an_unknown_receiver_is_reported_with_the_most_similar_name) {
     FOR_EACH (name, "D", "AB", "", "\\u001b[2J")
-        SCRIPT(send_to,
-               text_temp("%s => id=9 ! sends to `%s`, which is not a node; there are A, B, C "
-                         "and ringleader",
-                         name, name));
-    SCRIPT(send_to,
-           "b         => id=9 ! sends to `b`, which is not a node; did you mean `B`? [...]\n"
-           "ringleadr => id=9 ! [...]; did you mean `ringleader`? there are [...]\n");
+        SCRIPT(
+            send_to,
+            text_temp(
+                "%s => id=9 ! sent a message to `%s`, which is not a node; valid names are A, B, C "
+                "and ringleader",
+                name, name));
+    SCRIPT(
+        send_to,
+        "b         => id=9 ! sent a message to `b`, which is not a node; did you mean `B`? [...]\n"
+        "ringleadr => id=9 ! [...]; did you mean `ringleader`? valid names are [...]\n");
     text_copy(header.programs.names, sizeof header.programs.names, "n0");
-    SCRIPT(send_to, "n2 => ask to C id=9\n"
-                    "N1 => id=9 ! [...]; did you mean `n1`? there are n0, n1, n2 and ringleader\n");
+    SCRIPT(send_to,
+           "n2 => ask to C id=9\n"
+           "N1 => id=9 ! [...]; did you mean `n1`? valid names are n0, n1, n2 and ringleader\n");
     header.programs.names[0] = '\0';
 }
 

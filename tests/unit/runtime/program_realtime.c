@@ -150,7 +150,7 @@ TEST(a_node_that_does_not_flush_gets_a_hint) {
     launcher.on_slow_init = count_hint;
     clock_advance(10 * US_PER_S);
     assert_rejected_with(
-        "the program has not answered [...]\n[...]flush stdout[...]\n[...]--works[...]");
+        "the program did not respond to [...]\n[...]flush stdout[...]\n[...]--works[...]");
     assert_int_equal(hints, 1);
 }
 
@@ -161,7 +161,7 @@ TEST(init_must_be_answered_after_a_restart_too) {
     submit("revive A");
     run_for(100 * US_PER_MS);
     clock_advance(10 * US_PER_S);
-    a_fails_with("A did not answer \"init\" with \"init_ok\" within 10 s");
+    a_fails_with("A did not respond to \"init\" with \"init_ok\" within 10 s");
     wait_for("A stop");
 }
 

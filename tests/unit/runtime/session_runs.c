@@ -404,7 +404,7 @@ TEST(expectations_from_the_prompt_are_checked_while_the_scenario_continues) {
     /* One expectation is still pending. */
     for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
         SCRIPT(interact, "expect term A >= 9 within 9s");
-    SCRIPT(interact, "expect term A >= 9 within 9s => too many expectations are open[...]");
+    SCRIPT(interact, "expect term A >= 9 within 9s => too many expectations are pending[...]");
 }
 
 TEST(time_passes_in_a_lesson_even_if_all_nodes_are_down) {
@@ -468,7 +468,7 @@ TEST(a_comparison_cluster_derives_its_own_timers_and_rejects_invalid_settings) {
            "heartbeat 2s          => follows\n"
            "quorum active         => follows\n"
            "quorum none, nodes 10 => follows\n"
-           "nodes=3               => the comparison cluster must include the nodes A to E, too: "
+           "nodes=3               => the comparison cluster must include the nodes A to E, because "
            "[...]\n"
            "engine=threads        => the comparison cluster is always simulated\n"
            "lease=1ms             => the lease must outlast [...]: lease 1ms, [...]\n");

@@ -158,7 +158,7 @@ TEST(a_subject_setting_is_rejected_as_an_option_of_others_and_ignored_in_their_f
     assert_true(set_up("program=/bin/sh", "nap 2s"));
     assert_int_equal(toy_setup(&header)->nap_us, 0);
     assert_false(set_up("nap=2s", "end"));
-    EXPECT_TEXT(diagnostics.first_error.text, "--set nap is only for toy");
+    EXPECT_TEXT(diagnostics.first_error.text, "--set nap applies only to toy");
 }
 
 TEST(another_run_inherits_only_the_settings_that_its_subject_accepts) {

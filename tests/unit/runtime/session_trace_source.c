@@ -104,7 +104,7 @@ TEST(a_trace_that_is_out_of_order_is_rejected_at_that_line) {
     reads_as(HEADER EVENT(5, 1) EVENT(4, 2), "1 read, bad trace:3:[...]t_us 4 after 5[...]");
     reads_as(HEADER EVENT(5, 2) EVENT(6, 1), "1 read, bad trace:3:[...]seq 1 after 2[...]");
     reads_as(HEADER EVENT(5, 2) EVENT(6, 2), "1 read, bad trace:3:[...]seq 2 after 2[...]");
-    reads_as(HEADER EVENT(5, 1) HEADER, "1 read, bad trace:3:[...]second header[...]");
+    reads_as(HEADER EVENT(5, 1) HEADER, "1 read, bad trace:3:[...]duplicate header[...]");
     reads_as(HEADER VERDICT EVENT(6, 2), "0 read, bad trace:3:[...]after the verdict[...]");
 }
 
@@ -179,7 +179,7 @@ TEST(a_cursor_includes_all_events_of_its_instant) {
 /* Counts the events folded by a seek.  tests/tests.mk makes the linker wrap this call. */
 static uint64_t folded;
 static const struct event *last_folded;
-__typeof__(state_apply_event) __real_state_apply_event, __wrap_state_event;
+__typeof__(state_apply_event) __real_state_apply_event, __wrap_state_apply_event;
 
 void __wrap_state_apply_event(struct state *state, const struct event *next) {
     folded++;

@@ -220,7 +220,8 @@ TEST(the_application_has_two_minutes_in_which_the_cluster_serves) {
     assert_int_equal(verdict().exit, EXIT_INCONCLUSIVE);
 
     assert_int_equal(finish(stopped), EXIT_VIOLATED);
-    assert_reason("although the cluster served for 120 s: it was not served for at least 31");
+    assert_reason(
+        "although the cluster was available for 120 s: it was not served for at least 31");
 }
 
 TEST(load_exempts_the_silence_of_the_application_but_not_its_errors) {

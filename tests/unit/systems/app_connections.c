@@ -143,7 +143,7 @@ TEST(an_idle_connection_is_named_and_so_is_its_end) {
     snapshot();
     assert_int_equal(history.current_symptoms, 0);
     EXPECT_TEXT(report(now_us), "It kept an idle connection to A, the old primary, and was served "
-                                "again when that was closed.");
+                                "again when that connection was closed.");
     EXPECT_TEXT(report(now_us + MS(5000)), "It kept an idle connection to A, the old primary.");
 }
 

@@ -84,7 +84,7 @@ TEST(missing_extra_and_repeated_writes_are_differences) {
     reply_all("13", "12", "1133");
     assert_string_equal(
         result[B],
-        "B lacks 1 of the leader's 2 writes, and has 1 write that the leader does not have");
+        "B is missing 1 of the leader's 2 writes, and has 1 write that the leader does not have");
     assert_string_equal(result[C], "C has 2 writes that the leader does not have");
 }
 
@@ -112,7 +112,7 @@ TEST(a_member_that_hangs_does_not_delay_the_others) {
 TEST(of_many_primaries_the_one_with_missing_writes_is_named) {
     begin(set_all(3));
     reply_all("", "13", "13");
-    assert_string_equal(result[A], "A lacks 2 of the leader's 2 writes");
+    assert_string_equal(result[A], "A is missing 2 of the leader's 2 writes");
     assert_string_equal(result[C], "C has the leader's 2 writes");
 }
 

@@ -49,7 +49,7 @@ TEST(a_disk_fault_is_ineffective_until_a_call_on_its_node_hits_it) {
                  "2000 idle => none\n"
                  "3000 impact B calls-failed\n"
                  "3000 impact A packets-dropped\n"
-                 "3000 idle => warning: `disk A full` did not appear to hold up or fail [...]\n"
+                 "3000 idle => warning: `disk A full` did not appear to delay or fail [...]\n"
                  "9000 impact A calls-failed\n"
                  "9000 disk A works\n"
                  "20000 idle => none\n");
@@ -63,7 +63,7 @@ TEST(an_impact_counts_just_after_its_fault_but_not_if_it_belongs_to_a_later_faul
                  "12000 idle => warning: `cut A > B` did not appear to drop any packet between "
                  "nodes, so it may have tested nothing\n"
                  "12000 disk C fails\n"
-                 "14000 idle => warning: `cut A > B` [...]; likewise 1 later fault\n");
+                 "14000 idle => warning: `cut A > B` [...]; the same applies to 1 later fault\n");
 }
 
 TEST(a_blocked_port_is_ineffective_until_a_packet_to_or_from_its_node_is_dropped) {

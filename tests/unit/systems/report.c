@@ -92,7 +92,7 @@ TEST(the_application_is_plotted_with_its_baseline_and_its_errors) {
 
     FOR_EACH (part, "app ok/s ████", "██▄▄▄▄", "-    errors/s      ",
               "up to 20 app ok/s (baseline: 20)", "up to 200 errors/s", "<rect class=\"successes\"",
-              "<rect class=\"errors\"", "its baseline, 20 a second")
+              "<rect class=\"errors\"", "its baseline, 20 per second")
         EXPECT_TEXT(strstr(page, part) != NULL ? part : page, part);
     free(page);
     run_record_free(record);
@@ -124,7 +124,7 @@ TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
     struct document document = { 0 };
     reproduce_add_recorded(&document, record);
     const char *code = document.first->next->text;
-    assert_non_null(strstr(code, "\nfailover 1s # This is the time allowed for one"));
+    assert_non_null(strstr(code, "\nfailover 1s # This is the time allowed for a failover"));
     assert_null(strstr(code, "\nfailover 1s\n"));
     assert_null(strstr(code, "\nring "));
 

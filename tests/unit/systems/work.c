@@ -7,7 +7,7 @@
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
  *     A works 9000 =7 [LOCK]        with the fencing token 7
  *     A faults T, A heals T         a fault or a repair without other effects; D wipes T
- *     cost T, overlap T, workers T, violations T, story T      queries as of time T
+ *     cost T, overlap T, workers T, violations T, incident T      queries as of time T
  */
 #include "core/base/macros.h"
 #include "core/base/rng.h"
@@ -132,7 +132,7 @@ static void query(const char *query_name, int64_t t_us, struct text *out) {
         work_describe_method(work, out);
     }
 
-    for (int i = 0; i < incident.count && text_equal(query_name, "story"); i++) {
+    for (int i = 0; i < incident.count && text_equal(query_name, "incident"); i++) {
         text_appendf(out, "%s%s ", i > 0 ? "; " : "", ms_of(incident.steps[i].t_us).data);
         incident_step_describe(&incident.steps[i], INCIDENT_FULL, out);
     }
@@ -231,9 +231,9 @@ TEST(a_holder_that_is_blocked_does_not_work_and_the_gap_is_downtime) {
            "workers 7000    => -\n"
            "cost 40000      => down 5000, split 0\n"
            "violations 40000\n"
-           "story 40000     => 5200 A waits for a reply from the store, for 28.0 s; 5200 "
+           "incident 40000  => 5200 A waits for a reply from the store, for 28.0 s; 5200 "
            "nobody works; 10000 B begins to work; 33300 the service on A exits with status "
-           "1, and is started again\n");
+           "1 and is restarted\n");
 }
 
 TEST(a_handover_is_no_overlap_however_quick_it_is) {
@@ -272,8 +272,8 @@ TEST(a_batch_delayed_by_a_pause_is_reported_as_such) {
         "A resumes 20000\n"
         "A works 20050\n"
         "cost 25000 => down 5000, split 0\n"
-        "story 25000 => [...]20000 A resumes; 20050 A finished the batch that "
-        "was under way when it was paused, after B began to work\n";
+        "incident 25000 => [...]20000 A resumes; 20050 A finished the batch that "
+        "was in flight when it was paused, after B began to work\n";
     begin_service(false, OVERLAP_FORBIDDEN_US);
     SCRIPT(service, lines);
     SCRIPT(service, "violations 25000 => 20050 single leader: A and B work at the same time\n");
@@ -368,13 +368,14 @@ TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
 
 TEST(the_idle_time_follows_the_work_rate_before_the_run_is_ready) {
     begin_service(false, 0);
-    SCRIPT(service, "A works 0..6000/1000\n"
-                    "A works 8300\n"
-                    "A works 10800..12800/1000\n"
-                    "measure 13000 => Actual work was checked: each copy counts as working while "
-                    "its lines are at most 2.4 "
-                    "s apart (--set idle).\n"
-                    "cost 13000    => down 2500, split 0\n");
+    SCRIPT(service,
+           "A works 0..6000/1000\n"
+           "A works 8300\n"
+           "A works 10800..12800/1000\n"
+           "measure 13000 => Actual work was checked: each instance counts as working while "
+           "its lines are at most 2.4 "
+           "s apart (--set idle).\n"
+           "cost 13000    => down 2500, split 0\n");
 
     system_setup(&header)->idle_timeout_us = MS(1500);
     SCRIPT(service, "cost 13000 => down 4800, split 0\n");
@@ -399,7 +400,7 @@ TEST(each_lock_is_measured_on_its_own) {
            "A works 0..20000/100 mail\n"
            "B works 50..6050/100 bills\n"
            "cost 6000  => down 0, split 0\n"
-           "story 9000 => 6050 nobody works under the lock `bills`\n"
+           "incident 9000 => 6050 nobody works under the lock `bills`\n"
            "C works 10050..20000/100 bills\n"
            "cost 12000 => down 4000, split 0\n"
            "B works 15010..17010/100 bills\n"
@@ -415,7 +416,7 @@ TEST(an_outage_beyond_the_limit_is_dated_from_the_last_work) {
     SCRIPT(service, "A works 0..5000/100\n"
                     "violations 7900\n"
                     "violations 8100 => 8000 downtime limit: the cluster was down for more than "
-                    "3.00 s from 5.000 s on: no instance worked\n");
+                    "3.00 s starting at 5.000 s: no instance worked\n");
 }
 
 /* ---- believed leadership ---- */
@@ -430,11 +431,11 @@ TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
            "violations 11200 => 11000 single leader: A and B work at the same time for more than "
            "1.00 s\n"
            "A ends 32500\n"
-           "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
+           "incident 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
            "lock, after B began to work[...]\n"
            "B exits 34000\n"
            "cost 36000       => down 2000+, split 22500\n"
-           "measure 36000    => Claims were checked, not work: [...]\n");
+           "measure 36000    => Claimed work was checked: [...]\n");
 }
 
 TEST(a_paused_believer_does_not_work_until_it_resumes) {
@@ -455,7 +456,7 @@ TEST(instances_that_take_turns_have_neither_downtime_nor_an_incident) {
                     "B begins 1000..19000/2000\nB ends 1200..19200/2000\n"
                     "cost 20500 => down 0, split 0\n"
                     "violations 20500\n"
-                    "story 20500 => 0 all start; [...] only B works\n");
+                    "incident 20500 => 0 all start; [...] only B works\n");
 }
 
 /* ---- sums ---- */
@@ -519,14 +520,14 @@ TEST(a_token_that_falls_or_is_given_twice_fails_once) {
                     "B works 8100 =2\n"
                     "violations 30000 => 8000 rising tokens: B took over with token 1 after A had "
                     "used token 5\n"
-                    "story 8200 => [...]8000 B has got token 1 after A had used token 5\n"
+                    "incident 8200 => [...]8000 B received token 1 after A had used token 5\n"
                     "late 30000\n");
 
     begin_service(false, 0);
     SCRIPT(service,
            "A works 0..5000/100 =5\n"
            "A works 5100 =1\n"
-           "violations 30000 => 5100 rising tokens: A began anew with token 1 after it had "
+           "violations 30000 => 5100 rising tokens: A began again with token 1 after it had "
            "used token 5\n");
 
     begin_service(false, 0);
@@ -546,27 +547,29 @@ TEST(a_holder_that_gets_its_own_token_again_from_an_empty_store_fails) {
                         "A works 8000 =1\n"
                         "violations 9000\n");
         SCRIPT(service, loss);
-        SCRIPT(service, "violations 9000 => 8000 rising tokens: A began anew with token 1 after it "
-                        "had used token 1\n");
+        SCRIPT(service,
+               "violations 9000 => 8000 rising tokens: A began again with token 1 after it "
+               "had used token 1\n");
     }
 }
 
 TEST(late_work_is_no_new_holder_and_exempts_no_overlap) {
     begin_service(false, 0);
-    SCRIPT(service,
-           "A works 0..5000/100 =5\n"
-           "A pauses 5050\n"
-           "B works 8000..20000/100 =6\n"
-           "A resumes 10000\n"
-           "A works 10050 =5\n"
-           "violations 30000\n"
-           "late 30000 => A worked with token 5 after B had used token 6: the resource must refuse "
-           "that work\n"
-           "story 11000 => [...]10050 the resource must refuse A's work with token 5 after B had "
-           "used token 6[...]\n"
-           "A works 10150..29000/100 =5\n"
-           "violations 30000 => 11050 single leader: A and B work at the same time for more than "
-           "1.00 s\n");
+    SCRIPT(
+        service,
+        "A works 0..5000/100 =5\n"
+        "A pauses 5050\n"
+        "B works 8000..20000/100 =6\n"
+        "A resumes 10000\n"
+        "A works 10050 =5\n"
+        "violations 30000\n"
+        "late 30000 => A worked with token 5 after B had used token 6: the resource must reject "
+        "that work\n"
+        "incident 11000 => [...]10050 the resource must reject A's work with token 5 after B had "
+        "used token 6[...]\n"
+        "A works 10150..29000/100 =5\n"
+        "violations 30000 => 11050 single leader: A and B work at the same time for more than "
+        "1.00 s\n");
 
     begin_service(true, 0);
     SCRIPT(service, "A begins 0 =1\n"

@@ -195,7 +195,7 @@ TEST(a_full_log_notes_that_commands_are_missing) {
                                  .command = command_for(COMMAND_HEAL, SET_EMPTY) };
     for (int i = 0; i < COMMAND_LOG_ROWS_MAX + 1; i++)
         command_log_handle_event(d.command_log, &event, dashboard_present(&d));
-    EXPECT_TEXT(written(), "[...]\n# more was done[...]");
+    EXPECT_TEXT(written(), "[...]\n# truncated: only the first[...]");
     assert_int_equal(parsed()->count, COMMAND_LOG_ROWS_MAX + 1);
 }
 

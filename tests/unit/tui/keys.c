@@ -233,7 +233,7 @@ TEST(an_error_in_a_script_is_reported_with_its_location) {
                          "key                => 1:4: [...]expected one of Enter, Esc[...]\n"
                          "key k Entr         => 1:7: [...]did you mean `Enter`?[...]\n"
                          "key xyzzy          => 1:5: [...]not `xyzzy`[...]\n"
-                         "wait x             => 1:6: [...]expected a text in \"...\"[...]\n"
+                         "wait x             => 1:6: [...]expected text in \"...\"[...]\n"
                          "wait \"x           => 1:6: [...]no closing \"[...]\n"
                          "wait \"\"          => 1:6: [...]the text is empty[...]\n"
                          "wait \"x\" 5       => 1:10: [...]`5` needs a unit[...]\n"
