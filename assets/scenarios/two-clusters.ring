@@ -36,7 +36,7 @@ say elected as well. Two leaders at once are called a split brain.
 
 say A client is a program that uses the cluster. On each side, a client has sent
 say a write, such as a booking. Without a quorum, both writes were acknowledged
-say (✓). With a quorum, the client of A and B gets no answer.
+say (✓). With a quorum, the client of A and B gets no reply.
 
 say When the partition heals, one leader remains, and all nodes copy its data.
 say What happens to the two acknowledged writes in the cluster without a quorum?

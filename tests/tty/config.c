@@ -60,7 +60,7 @@ int main(void) {
 
     write_config("key x K # of an older version\nspeed 2\n");
     starts(plain);
-    shows("config:1:1: ", "a mistake is shown");
+    shows("config:1:1: ", "an error is shown");
     shows("2×", "and the other lines count");
     ends();
 

@@ -98,7 +98,7 @@ static void terminal_types(void) {
     assert_rejected(&(struct pty_options){ .term = "no-such-terminal" }, "TERM unknown",
                     "TERM=xterm-256color");
     assert_rejected(&(struct pty_options){ .term = "../../etc/passwd" }, "TERM strange",
-                    "not known");
+                    "is unknown (no terminfo entry)");
 }
 
 static void appearances(void) {

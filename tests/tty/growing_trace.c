@@ -24,12 +24,12 @@ int main(void) {
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;
     ok(write(pipe, trace, first) == (ssize_t)first, "the first part is written");
     pty_start(&pty, &(struct pty_options){ 0 }, (const char *const[]){ path, NULL });
-    ok(pty_shows(&pty, "A leads term 1"), "it is played");
+    ok(pty_shows(&pty, "A leads term 1"), "it is replayed");
     ok(pty_shows(&pty, "A is paused"), "to its end");
     pty_type(&pty, ">");
     ok(pty_shows(&pty, "no later mark has been read yet"), "what comes later is not denied");
     ok(write(pipe, rest, second) == (ssize_t)second, "the second part is written");
-    ok(pty_shows(&pty, "B leads term 2"), "it is played, too");
+    ok(pty_shows(&pty, "B leads term 2"), "it is replayed, too");
     pty_type(&pty, "q");
     ok(pty_end(&pty) == 0, "q leaves with 0");
     pty_close(&pty);

@@ -20,17 +20,17 @@ static void shows(const char *keys, const char *text, const char *claim) {
 static void escape_leaves_and_arrows_are_arrows(void) {
     const char *const args[] = { "-n", "3", NULL };
     pty_start(&pty, &(struct pty_options){ 0 }, args);
-    ok(pty_wait_ready(&pty) && pty_shows(&pty, "leads"), "started, and the story has begun");
+    ok(pty_wait_ready(&pty) && pty_shows(&pty, "leads"), "started, and a leader is elected");
     shows(":nonsense\r", "nonsense", "a prompt opens and keeps a bad statement");
     pty_type(&pty, "\033");
     shows("", "quit", "Esc alone leaves the prompt");
     shows("~", "this key does nothing", "an unknown key is answered");
     shows("\033[Bf", "more faults for B", "Down selects the next node");
     shows("q\033OP", "list more faults", "F1 opens the help");
-    shows("q:help\r", "The four numbers", "q closes it, and :help has more");
+    shows("q:help\r", "Metrics (", "q closes it, and :help has more");
     shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "membership",
           "the wheel scrolls it down");
-    shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "The four numbers", "and up");
+    shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "Metrics (", "and up");
     pty_type(&pty, "\033");
     pty_read_for(&pty, 200);
     /* An SGR mouse press far outside the screen must be harmless. */
@@ -87,7 +87,7 @@ static void an_unchanged_screen_writes_nothing(void) {
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     pty_type(&pty, " ");
     ok(pty_shows(&pty, "STOPPED") && falls_silent(), "paused: not a byte in two seconds");
-    shows(":", "kill", "and a key is answered all the same");
+    shows(":", "kill", "and a key is still handled");
     pty_type(&pty, "\033");
     pty_read_for(&pty, 100);
     pty_type(&pty, "q");

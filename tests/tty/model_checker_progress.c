@@ -31,17 +31,17 @@ static long widest_line(void) {
 int main(void) {
     static const struct {
         int columns;
-        const char *says;
+        const char *text;
     } widths[] = { { 16, " states" }, { 80, " states, all paths of " } };
     for (int i = 0; i < 2; i++) {
         const int columns = widths[i].columns;
         pty_start(&pty, &(struct pty_options){ .rows = 24, .cols = columns },
                   (const char *const[]){ ENDLESS, NULL });
-        ok(pty_wait_for(&pty, 0, widths[i].says), "%d columns say `%s`", columns, widths[i].says);
+        ok(pty_wait_for(&pty, 0, widths[i].text), "%d columns show `%s`", columns, widths[i].text);
         ok(interrupt() == 130 && pty_has(&pty, 0, "(interrupted); every path of up to "),
-           "after ^C it says what is covered");
-        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[JOPEN"),
-           "the line fits, and is taken away");
+           "after ^C it reports the coverage");
+        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[JINCONCLUSIVE"),
+           "the line fits, and is erased");
         pty_close(&pty);
     }
 

@@ -42,7 +42,7 @@ static void bracketed_whole(void) {
         pty_type(&pty, "kill all nodes\rKq\r:kill A\r");
     pty_type(&pty, "\033[201~");
     pty_read_for(&pty, 300);
-    ok(pty_is_alive(&pty), "50 kB in brackets: lives");
+    ok(pty_is_alive(&pty), "50 kB in brackets: survives");
     pty_type(&pty, "2k");
     pty_read_for(&pty, 300);
     ok(end_and_count("kill B\"") == 1, "the key after it acts");
@@ -56,7 +56,7 @@ static void bracketed_byte_by_byte(void) {
         pty_read_for(&pty, 5);
     }
     pty_read_for(&pty, 300);
-    ok(pty_is_alive(&pty), "byte by byte: lives");
+    ok(pty_is_alive(&pty), "byte by byte: survives");
     ok(end_and_count("") == 0, "byte by byte: nothing was done to the cluster");
 }
 

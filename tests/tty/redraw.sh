@@ -49,7 +49,7 @@ done
 still changes
 tm send-keys -t foreign C-l
 still redrawn
-grep -q '我是领导者' redrawn && diff changes anew
+grep -q '我是领导者' redrawn && diff changes redrawn
 tap_result $? "foreign: a full redraw gives the same screen"
 
 # Stop the terminal until the output exceeds the pty buffer.

@@ -19,8 +19,8 @@ void key_kill_or_pause(struct dashboard *d) {
     if (!node->live && targets_revive(d) != d->selected_node)
         status_message_error(d, "%s has not started yet", node_name(d->selected_node));
     else if (!node->live)
-        status_message_error(d, "%s is down%s: r revives it", node_name(d->selected_node),
-                             d->last_key == 'k' ? " already" : "");
+        status_message_error(d, "%s is %sdown: r revives it", node_name(d->selected_node),
+                             d->last_key == 'k' ? "already " : "");
     else if (d->last_key == 'k')
         action_submit_to_node(d, COMMAND_KILL, d->selected_node);
     else

@@ -307,5 +307,5 @@ const struct view *playhead_view(struct playhead *self) {
 const char *playhead_no_earlier_message(const struct playhead *self, const char *message) {
     return self->history.first_retained == 0
                ? message
-               : "earlier events were dropped; raise --set memory to keep more";
+               : "earlier events were discarded; raise --set memory to keep more";
 }

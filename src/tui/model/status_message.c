@@ -45,5 +45,6 @@ bool status_message_error_no_earlier(struct dashboard *d, const char *message) {
 
 void status_message_warn_if_dropped(struct dashboard *d, int64_t t_us) {
     if (d->playhead->is_past && t_us < history_earliest_us(&d->playhead->history))
-        status_message_info(d, "that time was dropped; showing the oldest within --set memory");
+        status_message_info(
+            d, "that time was discarded; showing the oldest event kept (--set memory)");
 }

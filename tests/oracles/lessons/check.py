@@ -29,7 +29,7 @@ SHOWN = {
     "If half were enough": ["no leader", "AB · 2 of 4", "CD · 2 of 4"],
     "assumes that all nodes learn of each death": ["quorum 3 of 4"],
     "is the one that you know": ["quorum majority", "quorum none"],
-    "A client is a program": ["acknowledged by A", "acknowledged by C", "no answer"],
+    "A client is a program": ["acknowledged by A", "acknowledged by C", "no reply"],
     "had to give way": ["write LOST", "write kept"],
     "stays marked UNSAFE": ["UNSAFE"],
     "The last line of each cluster": ["downtime", "split brain"],
@@ -188,7 +188,7 @@ def check_pages(texts, screens, done):
         ring = "\n".join(rows[:16] + rows[21:])
         missing = [word for says, words in SHOWN.items() if says in text
                    for word in words if word not in ring]
-        if missing or re.search(r"not so:|\b[SL][1-8]\b", "\n".join(rows)):
+        if missing or re.search(r"failed:|\b[SL][1-8]\b", "\n".join(rows)):
             print(f"not on the screen: {missing}", *rows, sep="\n")
     for text, met in done:
         if not met:
