@@ -226,7 +226,7 @@ await runTests({
     assert.doesNotMatch(await text(lower), /leads/);
     await page.mouse.wheel(0, 1800);
     await shows(lower, '★ A leads');
-    await until('it to sleep', () => upper.evaluate(() => !document.getElementById('veil').hidden));
+    await until('it to sleep', () => upper.evaluate(() => !document.getElementById('overlay').hidden));
     const passes = async () => {
       const since = await clock(lower);
       await until('time to pass', async () => await clock(lower) > since + 3);
