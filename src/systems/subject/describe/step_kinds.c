@@ -51,7 +51,8 @@ static void append_lost(const struct sentence *self) {
 
 static void append_missing_writes(const struct sentence *self) {
     const struct incident_step *step = self->step;
-    text_appendf(self->out, "%s is missing %s %swrite%s", node_name(step->node),
+    text_appendf(self->out, "%s %s %s %swrite%s", node_name(step->node),
+                 sentence_is_brief(self) ? "lacks" : "is missing",
                  short_count((uint64_t)step->amount).data,
                  sentence_is_brief(self) ? "" : "acknowledged ", plural((uint64_t)step->amount));
 }
