@@ -197,7 +197,7 @@ class ResultChecker:
         for file, number in self.places_in(self.text):
             require(file and 1 <= number <= len(lines_of(file)), "there is no such line")
 
-        counts = re.match(r"(\d+) leads?(?: with (\d+) overlaps?)?, (\d+) events?, (\d+) known", self.text)
+        counts = re.match(r"(\d+) leadership periods?(?: with (\d+) overlaps?)?, (\d+) events?, (\d+) known", self.text)
         require(counts and [int(count or 0) for count in counts.groups()]
                 == [len(self.result[key]) for key in ("leaders", "overlaps", "timeline", "problems")],
                 "the first line does not count the lists")

@@ -14,7 +14,7 @@ write_logs() {
 }
 
 # These explain the logs in the current directory, with any further options.
-answer() { ringleader explain --rules "$tools/toy.logs" "$@" ./*.log*; }
+explain() { ringleader explain --rules "$tools/toy.logs" "$@" ./*.log*; }
 terse() { "$tools/terse.py" --rules "$tools/toy.logs" "$@" ./*.log*; }
 
-tell() { write_logs && terse; }
+analyze() { write_logs && terse; }

@@ -39,7 +39,7 @@ Node = namedtuple(
         "follows_since_us",
         "voted_for",  # built-in election: its last vote, which binds it until vote_until_us
         "vote_until_us",
-        "lease_until_us",  # None: it has no lease; FOR_EVER: it leads without a limit
+        "lease_until_us",  # None: it has no lease; FOREVER: it leads without a limit
         "lease_votes",
         "lease_term",  # a leader may be in a later term already
         "disk",  # "works", "slow", "fails", "full" or "hangs"

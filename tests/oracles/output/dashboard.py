@@ -321,7 +321,7 @@ PANEL = Sentences(
     (r'"I do not lead\."', lambda p: p.node.role != "leader"),
     (r'"Vote for me\."|"Follow me\."|"I want to lead\."|announces itself', lambda p: p.node.role == "candidate"),
     (r'"May I lead\?"|in a pre-vote', lambda p: p.node.polling or p.node.role == "candidate"),
-    (r"does not answer", lambda p: p.node.word == "unknown"),
+    (r"does not reply", lambda p: p.node.word == "unknown"),
     (r"lease expired", lambda p: p.name in p.now.claimants() - p.now.leaders()),
     (r"lease[ ━╌╸]*<span>?", lambda p, span: p.name in p.now.leaders() and (not span or matches_duration(span, lease_left_us(p.now, p.name)))),
     (r"vote: ([A-J–])[ ━╌╸]*<span>?", lambda p, name, span: (p.node.voted_for or "–") == name and p.node.vote_until_us > p.now.t_us and

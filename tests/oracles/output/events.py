@@ -102,7 +102,7 @@ def nobody_recovers(reported, but, span, after):
             (after != "the last fault" or faults_us[-1] > 0))
 
 
-OUTAGE = r"from <time> on: (?:<node>(?=[ ']))?(.*)"
+OUTAGE = r"starting at <time>: (?:<node>(?=[ ']))?(.*)"
 
 VIOLATIONS = Sentences(
     (r"election safety: <node> (?:leads in|was granted) term <term>, (?:in )?which <node> ha[sd] led",
@@ -159,7 +159,7 @@ VIOLATIONS = Sentences(
     (r"downtime limit: the cluster was down for more than <span> " + OUTAGE, outage_is_too_long),
     (r"downtime limit: no first leader was elected within <span>",
      lambda s, span: matches_duration(span, s.now.t_us - 1) and not any(may_commit(m) for m in s.cluster.during(0, s.now.t_us - 1))),
-    (r"fresh reads: stale reads by (?:<node>'s|the outside) client(?: from <node>)?, from <span> to <span>",
+    (r"fresh reads: stale reads by (?:<node>'s|the external) client(?: from <node>)?, from <span> to <span>",
      lambda s, name, server, first, last: any(
          (event["node"], event["server"]) == (name, server) and matches_duration(first, event["from_us"]) and matches_duration(last, event["until_us"]) and
          event["until_us"] - event["from_us"] > s.cluster.header["max_stale_us"] for event in s.cluster.of("stale"))),
@@ -199,7 +199,7 @@ def described_by(event):
         description = f"`{event['name']}` on {event['node']} {stage}"
     else:
         count = f" ({event['processes']} processes)" if event.get("processes", 0) > 1 else ""
-        change = {"killed": "is killed" + count, "missed": "cannot be killed", "started": "starts again",
+        change = {"killed": "is killed" + count, "missed": "cannot be killed", "started": "restarts",
                   "paused": "is paused" + count, "not_paused": "cannot be paused", "resumed": "resumes",
                   "stopped": "shuts down" + count, "not_stopped": "cannot be shut down",
                   "exited": f"exits unexpectedly with status {event.get('status', 0)}"}[event["change"]]
@@ -216,8 +216,8 @@ IMPACTS = {
     "processes-killed": (r"process(?:es)? killed", "crash crash-manager crash-server"),
     "processes-paused": (r"process(?:es)? paused", "pause-manager pause-server"),
     "actions-done": (r"actions? done", "call resign"),
-    "calls-held": (r"disk calls? held", "disk"),
-    "calls-failed": (r"disk calls? failed", "disk"),
+    "calls-held": (r"disk operations? held", "disk"),
+    "calls-failed": (r"disk operations? failed", "disk"),
 }
 
 
@@ -263,7 +263,7 @@ EVENTS = Sentences(
     (r"<node> requests votes" + TERM, lambda s, name, term: s.is_a("role", name, role="candidate", term=term)),
     (r"<node> is free to vote: <node> has resigned", lambda s, name, leader: s.is_a("release", name, leader=leader)),
     (r"<node> is (?:an? )?([\w-]+)(?: again)?" + TERM, lambda s, name, role, term: s.is_a("role", name, role=role, term=term)),
-    (r"<node> votes for (itself|[A-J]) in term <term> \((?:valid for <span>|the vote expires at once)\)",
+    (r"<node> votes for (itself|[A-J]) in term <term> \((?:valid for <span>|the vote expires immediately)\)",
      lambda s, name, whom, term, span: s.is_a("vote", name, leader=name if whom == "itself" else whom, term=term) and
      (matches_duration(span, s.left_us("vote_until_us")) if span else s.left_us("vote_until_us") <= 0)),
     (r"<node> holds the lease of term <term> for (-?)<span>, by the votes of <nodes>",
@@ -291,10 +291,10 @@ EVENTS = Sentences(
     (r"the cluster has started", lambda s: s.is_a("ready")),
     (r"<count> acknowledged write<s>( is LOST, written| are LOST, written|) (?:to|through) <node> .*",
      lambda s, count, lost, name: s.is_a("lost" if lost else "acknowledged", name, count=number(count))),
-    (r"(?:<node>'s|the outside) client has <count> (acknowledged|lost) write<s> .*",
+    (r"(?:<node>'s|the external) client has <count> (acknowledged|lost) write<s> .*",
      lambda s, name, count, outcome: s.is_a("served", name, count=number(count)) and s.event["node"] == name and
      s.event.get("lost", False) == (outcome == "lost")),
-    (r"<count> STALE read<s> by (?:<node>'s|the outside) client(?: from <node>)?, .*",
+    (r"<count> STALE read<s> by (?:<node>'s|the external) client(?: from <node>)?, .*",
      lambda s, count, name, server: s.is_a("stale", name, count=number(count), server=server)),
     (r"<node>: <count> ([a-z ]+)", has_impact),
     (r"(`[^`]*` on [A-J] .*|[A-J]'s (?:manager|server) .*)",

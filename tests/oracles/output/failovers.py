@@ -52,14 +52,14 @@ class Leadership:
         if command and command.word not in ("note", "read"):
             self.faulted_us = now.t_us
         self.is_leaving = (self.is_leaving or asked == "shutdown") and node.status != "down"
-        matches_duration = (node.status != "up" and node.cause != "fence" or node.disk in ("hangs", "full") or self.is_leaving or
-                 bool(self.cut_us) and not has_majority(now, self.name))
+        is_failing = (node.status != "up" and node.cause != "fence" or node.disk in ("hangs", "full") or self.is_leaving or
+                      bool(self.cut_us) and not has_majority(now, self.name))
         is_blocked = self.name in now.voters() and bool(now.rules()) and is_behind_firewall(now, self.name)
 
-        is_new = not self.is_affected() or self.is_only_blocked and matches_duration
-        if (matches_duration or is_shaken or is_blocked) and is_new and (leads or self.lost_us is None):
-            self.fault, self.is_only_blocked = (now.t_us, FOREVER), not matches_duration and not is_shaken
-        if self.is_affected() and not matches_duration and not is_blocked:
+        is_new = not self.is_affected() or self.is_only_blocked and is_failing
+        if (is_failing or is_shaken or is_blocked) and is_new and (leads or self.lost_us is None):
+            self.fault, self.is_only_blocked = (now.t_us, FOREVER), not is_failing and not is_shaken
+        if self.is_affected() and not is_failing and not is_blocked:
             self.fault = (self.fault[0], now.t_us)
         self.lost_us = None if leads else now.t_us if self.lost_us is None else self.lost_us
 

@@ -181,7 +181,7 @@ def has_ended(line):
     return line.became("stop", lambda node: node.cause == "error" or (node.status == "down" and node.disk == "fails"))
 
 
-@sentence("WHO (?:makes a mistake|make mistakes)", "WHO breaks? the protocol", based_on="error")
+@sentence("WHO (?:misbehaves|misbehave)", "WHO breaks? the protocol", based_on="error")
 def breaks_the_protocol(line):
     return line.became("error", lambda node: True)
 
@@ -338,7 +338,7 @@ def link_plug_changes(line):
 def packets_of(command):
     """Returns the summary's description of the packets in a command such as `block A port 80 inbound with B`."""
     rule = re.fullmatch(r"\S+(?: [A-J])+(?: (port|vrrp|arp|icmp|multicast)( \d+)?)?(?: (inbound|outbound))?"
-                        r"(?: reject)?( with(?: [A-J]| outside)+)?", command.text)
+                        r"(?: reject)?( with(?: [A-J]| external)+)?", command.text)
     kind, number, direction, peers = (part or "" for part in rule.groups())
     packets = {"": "traffic", "port": f"port{number}", "multicast": "multicast"}.get(kind, kind.upper())
     return f"{direction} {packets}{peers}".strip()
@@ -544,7 +544,7 @@ def are_the_voters(line):
         lambda snapshot: is_list(line, snapshot.where(lambda node: node.word in ("leader", "follower", "candidate", "witness"))))
 
 
-@sentence("WHO takes? LIST for the voters", "WHO: new voters", based_on="voters")
+@sentence("WHO sees? LIST as the voters", "WHO: new voters", based_on="voters")
 def has_own_voters(line):
     return bool(line.events("voters")) and line.names({event["node"] for event in line.events("voters", since_us=TOGETHER_US)
                                                        if line.listed is None or is_list(line, event["voters"])})
@@ -799,7 +799,7 @@ def writes_are_lost(line):
     return bool(line.events("lost")) and int(line.count.replace(",", "")) in {sum(counts[at:]) for at in range(len(counts))}
 
 
-@sentence(r"NODE lacks (?P<count>[\d,]+) (?:acknowledged )?writes?", based_on="missing_writes")
+@sentence(r"NODE (?:is missing|lacks) (?P<count>[\d,]+) (?:acknowledged )?writes?", based_on="missing_writes")
 def is_missing_writes(line):
     return any(event["count"] == int(line.count.replace(",", "")) for event in line.events("missing_writes", node=line.node))
 
@@ -892,9 +892,9 @@ def check_overlaps(cluster, incident):
     grace_us = 600_000 if is_polled else 0
     for from_us, until_us in cluster.intervals(lambda snapshot: snapshot.is_leader_conflict(snapshot.acting() if is_polled else snapshot.leaders())):
         earlier = [step for step in incident if step["t_us"] <= from_us and step["claim"] in ("leads", "claim-to-lead", "primaries-apart", "split-brain")]
-        is_sent = earlier and earlier[-1]["claim"] != "leads"
+        is_reported = earlier and earlier[-1]["claim"] != "leads"
         is_proven = any(step["claim"] == "split-brain" and from_us < step["t_us"] <= from_us + grace_us for step in incident)
-        if until_us - from_us > grace_us and not is_sent and not is_proven:
+        if until_us - from_us > grace_us and not is_reported and not is_proven:
             yield f"no line reports that several nodes lead from {from_us} us on"
 
 

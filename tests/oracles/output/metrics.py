@@ -242,7 +242,7 @@ METRICS = Sentences(
     (r"failover not measured", lambda m: m.first_us is None or len(m.leaders()) > 1 and None in m.failovers_us()),
     (r"downtime <span>(?: so far)?", lambda m, span: matches_duration(span, *m.downtime())),
     (r"no downtime(?: so far)?", lambda m: m.downtime()[0] <= 0 and not m.is_certainly_down()),
-    (r"(?:downtime <span>|no downtime)(?: so far)? \(outside\)",
+    (r"(?:downtime <span>|no downtime)(?: so far)? \(external\)",
      lambda m, span: m.cluster.header.get("external_client") and matches_duration(span or "0 s", *m.downtime("external"))),
     (r"downtime <span>" + GOES_ON, lambda m, span: matches_duration(span, *m.downtime()) and m.leader_is_lost()),
     (r"no leader at the end", lambda m: m.downtime()[0] == 0 and m.leader_is_lost()),

@@ -81,11 +81,11 @@ def ascii_timeline_errors(sketch, from_us, until_us, cluster):
 
     for rate in re.findall(r"up to (\d+) acknowledged writes per second", sketch):
         clients = len(cluster.with_client()) + bool(cluster.header.get("external_client"))
-        yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes a second")
+        yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes per second")
 
 
 # The text for each effect of a command, and the event that each affected node must have.
-EFFECTS = {"stopped at once": "stop", "lost power": "stop", "started again": "start", "paused": "pause", "continued": "resume"}
+EFFECTS = {"stopped immediately": "stop", "lost power": "stop", "started again": "start", "paused": "pause", "continued": "resume"}
 EFFECT_EVENTS = {"kill": "stop", "revive": "start", "pause": "pause", "resume": "resume"}
 
 
@@ -128,8 +128,8 @@ def metric_cell_errors(title, value, metrics):
 PARAGRAPHS = Sentences(
     (r"Two (nodes|sides) claimed to lead for <span>\. .*",
      lambda m, who, span: matches_duration(span, m.claimed_us()) and (who == "sides") == m.cluster.has_many_leaders),
-    (r"Each node was asked .* late\.", lambda m: m.cluster.subject == "system"),
-    (r"Each node was asked .* failover .*longer than the downtime\.", lambda m: m.reported.get("Failover time", 0) >= m.reported.get("Downtime", 0) > 0),
+    (r"Each node's role was polled .* late\.", lambda m: m.cluster.subject == "system"),
+    (r"Each node's role was polled .* failover .*longer than the downtime\.", lambda m: m.reported.get("Failover time", 0) >= m.reported.get("Downtime", 0) > 0),
     (r"This test ran <count> nodes .*", lambda m, count: int(count) == len(m.cluster.names)),
     *OF_CLIENTS,
 )

@@ -30,7 +30,7 @@ def tap_errors(done, metrics):
     fields = {key: json.loads(value) for key, value in re.findall(r"^ +(\w+): (.+)", block, flags=re.M)}
     failures = [line[4:] for line in incident.splitlines()]
     yield from require((word == "ok") == (done.returncode == 0) and (done.returncode == 1) == has_failed(cluster), word)
-    yield from require(bool(failures) == (has_failed(cluster) or not all(event["met"] for event in cluster.of("expect"))), "story:", failures)
+    yield from require(bool(failures) == (has_failed(cluster) or not all(event["met"] for event in cluster.of("expect"))), "failures:", failures)
     if word == "not ok":
         yield from require(fields["seed"] == cluster.header["seed"], f"seed: {fields['seed']}")
         yield from REASONS.errors(fields["message"], metrics)

@@ -57,8 +57,8 @@ def writes_are_lost(metrics, lost, acknowledged):
 
 def are_the_downtimes(metrics, listed):
     parts = [re.fullmatch(r"(.+) (?:on ([A-J])|outside the cluster)", part).groups() for part in listed.split(", ")]
-    outside = [None] * bool(metrics.cluster.header.get("external_client"))
-    return ([name for _, name in parts] == metrics.cluster.with_client() + outside and
+    external = [None] * bool(metrics.cluster.header.get("external_client"))
+    return ([name for _, name in parts] == metrics.cluster.with_client() + external and
             any(span != "0 s" for span, _ in parts) and
             all(matches_duration(span, *(metrics.downtime(name) if name else metrics.downtime())) for span, name in parts))
 
@@ -73,7 +73,7 @@ def are_the_stale_reads(metrics, count, span, client, server, began):
 OF_CLIENTS = (
     (r"[Dd]owntime of each client: (.*?)(?:\. A .*)?",
      are_the_downtimes),
-    (r"<count> (?:scattered )?stale read<s>(?:, for up to <span>)? \((?:one )?by (?:<node>'s|the outside) client(?: from <node>)?, at <span>\)(?:\. A .*)?",
+    (r"<count> (?:scattered )?stale read<s>(?:, for up to <span>)? \((?:one )?by (?:<node>'s|the external) client(?: from <node>)?, at <span>\)(?:\. A .*)?",
      are_the_stale_reads),
     (r"[Nn]o stale reads(?:\. A .*)?", lambda m: m.has_lookups() and m.is_read_back() and m.stale_reads()[0] == 0),
     (r"[Ss]tale reads not measured(?:\. A .*)?", lambda m: m.stale_reads()[0] == 0 and not (m.has_lookups() and m.is_read_back())),
@@ -88,13 +88,13 @@ REASONS = Sentences(
     (r"(?:<count> expectation<s> met, )?no violation", lambda m, count: all_are_met(m, count) and not m.cluster.violations),
     (r"(?:<count> expectation<s> met, )?(none|[\d,]+) of <count> acknowledged write<s> lost",
      lambda m, count, lost, acknowledged: (not count or all_are_met(m, count)) and writes_are_lost(m, lost, acknowledged)),
-    (r"the expectation (?:in line |at .*:)<count>(?: and <count> more were| was) not met",
+    (r"the expectation (?:on line |at .*:)<count>(?: and <count> more were| was) not met",
      lambda m, line, more: unmet_lines(m.cluster)[:1] == [int(line)] and
      len(expectations(m, False)) == 1 + int(more or 0)),
     (r"no violation, but no expectations were given",
      lambda m: all_are_met(m, None) and not m.cluster.violations and m.leader_is_lost()),
     (r"no leader was ever elected, and no expectations were given", lambda m: all_are_met(m, None) and m.first_us is None),
-    (r"a fault found no node to strike", lambda m: expectations(m, False) and not has_failed(m.cluster)),
+    (r"a fault had no target node", lambda m: expectations(m, False) and not has_failed(m.cluster)),
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
     (r"an outage lasted longer than the limit of <span>",
      lambda m, limit: violates(m, "O1") and is_longest_outage(m, limit) and matches_duration(limit, m.cluster.header["max_downtime_us"])),
@@ -139,13 +139,13 @@ def is_the_setup(metrics, seed, count, printed):
 
 
 DETAILS = Sentences(
-    (r" *\d+\.\d{3} s  .*| *\(.* left out: .*\)", TRUE),  # incident.py checks the summary
+    (r" *\d+\.\d{3} s  .*| *\(.* (?:omitted|left out): .*\)", TRUE),  # incident.py checks the summary
     (r"trace of .*?(?:, seed (\d+))?: <count> nodes, <time>", is_the_setup),
     (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
     (r"\S+:<count>:\d+: failed at <time>: .*",
      lambda m, line, printed: any(event["line"] == int(line) and is_at(printed, event["t_us"]) for event in expectations(m, False))),
     (r"\S+:<count>:1: failed in the recorded run: .*", lambda m, line: m.cluster.event(int(line) - 1).get("met") is False),
-    (r"Kept in .* --at ([\d.]+)(ms|s)", shows_first_failure),
+    (r"Saved in .* --at ([\d.]+)(ms|s)", shows_first_failure),
     (r"to repeat: .*|not checked: .*|\.\.\. and \d+ more", TRUE),
     (r"<count> of <count> expectations met, <count> violation<s>, \d+ election<s>, <count> event<s>, seed \d+", are_the_counts),
     (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: number(count) in map(len, m.failovers)),
@@ -156,12 +156,12 @@ DETAILS = Sentences(
     (r"writes: <count> acknowledged(?:, (none|[\d,]+) of them lost.*)?", lambda m, count, lost: writes_are_lost(m, lost or "none", count)),
     (r"(none|[\d,]+) of <count> acknowledged write<s> lost", writes_are_lost),
     *OF_CLIENTS,
-    (r"`end` cut the run short: .*", lambda m: bool(m.cluster.commands)),
-    (r"The run ends without a leader\. .*", Metrics.leader_is_lost),
-    (r"an election without a quorum has two leaders while they cannot reach each other; .*", lambda m: m.claimed_us() > 0),
+    (r"`end` stopped the run early: .*", lambda m: bool(m.cluster.commands)),
+    (r"The run ended without a leader\. .*", Metrics.leader_is_lost),
+    (r"an election without a quorum has two leaders during a partition; .*", lambda m: m.claimed_us() > 0),
     (r"<nodes> never ran for leader; .*",
      lambda m, names: among(names, {name for name in m.cluster.names if all(now.node[name].role == "follower" for now in m.snapshots)})),
-    (r"No client wrote, .*", lambda m: m.acknowledged == 0),
+    (r"There were no clients, .*", lambda m: m.acknowledged == 0),
     (r"no node reports its role; .*", lambda m: not m.cluster.of("role")),
 )
 

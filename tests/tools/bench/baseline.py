@@ -74,13 +74,16 @@ def lock(baseline):
 
 
 def instructions_per_event(program, arguments):
-    """Each event is one call of state_event(). The instructions are those of the whole command."""
+    """Each event is one call of state_apply_event(), which the baseline names state_event().
+
+    The instructions are those of the whole command.
+    """
     with tempfile.TemporaryDirectory() as directory:
         callgrind = ["valgrind", "-q", "--tool=callgrind", "--compress-strings=no", "--callgrind-out-file=out"]
         subprocess.check_output([*callgrind, program, *arguments.split()], cwd=directory)
         profile = Path(directory, "out").read_text()
 
-    calls = re.findall(r"^cfn=state_event(?:'\d+)?\ncalls=(\d+)", profile, re.MULTILINE)
+    calls = re.findall(r"^cfn=state_(?:apply_)?event(?:'\d+)?\ncalls=(\d+)", profile, re.MULTILINE)
     return int(re.search(r"^totals: (\d+)", profile, re.MULTILINE)[1]) / sum(map(int, calls))
 
 

@@ -125,7 +125,7 @@ def search(arguments, nth_range):
         return CAP_S, None
 
     # A program that breaks the node protocol has not revealed its bug, unless the bug is a crash.
-    is_crash = "node protocol:" in json.dumps(failed) or "not repeatable" in failed["reason"]
+    is_crash = "node protocol:" in json.dumps(failed) or "not deterministic" in failed["reason"]
     if is_crash and arguments[-1] not in CRASHES:
         return CAP_S, None
     return spent_s, failed["group"]
