@@ -25,7 +25,7 @@ REPLACED = {
     r"(came|comes) home|abstains|(?-i:(LEADER|ELECTION) token)": "heartbeat, pre-vote, vote",
     r"struck off": "removed from the membership",
     r"dead": "down",
-    r"wait-timeout": "timeout",
+    r"patience": "timeout",
     r"anew": "again",
     r"mend(s|ed|ing)?|cure[sd]?": "fix, repair",
     r"strikes?|struck": "affect, target",
