@@ -76,7 +76,7 @@ enum condition_flag {
     X(NEVER, "never leader", GROUP, EXPECT_ONLY | IS_INVARIANT, " [in WHO...]",                    \
       "nobody (of WHO...) leads until the run ends, or `for D`; later lines run meanwhile")        \
     X(NO_SPLIT_BRAIN, "no split brain", NOTHING, EXPECT_ONLY | CHECKS_HISTORY, "",                 \
-      "the run has had none so far")
+      "no split brain has occurred so far")
 
 enum condition_kind {
     CONDITION_NONE, /* the statement has no condition */

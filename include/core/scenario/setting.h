@@ -47,11 +47,11 @@
     X(PROGRAM, AT(programs.command), COMMAND, "program", 0, "COMMAND",                             \
       "what each node runs instead of the built-in election; on the command line after --")        \
     X(NAMES, AT(programs.names), WORD, "names", 0, "NAMES",                                        \
-      "what programs call the nodes, and their hosts: the first (n0, node1) or all (a,b,c)")       \
+      "node and host names as programs see them: the first (n0, node1) or all (a,b,c)")            \
     X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
-      "maximum time with two active leaders (without terms) or workers")                           \
+      "maximum time with two workers, or two leaders without terms")                               \
     X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
       "fail unless there is a single leader this soon after a fault")                              \
     X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \

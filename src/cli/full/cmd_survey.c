@@ -48,7 +48,7 @@ static int make_header(const struct options *options, struct trace_header *out) 
         return setup_usage_error(
             "survey: expected a real system (ringleader list systems), a server with --works "
             "PATTERN or --state COMMAND (ringleader help embedded), or a service with --store "
-            "(ringleader help locks); for a JSON node, use `ringleader test`");
+            "(ringleader help locks); for a node program, use `ringleader test`");
 
     struct diagnostics diagnostics;
     (void)setup_build_header(&options->settings, NULL, NULL, out, &diagnostics);

@@ -53,7 +53,7 @@ const char *const statement_help[][2] = {
       "waits until the condition is true, or has been for D; never fails, but notes a timeout" },
     { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it" },
     { "choice TEXT",
-      "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number" },
+      "an answer to the page's question, 2 to 4 in a row; the reader picks one by its number" },
     { "answer N", "the N-th choice of the last question is the correct one" },
     { "riddle CONDITION",
       "the reader tries to make this true; the solution follows, up to an `expect` of the same condition" },

@@ -1,7 +1,7 @@
 /* Parses the blocks of a rule file.  Each block describes one known problem:
  *
  *     cause slow-disk
- *         says    the disk of {me} took {long} to sync
+ *         message the disk of {me} took {long} to sync
  *         line    slow fdatasync...took={long}
  *         advice  Give the log a disk of its own.
  *

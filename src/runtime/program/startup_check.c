@@ -12,8 +12,8 @@
 #include "runtime/threads/buffer.h"
 
 #define SERVER_ADVICE                                                                              \
-    "\nIt was run as a JSON node (ringleader help nodes). A server that uses the network itself "  \
-    "needs --works PATTERN or --state COMMAND (ringleader help embedded)."
+    "\nIt was run as a node program (ringleader help nodes). A server that uses the network "      \
+    "itself needs --works PATTERN or --state COMMAND (ringleader help embedded)."
 
 /* Small enough to leave space for the advice. */
 enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 };

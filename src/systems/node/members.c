@@ -261,7 +261,7 @@ static enum err describe_start_failure(const struct members *self, uint8_t id,
     process_describe_exit(process, &text);
     if (status == 0)
         text_append(&text, "\n"
-                           "A start command must stay in the foreground. To test a JSON node "
+                           "A start command must stay in the foreground. To test a node program "
                            "program, use `ringleader test -- PROGRAM`.");
     else if (self->setup->has_roles_by_work && header_is_custom_system(&self->host->header))
         text_append(&text, STORE_HINT);

@@ -62,14 +62,14 @@ const struct key_binding key_bindings_full[] = {
       .rank = 7 },
     { "C", course_begin, .help = "begin the course", .rank = 8, .availability = IF_CAN_RESTART },
     { "Enter", course_handle_unclaimed_enter_key, .rank = 8 },
-    { "y", key_toggle_page, "why?", "quote a real node's log", .rank = 2,
+    { "y", key_toggle_page, "why?", "show a real node's log", .rank = 2,
       .availability = IF_POLLED },
     { 0 },
 };
 
 const struct key_binding key_bindings_global[] = {
     { "E", save_report_by_key, .help = "export a report", .rank = 8, KEY_WRITES_FILE },
-    { "Esc", key_close, "close", "close; so does q", "^G", .rank = 9, KEY_PINNED },
+    { "Esc", key_close, "close", "close (also q)", "^G", .rank = 9, KEY_PINNED },
     { "?", key_toggle_page, "help", .aliases = "F1", .rank = 9, KEY_PINNED },
     { "q", key_close, .rank = 9 },
     { "F10", key_quit, .flags = KEY_NEEDS_SHELL },

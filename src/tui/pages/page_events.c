@@ -223,7 +223,7 @@ static void scroll(struct dashboard *d) {
 }
 
 static const struct key_binding keys[] = {
-    { "/", search_open, "filter", .help = "show only lines that contain a text" },
+    { "/", search_open, "filter", .help = "show only matching lines" },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .aliases = KEYS_SCROLL_ALIASES },
     { 0 },

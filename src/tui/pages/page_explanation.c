@@ -279,7 +279,7 @@ static const struct key_binding keys[] = {
     { "Enter", seek_to_event, "go there", .help = "show the cluster as it was then",
       .availability = IF_NOT_POLLED },
     { "Left Right", step_event, "earlier, later",
-      "the event before or after; , and . stop at each message, too", .aliases = ", .",
+      "previous or next event; , and . also stop at each message", .aliases = ", .",
       .availability = IF_NOT_POLLED },
     { "Tab 1-9", step_node, "node", "explain another node", .aliases = "0 S-Tab" },
     { 0 },

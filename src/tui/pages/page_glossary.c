@@ -173,7 +173,7 @@ bool glossary_open(struct dashboard *d, const char *search) {
 }
 
 static const struct key_binding keys[] = {
-    { "/", search_open, "search", .help = "show only lines that contain a text" },
+    { "/", search_open, "search", .help = "show only matching lines" },
     { 0 },
 };
 

@@ -276,7 +276,7 @@ static void search(struct dashboard *d) {
 
 static const struct key_binding keys[] = {
     { "Enter", choose_row, "choose", "choose the row under the cursor", .aliases = "Space" },
-    { "Up Down", move_cursor, "move", "from row to row",
+    { "Up Down", move_cursor, "move", "move the cursor",
       .aliases = "Tab S-Tab " KEYS_SCROLL_ALIASES },
     { "/", search, "search", "examples: show only matching rows", .is_useful = is_searchable },
     { 0 },

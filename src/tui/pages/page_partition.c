@@ -187,7 +187,7 @@ static void move_to_next_group(struct dashboard *d) {
 }
 
 static const struct key_binding partition_keys[] = {
-    { "Enter", apply, "apply", "apply the partition; so does a second p", .aliases = "p",
+    { "Enter", apply, "apply", "apply the partition (also p)", .aliases = "p",
       .flags = KEY_PINNED },
     { "1-9", move_to_next_group, "move a node",
       "move this node into the next group; Space moves the selected one", .aliases = "0 Space" },

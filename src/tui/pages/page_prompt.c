@@ -158,7 +158,7 @@ static const struct prompt_command prompt_commands[] = {
       .run = glossary_open },
     { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause },
     { "undo", "undo", "undo the last fault", .action = key_undo },
-    { "quit", "quit", "quit; so does :q", .action = key_quit },
+    { "quit", "quit", "quit (also :q)", .action = key_quit },
     { "q", "q", .action = key_quit },
 };
 

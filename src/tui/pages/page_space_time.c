@@ -773,9 +773,8 @@ static void seek_to_event(struct dashboard *d) {
 }
 
 static const struct key_binding keys[] = {
-    { "Up Down", select_next_event, "pick",
-      .help = "the event before or after, on the selected node's line" },
-    { "Enter", seek_to_event, "go there", "show the cluster as it was at the picked event",
+    { "Up Down", select_next_event, "pick", .help = "previous or next event of the selected node" },
+    { "Enter", seek_to_event, "go there", "show the cluster as it was at the selected event",
       .is_useful = has_selected_event },
     { "Z X", zoom, "zoom", "zoom in or out", .aliases = "x" },
     { "PgUp PgDn", scroll, "scroll", "earlier, later; Home: the beginning of the run",

@@ -215,7 +215,7 @@ class Mysql(MysqlCluster):
         ringleader -- mysql --group-replication-unreachable-majority-timeout=5
 
     Give each fragment of my.cnf with --config. They are layered, unless they differ in server_id or
-    the member's address. The group's seeds are no member list, so -n decides the size. The command
+    the member's address. The group's seeds are not a member list, so -n sets the size. The command
     line takes any setting of my.cnf. With group_replication_start_on_boot=off, a member that has
     restarted waits for `rejoin`. So does a member that has lost its disk. `programs` needs mysqld.
 

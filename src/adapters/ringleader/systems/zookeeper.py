@@ -213,7 +213,7 @@ class ZooKeeper(System):
     several, each goes to the server whose entry is 0.0.0.0. A directory of `programs` is an unpacked
     release, or its bin or lib, and needs only Java.
 
-    A name that ZooKeeper does not know is no error: it becomes a system property. With
+    A name that ZooKeeper does not know is not an error: it becomes a system property. With
     reconfigEnabled=true, `join` and `remove` use `reconfig`. Otherwise they change only the list in
     zoo.cfg, which each server reads when it is next started.
 

@@ -109,7 +109,7 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 
 static const struct setting_info rows[] = {
     [ROW(STATE)] = { "state", "COMMAND",
-                     "a command that prints a node's role; PROGRAM then starts your own system",
+                     "a command that prints a node's role; PROGRAM then starts a custom system",
                      VALUE_COMMAND, SETUP_MEMBER(state_command), .is_option = true,
                      .heading = HEADING_SYSTEM },
     [ROW(CLIENT)] = { "client", "COMMAND",
