@@ -49,7 +49,7 @@ static int make_header(const struct options *options, struct trace_header *out) 
         return diagnostics_usage_error(
             "survey: expected a real system (ringleader list systems), a server with --works "
             "PATTERN or --state COMMAND (ringleader help embedded), or a service with --store "
-            "(ringleader help locks); for a JSON node, use `ringleader test`");
+            "(ringleader help locks); for a node program, use `ringleader test`");
 
     struct diagnostics diagnostics;
     (void)run_header_build(&options->settings, NULL, NULL, out, &diagnostics);
