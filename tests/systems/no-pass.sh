@@ -26,9 +26,9 @@ END
 }
 
 case $LEADERS in
-ABC) reasons='split brain|same term|one leader|at once|token|job' ;;
+ABC) reasons='split brain|same term|one leader|agree on a leader|at the same time|concurrently|token|job' ;;
 A) reasons='took over|no leader within|expectation|no run reached a verdict' ;;
-*) reasons='no node leads|no line|no leader|not recover|expectation' ;;
+*) reasons='no line|no output line|no leader|not recover|expectation' ;;
 esac
 
 try() {
@@ -36,11 +36,11 @@ try() {
     [ "$1" = survey ] || options='--seed 1 --set shrink=no,failover=1s,wait-timeout=15s'
     [[ $1$2 != testjson* ]] || options='--seeds 1..3 --set shrink=no'
 
-    eval "ringleader $1 -q -n 3 -j 1 --keep $directory/$2.kept $options $3" > "$directory/$2.said" 2>&1 < /dev/null
-    if [[ $? = [123] ]] && grep -qE "^(FAIL|INCONCLUSIVE|ERROR).*($reasons)|for a JSON node there is" "$directory/$2.said"; then
+    eval "ringleader $1 -q -n 3 -j 1 --keep $directory/$2.saved $options $3" > "$directory/$2.out" 2>&1 < /dev/null
+    if [[ $? = [123] ]] && grep -qE "^(FAIL|INCONCLUSIVE|ERROR).*($reasons)|for a JSON node, use" "$directory/$2.out"; then
         echo "$2"
     else
-        echo "NOT $2: $(grep -E '^(PASS|FAIL|INCONCLUSIVE|ERROR|ringleader)' "$directory/$2.said" | tail -n 1)"
+        echo "NOT $2: $(grep -E '^(PASS|FAIL|INCONCLUSIVE|ERROR|ringleader)' "$directory/$2.out" | tail -n 1)"
     fi
 }
 
