@@ -34,7 +34,7 @@ static enum err check_same_campaign(const struct results *first, const struct re
         !text_equal(first->command, other->command))
         return err_describe(info, ERR_USAGE,
                             "this shard is from a different campaign: it is one of %" PRIu64
-                            " shards of `%.150s`, but expected one of %" PRIu64 " of `%.150s`",
+                            " shards of `%.150s`, not one of %" PRIu64 " of `%.150s`",
                             other->shard.count, other->command, first->shard.count, first->command);
     if (!text_equal(first->version, other->version))
         return err_describe(info, ERR_USAGE,

@@ -51,9 +51,9 @@
     X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
-      "maximum time with two active leaders (without terms) or workers")                           \
+      "maximum time with two leaders (no terms) or two workers")                                   \
     X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
-      "fail unless there is a single leader this soon after a fault")                              \
+      "maximum time from a fault until there is a single leader")                                  \
     X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
       "which nodes of a program or real system vote: A,B,C (default: as they report, or all)")     \
     X(STABLE, AT(programs.checks_stability), FLAG, "stable", 0, "",                                \

@@ -109,7 +109,7 @@ def check_cell(command, subject, option, context, expected):
         line.append(DEAD_END)
 
     code, errors, output = run_with(command, *line, option)
-    is_accepted = code in (0, 1, 3) or "dead-end" in errors or "stdout for itself" in errors
+    is_accepted = code in (0, 1, 3) or "dead-end" in errors or "the dashboard uses stdout" in errors
     if expected == "-":
         [name] = options_of(option)
         is_named = name in errors or (name in ("works", "begins") and "a pattern" in errors)

@@ -35,12 +35,15 @@ TRIED = [
     *[("test", fault, False, "1", CHECK + " --set states=1")
       for fault in "pauses losses duplicates late partitions cuts resigns".split()],
     ("course", "size", False, "100x30", SCREEN),
-    ("course", "theme", False, "light", SCREEN + " --force --record /dev/stdout"),
+    ("course", "theme", False, "light", SCREEN + " --force --record /dev/fd/1"),
     ("explain", "format", False, "tap", "short.jsonl"),
 ]
 
 # No quick output shows these. The help prints them from the same value that the code reads.
 UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "sends"}
+# These apply only to an application on a real cluster. The two limits are 0 unless they are set, and the help
+# prints JOB_TIMEOUT_US, which the checker uses. tests/unit/systems/app.c runs the checker with all three defaults.
+UNSEEN |= {"max-lost-jobs", "max-duplicate-jobs", "job-timeout"}
 
 # Output that varies between runs, or only echoes the command line.
 NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')
