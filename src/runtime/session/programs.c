@@ -98,8 +98,10 @@ static bool is_python(const char *path) {
  * *info. */
 static enum err check_file(const char *path, struct err_info *info) {
     struct stat status;
-    if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
+    if (stat(path, &status) != 0)
         return err_describe(info, ERR_USAGE, "file `%s` does not exist", path);
+    if (S_ISDIR(status.st_mode))
+        return err_describe(info, ERR_USAGE, "`%s` is a directory, not a program", path);
     if (!is_executable(path))
         return err_describe(
             info, ERR_USAGE,
