@@ -29,7 +29,7 @@ struct outage {
     uint8_t node;            /* the affected node; unused for OUTAGE_START and OUTAGE_CUSTOM */
     const char *description; /* the cause of OUTAGE_CUSTOM; static */
 };
-/* Appends the start and cause of an outage: " starting at 2.010 s: A was paused". */
+/* Appends the start and cause of an outage: " from 2.010 s on: A was paused". */
 void outage_describe(const struct outage *self, struct text *out);
 
 /* A leader is "acting" while it holds a lease and is not paused, and "serving" if it can also

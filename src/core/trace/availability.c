@@ -169,7 +169,7 @@ void outage_describe(const struct outage *self, struct text *out) {
         [OUTAGE_MINORITY] = " became leader without a majority",
     };
     const bool named = self->cause != OUTAGE_START && self->cause != OUTAGE_CUSTOM;
-    text_appendf(out, " starting at %ld.%03ld s: %s%s", (long)(self->from_us / US_PER_S),
+    text_appendf(out, " from %ld.%03ld s on: %s%s", (long)(self->from_us / US_PER_S),
                  (long)(self->from_us % US_PER_S / US_PER_MS), named ? node_name(self->node) : "",
                  self->cause == OUTAGE_CUSTOM ? self->description : causes[self->cause]);
 }

@@ -102,7 +102,7 @@ def nobody_recovers(reported, but, span, after):
             (after != "the last fault" or faults_us[-1] > 0))
 
 
-OUTAGE = r"starting at <time>: (?:<node>(?=[ ']))?(.*)"
+OUTAGE = r"from <time> on: (?:<node>(?=[ ']))?(.*)"
 
 VIOLATIONS = Sentences(
     (r"election safety: <node> (?:leads in|was granted) term <term>, (?:in )?which <node> ha[sd] led",

@@ -495,7 +495,7 @@ TEST(an_outage_is_checked_once_when_it_is_over_or_too_long) {
                 "4ms C leads until 6ms => 1 holds, note x\n"
                 "4ms ack               => until 12ms\n"
                 "12ms => 3 fails: expect outage below 5ms (nobody leads; the cluster was down for "
-                "6.0 ms starting at 0.006 s: C's lease expired), until 212ms\n"
+                "6.0 ms from 0.006 s on: C's lease expired), until 212ms\n"
                 "13ms B leads term 2 until 60ms => 4 holds, done\n");
 }
 

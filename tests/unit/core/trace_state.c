@@ -202,18 +202,18 @@ TEST(a_paused_leader_cannot_act_whatever_its_lease) {
     five(QUORUM_MAJORITY);
     SCRIPT(step, "10 A leads term 1 until 9000\n"
                  "1000 A pauses\n"
-                 "6000 longest outage => 5000 starting at 1.000 s: A was paused\n"
+                 "6000 longest outage => 5000 from 1.000 s on: A was paused\n"
                  "6000 B leads term 1 until 9000\n"
                  "7000 in all => 5000 without a leader, 0 with two\n"
                  "7000 A resumes\n"
-                 "7500 longest outage => 5000 starting at 1.000 s: A was paused\n"
+                 "7500 longest outage => 5000 from 1.000 s on: A was paused\n"
                  "7500 in all => 5000 without a leader, 500 with two\n");
 }
 
 TEST(a_leader_that_is_down_or_whose_lease_has_expired_cannot_act) {
     five(QUORUM_MAJORITY);
     SCRIPT(step, "10 A leads term 1 until 100\n"
-                 "400 longest outage => 300 starting at 0.100 s: A's lease expired\n"
+                 "400 longest outage => 300 from 0.100 s on: A's lease expired\n"
                  "400 B leads term 1 until 500\n"
                  "400 C leads term 1 until 600\n"
                  "700 in all => 400 without a leader, 100 with two\n");
@@ -221,7 +221,7 @@ TEST(a_leader_that_is_down_or_whose_lease_has_expired_cannot_act) {
     SCRIPT(step, "700 B leads term 1 until 9000\n"
                  "700 B stops\n"
                  "1700 C leads term 1 until 9000\n"
-                 "1700 longest outage => 1000 starting at 0.700 s: B went down\n");
+                 "1700 longest outage => 1000 from 0.700 s on: B went down\n");
 }
 
 TEST(of_too_many_messages_the_oldest_are_forgotten) {

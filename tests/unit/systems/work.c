@@ -417,7 +417,7 @@ TEST(an_outage_beyond_the_limit_is_dated_from_the_last_work) {
     SCRIPT(service, "A works 0..5000/100\n"
                     "violations 7900\n"
                     "violations 8100 => 8000 downtime limit: the cluster was down for more than "
-                    "3.00 s starting at 5.000 s: no instance worked\n");
+                    "3.00 s from 5.000 s on: no instance worked\n");
 }
 
 /* ---- believed leadership ---- */
