@@ -4,7 +4,7 @@
  *     struct entry *entry = results_add(results, "model check", "model check");
  *     if (entry != NULL)
  *         entry->reason = results_copy_string(results, text_temp("%d states", states));
- *     results->total[TOTAL_STATES] += states;
+ *     results->totals[TOTAL_MODEL_STATES] += states;
  *
  * Strings are never NULL, and are static or come from results_copy_string().  Members marked
  * "lines" hold newline-terminated lines.  An allocation failure sets is_out_of_memory, which fails

@@ -136,8 +136,8 @@ bool incident_summary_append_line(const struct incident_summary *self, int numbe
     if (number > self->count || self->omitted_count == 0)
         return false;
 
-    text_appendf(out, "%12s(%" PRIu64 " step%s left out: see `ringleader explain -v TRACE`)", "",
-                 self->omitted_count, self->omitted_count == 1 ? " is" : "s are");
+    text_appendf(out, "%12s(%" PRIu64 " step%s omitted: see `ringleader explain -v TRACE`)", "",
+                 self->omitted_count, plural(self->omitted_count));
     return true;
 }
 

@@ -65,7 +65,7 @@ int main(void) {
     pty_close(&pty);
 
     run_without_scenario(":isolate A\r", 0);
-    ok(!pty_has(&pty, 0, "FAIL  "), "free play has no verdict");
+    ok(!pty_has(&pty, 0, "FAIL  "), "an interactive run has no verdict");
     pty_close(&pty);
 
     run_without_scenario(":expect leader\r:isolate A\r", 1);

@@ -19,7 +19,7 @@
 enum { OVERLAP_HOPS = 3 };
 #define OVERLAP_MIN_US (25 * US_PER_MS)
 
-enum { CLAIMS_MAX = 32 }; /* maximum open follow_claims; further ones are not checked */
+enum { CLAIMS_MAX = 32 }; /* maximum open claims to follow; further ones are not checked */
 
 struct program_checker {
     int64_t max_overlap_us; /* maximum time with two leaders that have no terms */

@@ -1,5 +1,5 @@
 /* State space reductions.  tests/unit/harness/model_checker_reductions.c disables each one and
- * compares the reached states; explore_search.c in the same directory compares the verdicts.
+ * compares the reached states; model_checker_search.c in the same directory compares the verdicts.
  *
  * `acks`: an acknowledgement is delivered immediately if nothing can intervene: its receiver is up
  * and waits long enough, and no partition or pause can begin.  Its only effect is to remove a hop

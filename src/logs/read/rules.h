@@ -88,7 +88,7 @@ struct log_cause {
     int line_no;               /* in its file, from 1 */
     bool means_unreachable;    /* default for all rules of the block */
     const char *advice;        /* what to check or configure */
-    const char *repro_command; /* `play`: the command that reproduces the problem */
+    const char *repro_command; /* `reproduce`: the command that reproduces the problem */
 };
 
 struct log_rule {

@@ -63,29 +63,29 @@ sub init {
 
 # Returns the time until the next wake (0 keeps the timer), the message type, and its recipients.
 sub step {
-    my ($type, $sender, $its_term, $patience) = @_;
+    my ($type, $sender, $its_term, $timeout) = @_;
     if ($its_term > $term) {
         ($role, $term) = ('follower', $its_term);
         cast('') if $form eq 'plain';
     }
 
-    return $patience if $type eq 'init';
+    return $timeout if $type eq 'init';
     return 50, 'beat', @others if $type eq 'wake' && $role eq 'leader';
     if ($type eq 'wake') {
         ($role, $term, $has_stood, %voters) = ('candidate', $term + 1, 1, $name => 1);
         cast($name);
-        return $patience, 'ask', @others;
+        return $timeout, 'ask', @others;
     }
 
     die "the voters are not set\n" if $is{unset} && $type eq 'vote' && !$has_stood;
     return 0 if $its_term != $term;
     if ($type eq 'beat') {
         $role = 'follower';
-        return $patience;
+        return $timeout;
     }
     if ($type eq 'ask' && (vote() || $sender) eq $sender) {
         cast($sender);
-        return $patience, 'vote', $sender;
+        return $timeout, 'vote', $sender;
     }
 
     return 0 if $type ne 'vote' || $role ne 'candidate';

@@ -139,7 +139,7 @@ def is_the_setup(metrics, seed, count, printed):
 
 
 DETAILS = Sentences(
-    (r" *\d+\.\d{3} s  .*| *\(.* (?:omitted|left out): .*\)", TRUE),  # incident.py checks the summary
+    (r" *\d+\.\d{3} s  .*| *\(.* omitted: .*\)", TRUE),  # incident.py checks the summary
     (r"trace of .*?(?:, seed (\d+))?: <count> nodes, <time>", is_the_setup),
     (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
     (r"\S+:<count>:\d+: failed at <time>: .*",

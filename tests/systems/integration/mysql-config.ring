@@ -1,4 +1,4 @@
-# With a production file that does not start replication at boot, an operator makes the group anew.
+# With a production file that does not start replication at boot, an operator makes the group again.
 # ringleader run mysql-config.ring -n 2 --config tests/data/configs/mysql.cnf -- mysql
 +1s  stop-server B
 +0s  expect role B exited within 5P
