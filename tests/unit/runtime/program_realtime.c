@@ -265,7 +265,7 @@ TEST(a_flood_of_messages_delays_only_its_receiver) {
     start_nodes(4, "ready; flood D", "ready; ping_pong");
     assert_b_and_c_continue();
     if (counts[EVENT_ERROR][A] == 0)
-        a_fails_with("A writes without a pause[...]");
+        a_fails_with("A writes output continuously[...]");
     assert_b_and_c_continue();
 }
 
