@@ -37,7 +37,7 @@ try() {
     [[ $1$2 != testjson* ]] || options='--seeds 1..3 --set shrink=no'
 
     eval "ringleader $1 -q -n 3 -j 1 --keep $directory/$2.saved $options $3" > "$directory/$2.out" 2>&1 < /dev/null
-    if [[ $? = [123] ]] && grep -qE "^(FAIL|INCONCLUSIVE|ERROR).*($reasons)|for a JSON node, use" "$directory/$2.out"; then
+    if [[ $? = [123] ]] && grep -qE "^(FAIL|INCONCLUSIVE|ERROR).*($reasons)|for a node program, use" "$directory/$2.out"; then
         echo "$2"
     else
         echo "NOT $2: $(grep -E '^(PASS|FAIL|INCONCLUSIVE|ERROR|ringleader)' "$directory/$2.out" | tail -n 1)"
