@@ -16,8 +16,8 @@ UPGRADED = Marker(f"upgraded-{NODE}")  # the node runs the `upgrade-to` programs
 
 
 def find_dirs(option: str, value: str, names: Sequence[str]) -> list[Path]:
-    """Resolves a PATH-like option value to absolute directories. Raises UsageError unless each entry,
-    or its bin or sbin, contains a program that matches one of the globs in `names`."""
+    """Resolves a PATH-like option value to absolute directories. Raises UsageError unless each
+    entry, or its bin or sbin, contains a program that matches one of the globs in `names`."""
     directories = []
     for entry in value.split(":"):
         root = Path(os.path.abspath(os.path.expanduser(entry)))

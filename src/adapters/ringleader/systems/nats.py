@@ -167,8 +167,8 @@ class Nats(System):
     or an address go to one node each. `routes` are only seeds, so -n decides the number of nodes.
     JetStream is enabled if the file does not mention it. Where there are users, our clients get
     their own, and an application gets the first whose password is not hashed. The command line
-    takes any setting of that file, and after `stream.` those of the stream. A directory of `programs`
-    needs `nats-server`.
+    takes any setting of that file, and after `stream.` those of the stream. A directory of
+    `programs` needs `nats-server`.
 
     Each replica is compared with the leader through a temporary consumer on its server, because
     NATS can report a replica as current although it holds other messages.

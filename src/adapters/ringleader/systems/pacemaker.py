@@ -146,8 +146,8 @@ def mount_dirs() -> None:
 
 
 def shadow(directory: Path) -> Path:
-    """Overlays `directory` with a node-local copy that links to its entries. Returns the path at which
-    files can be added."""
+    """Overlays `directory` with a node-local copy that links to its entries. Returns the path at
+    which files can be added."""
     real, overlay = RUN_DIR / f"real-{directory.name}", RUN_DIR / directory.name
     real.mkdir()
     overlay.mkdir()

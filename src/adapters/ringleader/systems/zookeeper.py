@@ -99,8 +99,8 @@ def version_in(text: str) -> str:
 
 
 def release_jars(directory: Path) -> list[Path]:
-    """Returns the jars of a release, given its directory, its lib or its bin. The server's comes last,
-    because its manifest may name installed jars, which must not replace those of the release."""
+    """Returns the jars of a release, given its directory, its lib or its bin. The server's comes
+    last, because its manifest may name installed jars, which must not replace the release's."""
     for root in directory, directory.parent:
         jars = sorted([*root.glob("*.jar"), *root.glob("lib/*.jar")])
         versions = {version_in(jar.name) for jar in jars if jar.match(SERVER_JAR)}
@@ -210,8 +210,8 @@ class ZooKeeper(System):
 
     The lines `server.N` decide the number of nodes and the observers, also from the dynamic file
     that zoo.cfg names. As in ZooKeeper, they win over a file's peerType. A node has one zoo.cfg. Of
-    several, each goes to the server whose entry is 0.0.0.0. A directory of `programs` is an unpacked
-    release, or its bin or lib, and needs only Java.
+    several, each goes to the server whose entry is 0.0.0.0. A directory of `programs` is an
+    unpacked release, or its bin or lib, and needs only Java.
 
     A name that ZooKeeper does not know is no error: it becomes a system property. With
     reconfigEnabled=true, `join` and `remove` use `reconfig`. Otherwise they change only the list in
