@@ -137,7 +137,7 @@ class Cli:
 
     def runs(self, command, arguments, **variables):
         """Returns the results of `run` or `survey` by their names."""
-        saved = Path(tempfile.mkdtemp(prefix="kept-", dir=self.directory))
+        saved = Path(tempfile.mkdtemp(prefix="saved-", dir=self.directory))
         done = self(f"{command} -q --format json --keep {saved} {arguments}", **variables)
         assert done.returncode in (PASS, FAIL, INCONCLUSIVE), done.stderr
 

@@ -64,16 +64,16 @@ def test_a_flood_of_output_does_not_hide_the_other_processes(cli):
 @pytest.mark.parametrize(
     "options, error",
     [
-        (apps(*["true"] * 9), "--app: at most 8 of them"),
+        (apps(*["true"] * 9), "--app: at most 8 are allowed"),
         (apps("true", "x" * 1024), "is longer than 1023 bytes"),
         (apps("true", " "), "--app: expected a program"),
-        ("--request a --request b", "--request takes one value, but is given twice"),
-        (f"--works {'a' * 100} --works {'b' * 100}", "joined into one, have more than 199 bytes"),
+        ("--request a --request b", "--request takes one value, but was given twice"),
+        (f"--works {'a' * 100} --works {'b' * 100}", "the combined patterns exceed 199 bytes"),
         (r"--ends '(a)' --ends '(b)\1'", r"refer to the previous group as \g{-1}"),
     ],
     ids=["nine", "long", "empty", "requests", "long-patterns", "reference"],
 )
-def test_a_repeated_option_that_cannot_count_is_rejected(cli, options, error):
+def test_a_repeated_option_that_cannot_be_honored_is_rejected(cli, options, error):
     done = cli(f"survey redis {options}")
     assert done.returncode == USAGE
     assert error in done.stderr

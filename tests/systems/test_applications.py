@@ -244,7 +244,7 @@ def test_twin_a_producer_and_a_worker_that_both_return_pass(cli):
     worker = 'workers.py --says "mail sent"'
     row = passes(cli, FAILOVER, f"{app(PRODUCER, worker)} {BOTH_WORK}")
 
-    assert "did not have to work" not in explained(cli, row)
+    assert "its recovery was not checked" not in explained(cli, row)
 
 
 # ---- the reason ----

@@ -16,7 +16,7 @@ ISOLATE_LEADER = """
 # Stores every write, answers no lookup, and records the environment of the external client.
 BLIND_CLIENT = """
 [ $1 = read ] && exec cat numbers
-[ $1$NODE = writeoutside ] && echo "$(uname -n) $IP ${NUMBER-no number}, peers $PEERS" > variables
+[ $1$NODE = writeexternal ] && echo "$(uname -n) $IP ${NUMBER-no number}, peers $PEERS" > variables
 while read -r n; do [ $1 = write ] && echo $n >> numbers && echo yes || echo unknown; done
 """
 
@@ -69,7 +69,7 @@ def test_fresh_reads_do_not_pass_if_no_lookup_is_answered(cli):
 
     assert run["exit"] == INCONCLUSIVE
     assert run["reason"] == "fresh reads is required, but could not be checked"
-    assert any("no `lookup` was answered" in entry["reason"] for entry in run["not_checked"])
+    assert any("no `lookup` returned" in entry["reason"] for entry in run["not_checked"])
     assert cli.read("variables") == "external 10.77.0.100 no number, peers A B\n"
 
 
@@ -94,7 +94,7 @@ def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, no_data):
         assert process.wait() == PASS
 
     text = cli.read("stdout")
-    assert "B's client exits with 5, and is started again: I give up" in text
+    assert "B's client exits with status 5 and is restarted: I give up" in text
     assert "the downtime was measured with your own client (--client)" in text
     assert "1 write was applied more than once" in text
     assert "1 client exited and had to be restarted" in text

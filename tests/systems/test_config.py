@@ -71,7 +71,7 @@ def test_a_member_list_decides_the_topology_unless_it_is_given(cli, options, lin
 
 
 @pytest.mark.needs("redis")
-def test_a_node_borrows_the_file_of_another_only_if_the_number_of_nodes_is_given(cli):
+def test_a_node_reuses_the_file_of_another_only_if_the_number_of_nodes_is_given(cli):
     cli.write("one.conf", "port 7001\n")
     cli.write("two.conf", "port 7002\n")
     files = "--config one.conf --config two.conf"

@@ -161,8 +161,8 @@ SERVICE_CHECKS = {
 
 def pytest_generate_tests(metafunc):
     if "system" in metafunc.fixturenames:
-        wanted = metafunc.config.getoption("systems")
-        names = TABLE if wanted == "all" else wanted.split()
+        requested = metafunc.config.getoption("systems")
+        names = TABLE if requested == "all" else requested.split()
         if metafunc.function is test_a_server_crash_needs_a_service_check:
             names = [name for name in names if name in SERVICE_CHECKS]
         systems = [pytest.param(name, marks=pytest.mark.needs(name)) for name in names]

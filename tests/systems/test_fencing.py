@@ -23,7 +23,7 @@ SCENARIO = """
 def test_a_node_fences_another_or_itself_without_the_network(cli):
     run = cli.run("-- tests/data/systems/duel.py", SCENARIO)
     summary = cli.explain(run.trace, "-v").partition("trace of ")[2]
-    lines = re.findall(r". (?:fences|powers on|is killed|ended).*|is done: .*", summary)
+    lines = re.findall(r". (?:fences|powers on|is killed|exited unexpectedly).*|is done: .*", summary)
 
     assert run["exit"] == PASS
     assert sorted(lines) == [

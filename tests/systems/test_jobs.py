@@ -62,4 +62,4 @@ def test_without_the_group_job_that_is_a_split_brain_with_a_hint(cli):
 
     assert run["reason"] == "split brain of A and B"
     assert run["summary"]["repeated_jobs"] is None
-    assert "If they share out jobs, give --works a group `job`" in cli.read("stdout")
+    assert "If they share jobs, add a capture group `job` to --works" in cli.read("stdout")

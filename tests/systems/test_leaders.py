@@ -30,8 +30,8 @@ def test_a_persistent_split_brain_ends_the_run_and_each_leader_is_read(cli):
 
     assert run["exit"] == FAIL
     assert run["writes"]["lost"] == min(missing["A"]["count"], missing["B"]["count"]) > 0
-    assert re.search(r"FAIL .* no single leader within \d+ s: A and B claim to lead", text)
-    assert re.findall("read separately, (.) lacks", text) == ["A", "B"]
+    assert re.search(r"FAIL .* no single leader within \d+ s: A and B claim to be leader", text)
+    assert re.findall("read separately, (.) is missing", text) == ["A", "B"]
 
 
 def test_nothing_is_lost_while_one_of_two_leaders_has_every_write(cli):

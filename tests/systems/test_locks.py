@@ -37,7 +37,7 @@ def test_a_holder_that_works_without_its_store_is_a_split_brain(cli, store):
     assert run["exit"] == FAIL
     assert run["reason"] == "split brain of A and B"
     assert run["summary"]["split_brain_us"] > 0
-    assert re.search("A continued to work for .* after B had begun", cli.explain(run.trace, "-q"))
+    assert re.search("A continued to work for .* after B began", cli.explain(run.trace, "-q"))
 
 
 @pytest.mark.parametrize("store", ["redis", "etcd"])
@@ -49,7 +49,7 @@ def test_a_holder_that_exits_without_its_store_passes(cli, store):
     assert run["work"]["overlaps"] == 0
     assert run["summary"]["failover_us"] > 0
     assert run.events("work")[0]["line"] == "processing batch 1"
-    assert "on A exits with status 1, and is started again" in cli.explain(run.trace, "-v")
+    assert "on A exits with status 1 and is restarted" in cli.explain(run.trace, "-v")
 
 
 def test_a_switchover_of_the_store_is_no_failover_of_the_service(cli):

@@ -123,4 +123,4 @@ def test_y_shows_the_matched_lines_of_a_node_or_else_its_last_ones(cli):
     cli(f"{run.trace} --at 600s --no-terminal --size 80x24 --keys keys")
 
     assert "MASTER MODE enabled" in cli.read("a.txt") and "banner" not in cli.read("a.txt")
-    assert re.search(r"B's last lines.*s +greeting from B.*s +banner", cli.read("b.txt"), re.S)
+    assert re.search(r"B's latest log lines.*s +greeting from B.*s +banner", cli.read("b.txt"), re.S)

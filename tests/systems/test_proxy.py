@@ -200,7 +200,7 @@ def test_untestable_files_are_rejected(text, problem):
         (2, "--config lb --set kinds=C=monitor", 0, "Files: lb on D\n"),
         (2, "--config lb", USAGE, "has 2 servers, but 3 members would run"),
         (10, "--config lb", USAGE, "at most 10 nodes"),
-        (3, "--config D:lb --set kinds=D=monitor", USAGE, "is for a proxy, and D is none"),
+        (3, "--config D:lb --set kinds=D=monitor", USAGE, "is for a proxy, and D is not a proxy"),
         (3, "--config D:lb --set kinds=E=proxy", USAGE, "E needs a haproxy.cfg"),
         (3, "--config lb --config ./lb", USAGE, "a proxy runs one haproxy.cfg"),
     ],

@@ -47,7 +47,7 @@ class TestPartition:
 
     def test_it_is_a_split_brain_that_loses_writes(self, run):
         assert run["exit"] == FAIL
-        assert run.has_failure("writes at once")
+        assert run.has_failure("acknowledge writes at the same time")
         assert run.has_failure("found lost, written to A from")
         assert run["two_leaders_us"] > 0
         assert run["writes"]["two_writers_us"] > 0
@@ -163,7 +163,7 @@ def test_the_server_and_sentinel_stop_and_start_separately(cli):
     assert "B's manager cannot be shut down: no process has `[sentinel]`" in summary
     for process in "server", "manager":
         assert f"B's {process} shuts down" in summary
-        assert f"B's {process} starts again" in summary
+        assert f"B's {process} restarts" in summary
 
 
 @pytest.mark.slow
@@ -229,7 +229,7 @@ def test_a_switchover_loses_writes_and_needs_a_sentinel(cli):
     assert [event["met"] for event in run.events("expect")] == [True, True, False, True, True]
     assert re.search("is done: the Sentinel on . has begun a failover", summary)
     assert re.search("fails with status 1: no Sentinel names . as the master", summary)
-    assert summary.count("'s manager starts again") == 3
+    assert summary.count("'s manager restarts") == 3
 
 
 def test_a_replica_that_applies_no_write_fails_the_final_check(cli):
@@ -240,7 +240,7 @@ def test_a_replica_that_applies_no_write_fails_the_final_check(cli):
 
     assert run["expectations"] == {"met": 1, "failed": 0}
     assert run["exit"] == again.returncode == FAIL
-    assert re.search(r"C lacks ([\d,]+) of the leader's \1 writes", run["failures"][0])
+    assert re.search(r"C is missing ([\d,]+) of the leader's \1 writes", run["failures"][0])
 
 
 def test_a_replica_that_cannot_sync_again_is_not_ready(cli):

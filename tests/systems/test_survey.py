@@ -38,7 +38,7 @@ def test_a_missed_failover_fails_the_row_its_trace_and_its_scenario(cli):
     assert row.phases()["failover"] == "failed"
     assert row["summary"]["failover_us"] is None
     assert row["summary"]["downtime_is_lower_bound"]
-    assert "Baseline passed: served for" in cli.read("report.md")
+    assert "Baseline passed: served continuously for" in cli.read("report.md")
     assert cli(f"explain {row.trace}").returncode == row["exit"] == FAIL
     assert "expect served" in rerun(cli, row, f"-- {NOTEBOOK}").stdout
 
@@ -71,7 +71,7 @@ def test_an_interrupted_survey_reports_its_finished_rows(cli):
 
     assert result["ending"] == "interrupted"
     assert result["runs"][0]["cause"] != "interrupted"
-    assert "still to play" in cli.read("report.md")
+    assert re.search(r"with \d+ runs? remaining", cli.read("report.md"))
 
 
 def test_a_row_is_printed_while_others_run_and_survives_an_interrupt(cli):
@@ -124,7 +124,7 @@ def test_shards_that_repeat_their_faults_add_up(cli):
     assert merged.returncode == PASS
     assert merged.stdout.count("worst of 2") == 2
     assert re.search(r"kill-all +>\S+ s +>", merged.stdout)
-    assert "shards that are missing or incomplete: 1/2" in cli.explain("2.json")
+    assert "missing or incomplete shards: 1/2" in cli.explain("2.json")
 
 
 def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
@@ -199,7 +199,7 @@ def test_the_switchover_for_that_row_is_tried_three_times(cli):
     row = cli.runs("survey", f"--only link-cut -j 4 -- {RELUCTANT} 4")["link-cut-4"]
 
     assert row["link"] == "A (leader) and C (last follower)"
-    assert "still leads" in str(row["display"]["notes"])
+    assert "is still the leader" in str(row["display"]["notes"])
 
 
 # ---- services ----

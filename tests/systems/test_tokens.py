@@ -44,4 +44,4 @@ def test_a_token_must_be_a_number(cli):
     done = cli(f"run two.ring -q {OPTIONS} --overlap 10m -- sh service.sh None")
 
     assert done.returncode == USAGE
-    assert "has matched `None` on B, but a fencing token is a whole number" in done.stderr
+    assert "matched `None` on B, but a fencing token must be an unsigned integer" in done.stderr

@@ -84,7 +84,7 @@ def test_a_server_that_is_not_the_announced_one_is_reported(cli):
         ("programs=1 C:programs=tests", "programs=tests: there is no release-server in it"),
         ("programs=", "programs=: there is no such directory"),
         ("programs=1 upgrade-to=3", "upgrade-to=3: there is no such directory"),
-        ("programs=1 B:upgrade-to=2", "upgrade-to is for all nodes"),
+        ("programs=1 B:upgrade-to=2", "upgrade-to cannot be set for individual nodes"),
     ],
 )
 def test_a_dir_that_would_not_be_used_is_rejected(cli, options, error):
@@ -101,7 +101,7 @@ def test_differences_and_overrides_are_reported_without_a_configuration_file(cli
 
     assert "Differs between the nodes: ttl=3 on A and B; 5 on C" in lines
     assert "Overridden by the server: ttl=3 instead of 1, on A and B" in lines
-    assert "a failover takes about 5s, not 1s" in lines
+    assert "a failover takes about 5s instead of 1s" in lines
 
 
 def test_nothing_is_reported_if_all_nodes_run_as_they_were_asked_to(cli):

@@ -20,7 +20,7 @@ LAG_US, IDLE_US = 50_000, 600_000
 stores = int(sys.argv[1]) if len(sys.argv) > 1 else 1
 nodes = list("ABCDEFGHIJ"[:3 + stores])
 lines = [line.split() for line in sys.stdin if line.strip()]
-is_belief = any(line[2:3] == ["begins"] for line in lines)
+uses_begin_end = any(line[2:3] == ["begins"] for line in lines)
 events = []
 
 
@@ -86,7 +86,7 @@ for event in sorted(events, key=lambda event: event["t_us"]):
     if event["t_us"] <= end_us and not (event["event"] == "role" and event["node"] in silent):
         emitted.append({**event, "seq": len(emitted) + 1})
 
-patterns = {"begins": "job begins", "ends": "job ends"} if is_belief else {"works": "batch"}
+patterns = {"begins": "job begins", "ends": "job ends"} if uses_begin_end else {"works": "batch"}
 print(json.dumps({
     "type": "header", "v": 2, "program": "ringleader", "engine": "threads", "scenario": "",
     "nodes": nodes, "ring": nodes, "quorum": "none", "seed": "1",
