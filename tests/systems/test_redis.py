@@ -1,5 +1,7 @@
 """Redis with Sentinel, beyond the conformance suite."""
 
+# workers: 2
+
 import re
 
 import pytest
