@@ -42,9 +42,8 @@ struct entry {
     bool is_measured; /* the run reached a verdict, so its metrics are shown */
     int64_t duration_us;
     int64_t fault_duration_us; /* duration of the run's only fault, or 0 */
-    struct summary
-        /* If loaded from JSON, `longest`, `scenario_operand` and the private data are unset. */
-        summary;
+    /* If loaded from JSON, `longest`, `scenario_operand` and the private data are unset. */
+    struct summary summary;
     bool has_store_summary;
     struct summary store_summary; /* metrics of the lock store; see summary_of_store() */
     int64_t metrics[ENTRY_METRICS_MAX];

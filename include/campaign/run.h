@@ -44,9 +44,8 @@ struct run_spec {
     bool observes_last_fault;
     bool skips_member_check; /* the caller checks the health of the cluster members itself */
     uint32_t speed_permille; /* speed of the cluster's clock */
-    uint64_t
-        /* Bit set of properties that must be checked; see unchecked_any_required(). */
-        required_properties;
+    /* Bit set of properties that must be checked; see unchecked_any_required(). */
+    uint64_t required_properties;
     bool collects_details; /* fill in run_result.details */
     bool skips_messages;   /* do not track messages, for speed; see struct state */
 

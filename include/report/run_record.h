@@ -52,10 +52,9 @@ struct run_record {
     int64_t from_us;             /* time of the earliest known event; 0 if no events are missing */
     struct summary summary;      /* after run_record_finish() */
 
-    enum lane_state
-        /* LANE_STARTING or LANE_UNKNOWN if the last poll of the node returned no role; otherwise
-         * LANE_NONE. */
-        polled_state[NODES_MAX];
+    /* LANE_STARTING or LANE_UNKNOWN if the last poll of the node returned no role; otherwise
+     * LANE_NONE. */
+    enum lane_state polled_state[NODES_MAX];
 };
 
 /* Returns an empty record, or NULL if memory runs out.  The header is copied. */

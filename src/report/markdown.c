@@ -178,9 +178,8 @@ static const struct block *put_block(FILE *out, const struct block *block,
 struct draft {
     char *text; /* owned */
     size_t bytes;
-    size_t
-        /* The longest prefix within the limit that ends after a block, outside any fold. */
-        fit_bytes;
+    /* The longest prefix within the limit that ends after a block, outside any fold. */
+    size_t fit_bytes;
 };
 
 /* Writes a draft, stopping once it exceeds the limit.  Returns false if memory runs out. */

@@ -50,10 +50,9 @@ struct monitor {
     char warning[NOTE_BYTES];        /* see NOTE_WARNING */
     char gave_up_reason[NOTE_BYTES]; /* the text of a NOTE_GAVE_UP, or "" */
     int64_t gave_up_us;              /* the time of that note */
-    struct node_set
-        /* Nodes that may exit because of disk damage.  Set by the subject's checker
-         * (subject_checker.h). */
-        disk_damaged;
+    /* Nodes that may exit because of disk damage.  Set by the subject's checker
+     * (subject_checker.h). */
+    struct node_set disk_damaged;
     /* Downtime before this time is not counted.  Set by the subject's checker. */
     int64_t exempt_until_us;
     PRIVATE_STORAGE(1024); /* for the subject's checker */

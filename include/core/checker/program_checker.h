@@ -71,10 +71,9 @@ struct program_checker {
         bool has_stored;
         bool disk_failed; /* the disk has failed since the node last stored a value */
         bool restarted;   /* restarted, and has not reported a term since */
-        bool is_hung,
-            /* is_hung: the node is blocked on its disk.  hung_after_send: it blocked after sending
-             * a message in the same response (its output for one input). */
-            hung_after_send;
+        /* is_hung: the node is blocked on its disk.  hung_after_send: it blocked after sending a
+         * message in the same response (its output for one input). */
+        bool is_hung, hung_after_send;
         bool ever_led;       /* has been leader, with or without a term */
         bool maybe_ever_led; /* crashed during a response, perhaps before reporting leadership */
         bool maybe_led_any_term; /* like maybe_ever_led, and the node's last message had no term */

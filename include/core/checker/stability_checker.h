@@ -46,10 +46,9 @@ struct stability_checker {
         int64_t term_since_us;
         bool is_passive_follower; /* follows the leader and has sent nothing on a timer since */
         uint8_t last_sender;      /* sender of the last message that the node received */
-        int64_t
-            /* Arrival time of the last message; TIME_DISTANT_PAST once a timer of the node has
-             * fired. */
-            received_us;
+        /* Arrival time of the last message; TIME_DISTANT_PAST once a timer of the node has
+         * fired. */
+        int64_t received_us;
         bool gets_heartbeats;     /* the leader has sent it a heartbeat */
         int heartbeat_count;      /* heartbeats received since it became fault-free */
         uint64_t heartbeat_id;    /* ID of the in-flight heartbeat to count next, or 0 */

@@ -150,10 +150,9 @@ enum { INCIDENT_TEXT_BYTES = 74, INCIDENT_EVIDENCE_MAX = NODES_MAX + 2 };
 struct incident_step {
     int64_t t_us;              /* the time that the step describes */
     int64_t first_us, last_us; /* first and last occurrence, on any of its nodes */
-    uint64_t first_event,
-        /* Range of event numbers, counted from 0.  A timeout has no event, and uses the number of
-         * the next one. */
-        last_event;
+    /* Range of event numbers, counted from 0.  A timeout has no event, and uses the number of the
+     * next one. */
+    uint64_t first_event, last_event;
     union {
         int64_t amount;  /* LINK_FAULT, DRIFT, CLOCK: see command_amount(); 0 ends the fault */
         int64_t disk_us; /* DISK: the delay, 0 if repaired, or INCIDENT_DISK_* */
@@ -169,8 +168,8 @@ struct incident_step {
     uint32_t repeat_count; /* shown only for TELL and CANDIDATE_AGAIN */
     uint32_t evidence[INCIDENT_EVIDENCE_MAX]; /* numbers of the events that support the step */
     union {
-        struct node_set
-            link[NODES_MAX]; /* CUT to DISCARD, HEAL to LINK_FAULT: the receivers, per sender */
+        /* CUT to DISCARD, HEAL to LINK_FAULT: the receivers, per sender. */
+        struct node_set link[NODES_MAX];
         /* PARTITION: from cuts_split_into_groups(); unused entries are empty. */
         struct node_set side[NODES_MAX];
         struct node_set voter_set; /* VOTERS, LOCAL_VOTERS */

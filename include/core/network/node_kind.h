@@ -45,9 +45,9 @@ struct node_kind {
 
     /* Called by the thread that owns a real-time cluster.  The first three run without the
      * cluster's lock. */
-    bool (*start_all)(
-        /* Starts all nodes at time 0.  Returns false if the cluster is not ready yet. */
-        struct network *network);
+
+    /* Starts all nodes at time 0.  Returns false if the cluster is not ready yet. */
+    bool (*start_all)(struct network *network);
     /* Stops or starts nodes for `kill`, `crash` and `revive`; may block.  Errors go to
      * network->err. */
     void (*kill_or_revive)(struct network *network, const struct command *command);

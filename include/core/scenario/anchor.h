@@ -39,14 +39,11 @@ struct anchor {
     struct node_set stale; /* earlier leaders that still claim leadership */
     struct node_set down;
     struct node_set partitioned; /* nodes partitioned from `node`, while it is running */
-    struct node_set targeted_leader, targeted_follower,
-        /* The nodes that `leader`, `follower` and `store leader` resolved to in the last fault that
-         * used them. */
-        targeted_store_leader;
-    struct participation
-        /* Snapshot from when the anchor was set, so a node that is removed later stays in its
-         * group. */
-        participation;
+    /* The nodes that `leader`, `follower` and `store leader` resolved to in the last fault that
+     * used them. */
+    struct node_set targeted_leader, targeted_follower, targeted_store_leader;
+    /* Snapshot from when the anchor was set, so a node that is removed later stays in its group. */
+    struct participation participation;
 };
 
 /* Resolves the selector `leader` in a command.  Returns NODE_NONE if there is no leader.  Differs

@@ -163,17 +163,16 @@ struct condition_watch {
     int64_t since_us;   /* when the condition became true; TIME_NEVER while it is false */
     int64_t recheck_us; /* when the result may change without an event */
     int64_t started_us; /* time of the first evaluation, or TIME_NEVER before that */
-    uint64_t rejected_writes,
-        /* Counts to compare with, so that earlier rejected writes and violations are ignored. */
-        violations[PROPERTY_COUNT];
+    /* Counts to compare with, so that earlier rejected writes and violations are ignored. */
+    uint64_t rejected_writes, violations[PROPERTY_COUNT];
     uint64_t total_violation_count; /* likewise, for a `violation` without a property */
     int64_t outages_from_us;        /* outages before this time are ignored */
     struct outage outage;           /* the longest completed outage */
     bool has_requested_measurement; /* see struct condition_meter */
     bool checks_health;             /* `ready` has requested health checks from the subject */
-    char expected_role[NODES_MAX]
-                      [EVENT_WORD_BYTES]; /* from the last `expect role` with a custom role */
-    PRIVATE_STORAGE(192);                 /* for custom conditions */
+    /* From the last `expect role` with a custom role. */
+    char expected_role[NODES_MAX][EVENT_WORD_BYTES];
+    PRIVATE_STORAGE(192); /* for custom conditions */
 };
 
 /* Initializes a watch.  Earlier violations, rejected writes and outages are ignored. */

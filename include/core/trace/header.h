@@ -85,10 +85,8 @@ struct trace_verdict {
     uint64_t violations; /* excludes expected violations */
     uint64_t expectations_met, expectations_failed;
     uint64_t expectations_unreached; /* because the run ended early */
-    uint64_t
-        /* Faults that matched no node.  Also counted in expectations_failed.  Not written to
-         * traces. */
-        commands_failed;
+    /* Faults that matched no node.  Also counted in expectations_failed.  Not written to traces. */
+    uint64_t commands_failed;
     uint64_t elections;
     uint64_t messages[MESSAGE_COUNT]; /* sent, by kind */
     int type_count;

@@ -75,10 +75,9 @@ struct host_node {
     /* What the program has reported in `state` lines. */
     bool has_reported_state;
     bool has_memory, uses_wake; /* has ever sent `memory`; has ever requested a wake */
-    bool has_reported_leader,
-        /* has_reported_leader: a `state` has ever contained `leader`.  is_leader_unreported: the
-         * value of !has_reported_leader in the last EVENT_ROLE. */
-        is_leader_unreported;
+    /* has_reported_leader: a `state` has ever contained `leader`.  is_leader_unreported: the value
+     * of !has_reported_leader in the last EVENT_ROLE. */
+    bool has_reported_leader, is_leader_unreported;
     struct reported_state reported;
     char reason[64];
     char *memory;                          /* JSON, owned, or NULL */

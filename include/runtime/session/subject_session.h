@@ -37,10 +37,10 @@ struct pending_work {
 
     /* A command defined by the subject, to be submitted when the scenario ends.  May be NULL. */
     const struct command_info *last_command;
-    const char
-        *result_description; /* names the result of last_command while it is pending, or NULL */
-    bool needs_leader;       /* the result requires a leader */
-    int64_t submitted_us;    /* when last_command was last submitted, or TIME_NEVER */
+    /* Names the result of last_command while it is pending, or NULL. */
+    const char *result_description;
+    bool needs_leader;    /* the result requires a leader */
+    int64_t submitted_us; /* when last_command was last submitted, or TIME_NEVER */
 
     /* A command defined by the subject that starts the final health check of the given cluster
      * members.  May be NULL. */

@@ -26,8 +26,8 @@ struct next_run {
     /* The scenario was chosen in the list of examples.  Its settings override those of the command
      * line. */
     bool is_from_examples;
-    struct settings
-        chosen_settings; /* the command line's settings, with the most recently chosen program */
+    /* The command line's settings, with the most recently chosen program. */
+    struct settings chosen_settings;
     bool has_comparison;
     /* Settings of the second cluster of --compare, current or last chosen.  May be empty. */
     struct settings comparison;

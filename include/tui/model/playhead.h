@@ -58,10 +58,9 @@ struct playhead {
     bool is_playing;    /* advancing with real time */
     int64_t t_us;       /* the displayed time */
     size_t event_count; /* number of events up to the playhead */
-    size_t jump_event,
-        /* Index of the event that the last jump went to, and the value of event_count after that
-         * jump. */
-        jump_end;
+    /* Index of the event that the last jump went to, and the value of event_count after that
+     * jump. */
+    size_t jump_event, jump_end;
     size_t first_violation;       /* index of the first MARK_VIOLATION, or SIZE_MAX */
     int64_t last_us;              /* time of the newest event */
     struct history_cursor cursor; /* cache for playhead_view() */

@@ -40,8 +40,7 @@ _Static_assert(offsetof(struct incident_step, text) + INCIDENT_TEXT_BYTES ==
                "a step is compared as bytes, so it must not end with padding");
 
 bool incident_step_equal(const struct incident_step *one, const struct incident_step *other) {
-    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): incident_step_make() zeroes every byte
-     */
+    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): steps are created fully zeroed */
     return memcmp(one, other, sizeof *one) == 0;
 }
 

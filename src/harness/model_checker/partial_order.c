@@ -51,8 +51,8 @@ struct dependency_scan {
     const struct explore_state *state;
     bool may_cut;               /* a link may still be cut in this tick */
     struct node_set contenders; /* may be granted a lease in this tick */
-    struct node_set
-        in_flight_from[EXPLORE_NODES_MAX]; /* [to]: the senders with messages in flight to it */
+    /* [to]: the senders with messages in flight to it. */
+    struct node_set in_flight_from[EXPLORE_NODES_MAX];
 
     uint8_t source; /* the node whose messages are being followed */
     /* [actor]: the actors that any set containing it must include. */

@@ -62,10 +62,9 @@ struct local_state {
 struct cached_step {
     uint16_t local, now_ms;
     uint32_t input;
-    int32_t wake_ms,
-        /* Relative to now_ms.  DURATION_UNCHANGED if the response does not set the value, or stops
-         * the timer. */
-        lease_ms;
+    /* Relative to now_ms.  DURATION_UNCHANGED if the response does not set the value, or stops the
+     * timer. */
+    int32_t wake_ms, lease_ms;
     bool is_invalid; /* protocol violation or incomplete response */
     bool term_decreases;
     bool is_leader;          /* after the step, in `term` */

@@ -91,10 +91,9 @@ struct explorer {
     struct symmetry *symmetry; /* owned; NULL: no symmetry reduction */
     atomic_bool has_seen_leader;
     struct transition *path; /* owned: the initial state, then one entry per step */
-    uint32_t stuck_step,
-        /* Liveness violation: no leader is possible after stuck_step, and the last loop_length
-         * steps repeat. */
-        loop_length;
+    /* Liveness violation: no leader is possible after stuck_step, and the last loop_length steps
+     * repeat. */
+    uint32_t stuck_step, loop_length;
     bool has_unbounded_terms; /* liveness violation: terms increase forever instead of looping */
 
     pthread_mutex_t lock; /* guards quiescent_states */

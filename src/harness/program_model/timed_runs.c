@@ -41,8 +41,8 @@ struct timed_run {
     struct action moves[MOVES_MAX];
     uint32_t move_count, instant_moves; /* in total; since time last advanced */
     struct rng *rng;                    /* NULL: always take the first enabled move */
-    bool is_blocked[EXPLORE_NODES_MAX]
-                   [EXPLORE_NODES_MAX]; /* [from][to]: the link delivers nothing */
+    /* [from][to]: the link delivers nothing. */
+    bool is_blocked[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX];
 };
 
 /* ---- one run ---- */

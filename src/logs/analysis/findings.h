@@ -102,9 +102,8 @@ struct leadership {
     uint32_t term;                        /* or FACT_NO_TERM */
     const struct log_entry *first, *last; /* the first and last lines that show the leadership */
     bool is_ended;                        /* `last` explicitly ends the leadership */
-    const struct log_entry
-        /* If not ended: the first later line that contradicts the leadership, or NULL. */
-        *superseded_by;
+    /* If not ended: the first later line that contradicts the leadership, or NULL. */
+    const struct log_entry *superseded_by;
 };
 
 /* Returns true if no line has ended or contradicted the leadership.  `self` may be NULL. */

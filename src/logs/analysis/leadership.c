@@ -14,8 +14,8 @@
 /* The state of one node so far.  Any pointer may be NULL. */
 struct node_history {
     struct leadership *leadership; /* the latest */
-    const struct log_entry
-        *takeover; /* first line of another node's leadership since this node's last claim */
+    /* First line of another node's leadership since this node's last claim. */
+    const struct log_entry *takeover;
     const struct log_entry *stop;  /* its shutdown; cleared by a restart */
     const struct log_entry *crash; /* its crash; cleared by a restart */
     /* its latest start, or the first line after a gap in its log */

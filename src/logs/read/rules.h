@@ -94,8 +94,8 @@ struct log_cause {
 struct log_rule {
     uint32_t meanings;                 /* MEANS() bits */
     char sent_message[LOG_WORD_BYTES]; /* `>ask`: name of a message sent to {who}, or "" */
-    char
-        received_message[LOG_WORD_BYTES]; /* `<ask`: name of a message received from {who}, or "" */
+    /* `<ask`: name of a message received from {who}, or "". */
+    char received_message[LOG_WORD_BYTES];
     char detail[LOG_PHRASE_BYTES]; /* extra text for the report, such as "on request", or "" */
     const struct log_system *system;
     int line_no;         /* in its file, from 1 */
@@ -144,9 +144,8 @@ struct log_system {
     char relies_on[LOG_PHRASE_BYTES];
     /* `= embeds postgresql`: name list of systems that run as part of this one. */
     char embeds[LOG_PHRASE_BYTES];
-    char
-        /* `= includes vault`: name list of systems whose problem rules apply to the nodes' logs. */
-        borrows[LOG_PHRASE_BYTES];
+    /* `= includes vault`: name list of systems whose problem rules apply to the nodes' logs. */
+    char borrows[LOG_PHRASE_BYTES];
     struct log_repro_system repro_systems[LOG_REPRO_SYSTEMS_MAX];
     int repro_system_count;
     /* `= sentinel operator`: the system's word for a process that only monitors the nodes.  The

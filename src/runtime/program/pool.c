@@ -48,8 +48,8 @@ enum {
 struct process_usage {
     uint64_t last_run; /* number of the last run that used it */
     int uses;
-    int64_t first_resident_bytes,
-        resident_bytes; /* resident memory after the first use, and most recently */
+    /* Resident memory after the first use, and most recently. */
+    int64_t first_resident_bytes, resident_bytes;
 };
 
 struct used_process {

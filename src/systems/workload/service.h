@@ -41,9 +41,8 @@ struct service {
     struct node_set instances, store;
     struct work work;
     struct service_instance instance_states[NODES_MAX];
-    int64_t
-        /* From the first instance's start to its first work; 0: not known yet. */
-        startup_duration_us;
+    /* From the first instance's start to its first work; 0: not known yet. */
+    int64_t startup_duration_us;
     bool is_ready;
     /* Set by startup.c while a custom system has not met its other start conditions. */
     bool is_blocked_by_system;

@@ -63,8 +63,8 @@ static struct {
     struct line line;
     char error[STATUS_MESSAGE_BYTES]; /* "": none */
     int error_at;                     /* byte offset in the line */
-    char history[HISTORY_MAX + 1]
-                [PROMPT_LINE_BYTES]; /* oldest first, followed by the line being edited */
+    /* Oldest first, followed by the line being edited. */
+    char history[HISTORY_MAX + 1][PROMPT_LINE_BYTES];
     int history_count, history_at;
 } prompt;
 

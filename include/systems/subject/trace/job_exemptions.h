@@ -42,9 +42,8 @@ struct job_holder {
     uint8_t node;              /* the instance that began the last job */
     uint32_t consecutive_jobs; /* begun by `node` */
     struct job_exemption current;
-    struct job_exemption
-        /* The last fault of any instance, because that instance may have been next to run a job. */
-        any_instance;
+    /* The last fault of any instance, because that instance may have been next to run a job. */
+    struct job_exemption any_instance;
 };
 
 /* Updates the faults from `state`.  `command` is the command that was just applied, or NULL.

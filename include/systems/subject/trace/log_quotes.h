@@ -57,8 +57,8 @@ struct log_quotes {
     /* A service's lock store had no leader at a failed or undecided check. */
     bool was_store_unavailable;
     bool had_link_fault;
-    struct node_set
-        ever_stopped; /* nodes that were down or paused, wholly or partly, since the first fault */
+    /* Nodes that were down or paused, wholly or partly, since the first fault. */
+    struct node_set ever_stopped;
     struct quote_keys startup_keys, baseline_keys;
 
     int count;

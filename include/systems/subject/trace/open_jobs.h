@@ -17,10 +17,9 @@ struct open_job {
     int64_t aborted_us; /* TIME_NEVER while the job runs */
     bool is_overtaken; /* the same instance finished a later job, and may have abandoned this one */
     bool is_done_elsewhere; /* another execution of this job has finished */
-    uint32_t
-        /* A job is suspected to be skipped if it was aborted, or if a later job finished first.
-         * Suspects are numbered from 1.  0 for other jobs. */
-        suspect_number;
+    /* A job is suspected to be skipped if it was aborted, or if a later job finished first.
+     * Suspects are numbered from 1.  0 for other jobs. */
+    uint32_t suspect_number;
     uint8_t lock_index, node;
 };
 

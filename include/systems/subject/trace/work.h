@@ -185,8 +185,8 @@ struct overlap_sum work_overlap_sum_at(const struct work *self, uint8_t lock_ind
 /* With several locks, downtime_us and split_brain_us are each the maximum over all locks. */
 struct work_metrics {
     int64_t downtime_us, split_brain_us;
-    struct work_period longest_outage,
-        last_outage; /* last_outage is ongoing if is_down is set.  A length of 0 means no outage. */
+    /* last_outage is ongoing if is_down is set.  A length of 0 means no outage. */
+    struct work_period longest_outage, last_outage;
     bool is_down;
     int64_t worked_us;  /* minimum of work_lock.last_us over all locks */
     int64_t down_at_us; /* when downtime begins if no more work is done, or TIME_NEVER */

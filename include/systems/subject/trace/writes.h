@@ -63,8 +63,8 @@ struct write_span {
 struct write_conflict {
     int64_t from_us, until_us; /* until_us is TIME_NEVER while ongoing */
     struct node_set nodes;
-    struct partition_sides
-        sides; /* multi-primary only: primaries on the same side of a partition do not conflict */
+    /* multi-primary only: primaries on the same side of a partition do not conflict. */
+    struct partition_sides sides;
 };
 enum { WRITE_CONFLICTS_MAX = 16 };
 
@@ -86,11 +86,11 @@ struct missing_writes {
 
 /* The progress of one client.  The times are 0 until its first acknowledged write. */
 struct client_writes {
-    int64_t last_us,
-        last_requested_us;   /* acknowledgement and request time of the last acknowledged write */
-    int64_t batch_start_us;  /* first acknowledgement that the latest event reported */
-    int64_t streak_start_us; /* first acknowledgement since the last gap */
-    int64_t exited_us;       /* time of the client's last exit, or 0 */
+    /* Acknowledgement and request time of the last acknowledged write. */
+    int64_t last_us, last_requested_us;
+    int64_t batch_start_us;       /* first acknowledgement that the latest event reported */
+    int64_t streak_start_us;      /* first acknowledgement since the last gap */
+    int64_t exited_us;            /* time of the client's last exit, or 0 */
     struct write_metrics evicted; /* this client's part of writes.evicted */
 };
 
