@@ -4,7 +4,8 @@
  * Reuse is sound if the `init` message makes a used process behave like a new one.  The pool tests
  * this with probes, which replay the input of a new process to a used one and compare the output.
  * Probes cannot prove soundness, so the pool's owner must repeat each failure without the pool.
- * The owner must also discard all runs that used a tainted pool (see pool_is_tainted()).
+ * The owner must also discard all runs that used a tainted pool (see pool_is_tainted()).  A leak
+ * that rarely matters can pass every probe, and still hide the failure of an individual run.
  */
 #pragma once
 

@@ -225,15 +225,13 @@ static bool report_failure(struct random_search *self, const struct campaign_run
     return true;
 }
 
-/* Reports a failure, unless process reuse may have hidden an earlier one or caused this one. */
+/* Reports a failure, unless process reuse caused it, or a probe shows that reuse may have hidden an
+ * earlier one. */
 static void confirm_failure(struct random_search *self, const struct campaign_run *run) {
-    if (((const struct seed_run *)run->private_data)->uses_pool) {
+    if (((const struct seed_run *)run->private_data)->uses_pool)
         pool_probe_idle(self->pool);
-        if (must_restart(self))
-            return;
-    }
 
-    if (!report_failure(self, run) && signals_pending() == 0)
+    if (!must_restart(self) && !report_failure(self, run) && signals_pending() == 0)
         pool_taint(self->pool);
 }
 
