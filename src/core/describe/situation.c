@@ -452,11 +452,11 @@ static struct phrase describe_program_leader(const struct state *state, uint8_t 
     /* Not every program reports whom it follows, so agreement may be unknown. */
     if (state_agreed_leader(state, running, now_us) != leader ||
         !set_is_empty(state_non_reporting(state, now_us)))
-        return phrase_format("%s says that it leads", name);
+        return phrase_format("%s claims to lead", name);
 
     const struct node_set relevant = state_nodes_needing_leader(state, running);
     if (set_equal(relevant, set_of(leader)))
-        return phrase_format("%s says that it leads", name);
+        return phrase_format("%s claims to lead", name);
     if (!set_equal(relevant, running))
         return phrase_format("%s agree that %s leads", compact_node_names(relevant).data, name);
 

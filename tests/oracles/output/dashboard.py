@@ -201,7 +201,7 @@ SENTENCE = Sentences(
     (r"split brain: partitioned primaries acknowledged writes",
      lambda now: now.apart(now.acting()) and Metrics(now.cluster, now.t_us).primaries_split()),
     (r"<node> leads alone", lambda now, name: now.running() == now.acting() == {name}),
-    (r"<node> says that it leads", lambda now, name: name in now.acting()),
+    (r"<node> claims to lead", lambda now, name: name in now.acting()),
     (r"<node> claims to lead, but acknowledges no writes", lambda now, name: name in now.acting() and writes_have_stopped(now)),
     (r"<nodes> " + DO + r" not follow <node> yet",
      lambda now, names, leader: leader in now.leaders() and names_exactly(names, now.running() - now.followers(leader) - {leader})),
