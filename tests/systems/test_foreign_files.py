@@ -43,6 +43,8 @@ def rejection(system, path):
 
 @pytest.mark.parametrize("system", BUILT_IN)
 def test_the_files_of_other_systems_are_rejected(system):
+    if system == "repmgr":
+        pytest.importorskip("psycopg2")  # parses `conninfo`
     accepted = {path.name for path in DATA.glob("configs/*") if not rejection(system, path)}
     assert accepted == OWN_FILES[system]
 

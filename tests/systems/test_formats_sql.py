@@ -110,6 +110,7 @@ def test_includes_are_read_in_the_order_of_the_server():
 
 
 def test_include_dir_does_not_take_the_files_of_repmgr():
+    pytest.importorskip("psycopg2")
     files = {f"{name}.conf": repmgr_conf(number, name) for number, name in enumerate("xyz", 1)}
     system = configured("repmgr", files={"postgresql.conf": "include_dir 'conf.d'", **files})
     expected = {"postgresql.conf": "ABC", "x.conf": "A", "y.conf": "B", "z.conf": "C"}
@@ -117,12 +118,14 @@ def test_include_dir_does_not_take_the_files_of_repmgr():
 
 
 def test_an_equal_node_id_stays_equal():
+    pytest.importorskip("psycopg2")
     files = {"x": repmgr_conf(1, "x"), "y": repmgr_conf(2, "y"), "z": repmgr_conf(2, "z")}
     system = configured("repmgr", files=files)
     assert [system._id_of(node) for node in "ABC"] == [1, 2, 2]
 
 
 def test_a_node_without_a_file_joins_the_cluster_of_the_others():
+    pytest.importorskip("psycopg2")
     system = configured("repmgr", files={"B:file": repmgr_conf(2, "y")})
     assert (system.login["dbname"], system.manager["failover"]) == ("rep", "automatic")
 
