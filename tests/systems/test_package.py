@@ -7,6 +7,7 @@ import re
 import socket
 import subprocess
 import sys
+import tempfile
 import threading
 import unittest
 from pathlib import Path
@@ -18,17 +19,20 @@ from ringleader import Failed, Refused, UsageError, description, usage, verbs
 from ringleader.config import find_secrets
 from ringleader.settings import seconds
 from ringleader.network import Reconnector
+from ringleader.node import Marker
 from ringleader.options import parse_words
+from ringleader.server import Server, exit_report
 from ringleader.shared.http import HttpError, http_request
+from ringleader.shared.redis import raise_startup_error
 
 HERE = Path(__file__).parent
 
 
 class AllSystems(unittest.TestCase):
-    def test_each_action_is_called_by_a_play(self):
+    def test_each_action_is_called_by_a_scenario(self):
         called = set()
-        for play in HERE.glob("integration/*.ring"):
-            text = play.read_text()
+        for scenario in HERE.glob("integration/*.ring"):
+            text = scenario.read_text()
             actions = BUILT_IN[re.search(r" (?:--|--store) '?([a-z-]+)", text)[1]].actions()
             called |= {actions[name] for name in re.findall(r"^\S+ +call (\S+)", text, re.M)}
 
@@ -138,3 +142,26 @@ class Clients(unittest.TestCase):
             command = [sys.executable, "-Bu", DATA / "systems/duel.py", "version"]
             subprocess.run(command, stdout=theirs, env=os.environ | {"PYTHONPATH": ADAPTERS})
             self.assertTrue(ours.recv(999, socket.MSG_DONTWAIT).endswith(b"\n"))
+
+
+class Servers(unittest.TestCase):
+    def test_a_server_without_autostart_is_reported_as_exited(self):
+        with (
+            tempfile.TemporaryDirectory() as directory,
+            mock.patch.multiple(
+                "ringleader.server",
+                _EXITED=Marker("exited", Path(directory)),
+                _EXIT_FILE=Path(directory, "exit"),
+                signal=mock.DEFAULT,
+                wait_until=mock.Mock(side_effect=TimeoutError),
+            ),
+        ):
+            self.assertRaises(TimeoutError, Server(["false"], autostart=False).run)
+            self.assertEqual(exit_report(), "exited")
+
+    def test_directives_that_redis_8_rejects_late_are_named_without_their_values(self):
+        lines = "Unresolved Configuration(s) Detected:", ">>> 'two phrase'", ">>> 'one phrase'"
+        with self.assertRaises(UsageError) as raised:
+            raise_startup_error("".join(f"8:M 12:00:00.000 # {line}\n" for line in lines))
+        self.assertEqual(str(raised.exception), "one: unknown directive; two: unknown directive")
+        raise_startup_error("8:M 12:00:00.000 # Failed listening on port 6379 (tcp), aborting.\n")

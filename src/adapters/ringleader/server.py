@@ -98,8 +98,9 @@ class Server:
     final_statuses: Sequence[int] = ()  # like systemd's RestartPreventExitStatus=
     stop_signal: int | None = None  # the shutdown signal, if not SIGTERM
     # A regular expression for configuration errors that are not the server's last output line. The
-    # first match is reported: its groups, or else all of it.
-    config_error: str = ""
+    # first match is reported: its groups, or else all of it. Alternatively, a function that gets
+    # the output and raises UsageError.
+    config_error: str | Callable[[str], None] = ""
     settings: Mapping[str, Any] = field(default_factory=dict)  # values to redact from errors
     on_start: Callable[[Process], object] | None = None
     on_line: Callable[[str], object] | None = None  # called in another thread
@@ -119,6 +120,7 @@ class Server:
         node has the role `exited` until a restart or start_server()."""
         signal.signal(signal.SIGTERM, self._stop)
         if not self.autostart:
+            write_lines(_EXIT_FILE, ["exited"])
             _EXITED.set()
             self._wait_until(lambda: START_REQUESTED)
 
@@ -190,8 +192,11 @@ class Server:
                 self.on_line(line)
 
     def _raise_config_error(self) -> None:
-        if self.config_error:
-            raise_config_error(self.config_error, "".join(self._first_lines), self.settings)
+        output = "".join(self._first_lines)
+        if callable(self.config_error):
+            self.config_error(output)
+        elif self.config_error:
+            raise_config_error(self.config_error, output, self.settings)
 
 
 def has_exited() -> bool:

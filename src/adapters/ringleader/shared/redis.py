@@ -22,6 +22,7 @@ from ringleader.formats.redis import (
 from ringleader.node import NODE, NODES, RUN_DIR, USE_SHORT_TIMEOUTS, WAS_READY, write_lines
 from ringleader.process import run_program
 from ringleader.proxy import port_of
+from ringleader.server import raise_config_error
 from ringleader.settings import pick
 
 redis = Library("redis", errors=("RedisError",), title="redis-py")
@@ -37,6 +38,17 @@ _END = "end-of-check"  # an invalid directive
 CONFIG_ERROR = (
     r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
 )
+
+
+def raise_startup_error(output: str) -> None:
+    """Raises UsageError if a server's output shows that it rejected its configuration.
+
+    Redis 8 assumes that an unknown directive belongs to a module. It rejects such directives only
+    after it has loaded the modules, which is too late for RedisBase.check_directives()."""
+    raise_config_error(CONFIG_ERROR, output)
+    unresolved = output.partition("Unresolved Configuration(s) Detected")[2]
+    if names := sorted(set(re.findall(r">>> '([^\s']+)", unresolved))):
+        raise UsageError("; ".join(f"{name}: unknown directive" for name in names))
 
 
 def initial_id(node: str) -> str:

@@ -53,7 +53,15 @@ from ringleader.process import Process
 from ringleader.proxy import Proxy, proxies
 from ringleader.server import Server, run_manager
 from ringleader.settings import seconds
-from ringleader.shared.redis import CONFIG_ERROR, PORT, USER, RedisBase, initial_id, redis
+from ringleader.shared.redis import (
+    CONFIG_ERROR,
+    PORT,
+    USER,
+    RedisBase,
+    initial_id,
+    raise_startup_error,
+    redis,
+)
 
 SENTINEL_PORT = 26379
 SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs")
@@ -327,7 +335,7 @@ class Redis(RedisBase):
         return Server(
             command,
             "always",
-            config_error=CONFIG_ERROR,
+            config_error=raise_startup_error,
             on_start=self._add_sentinel,
             on_line=self.watch_log,
         ).run()

@@ -28,7 +28,7 @@ from ringleader.node import (
 )
 from ringleader.server import Server
 from ringleader.settings import seconds
-from ringleader.shared.redis import CONFIG_ERROR, PORT, RedisBase, initial_id
+from ringleader.shared.redis import PORT, RedisBase, initial_id, raise_startup_error
 
 BUS_PORT = 16379
 SLOTS = 16384
@@ -176,7 +176,9 @@ class RedisCluster(RedisBase):
         write_lines(NODE_DIR / "redis.conf", lines)
         self.check_directives()
         command = [self.program, "redis.conf"]
-        return Server(command, "always", config_error=CONFIG_ERROR, on_line=self.watch_log).run()
+        return Server(
+            command, "always", config_error=raise_startup_error, on_line=self.watch_log
+        ).run()
 
     # ---- monitoring ----
 
