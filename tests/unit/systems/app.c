@@ -259,6 +259,21 @@ static int exit_after_failover(struct load before, struct load after, int max_do
     return finish(after);
 }
 
+TEST(a_returning_primary_does_not_make_its_successor_an_old_primary) {
+    begin(fast, 0);
+    fail_over();
+    run_for(stopped, 3000);
+    start_leader(A);
+
+    struct event event = app_event(SYSTEM_EVENT_APP_STATUS, NODE_NONE);
+    app_status(&event)->connections.blocked = set_of(B);
+    monitor_handle_event(&monitor, &event);
+
+    const struct app_finding *finding = &app()->evidence.connections.finding[CONNECTION_BLOCKED];
+    assert_int_equal(finding->node, B);
+    assert_false(finding->is_old_primary);
+}
+
 TEST(one_success_is_not_a_recovery) {
     begin(fast, 0);
     fail_over();

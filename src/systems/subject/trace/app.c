@@ -309,14 +309,21 @@ static void on_served(struct app *self, const struct state *state, int64_t serve
     self->window = (struct app_window){ .from_us = served_us };
 }
 
+/* Returns the leaders that have been replaced.  A failed primary may return and briefly claim its
+ * old role, which does not replace its successor. */
+static struct node_set old_primaries(const struct app *self, const struct state *state) {
+    const uint8_t latest = state->availability.failovers.leader;
+    if (state->is_multi_primary || latest == NODE_NONE)
+        return SET_EMPTY;
+
+    const struct node_set successors = set_minus(self->leaders, self->leaders_before_fault);
+    return set_minus(self->past_leaders, set_with(successors, latest));
+}
+
 static void on_status(struct app *self, const struct state *state, const struct event *event) {
     const struct app_connections *snapshot = &app_status(event)->connections;
     struct app_connection_history *history = &self->evidence.connections;
-    const struct node_set leaders =
-        state->is_multi_primary || state->availability.failovers.leader == NODE_NONE
-            ? self->past_leaders
-            : set_of(state->availability.failovers.leader);
-    const struct app_cluster_view cluster = { set_minus(self->past_leaders, leaders),
+    const struct app_cluster_view cluster = { old_primaries(self, state),
                                               app_cluster_is_available(self, event->t_us) };
 
     /* Keep the history during bad windows, which become an outage only once there are several. */
