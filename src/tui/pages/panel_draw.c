@@ -219,11 +219,11 @@ static void draw_term_on_edge(const struct panel *panel, struct rect outer, int 
 
     /* The heading ends with a blank, which the term's first blank may cover. */
     const int cols = outer.cols - head_col;
-    const char *term = text_temp(" term %s ", compact_term(panel->state->term).data);
-    if (text_columns(term) > cols)
-        term = text_temp(" t%s ", compact_term(panel->state->term).data);
-    if (text_columns(term) <= cols)
-        draw_text_right(panel->scene->cells, outer, 0, outer.cols - 1, STYLE_PLAIN, term);
+    struct short_text term = short_format(" term %s ", compact_term(panel->state->term).data);
+    if (text_columns(term.data) > cols)
+        term = short_format(" t%s ", compact_term(panel->state->term).data);
+    if (text_columns(term.data) <= cols)
+        draw_text_right(panel->scene->cells, outer, 0, outer.cols - 1, STYLE_PLAIN, term.data);
 }
 
 /* Draws the age of the last heartbeat at the left of the bottom edge, if it fits beside the label
@@ -233,18 +233,18 @@ static void draw_heartbeat_on_edge(const struct panel *panel, struct rect outer,
     if (scene->view->header.subject->sends_packets)
         return;
 
-    const char *heartbeat =
-        text_temp(scene->runs_programs ? " %s ? " : " no %s ", panel_heartbeat_symbol(panel));
+    struct short_text heartbeat =
+        short_format(scene->runs_programs ? " %s ? " : " no %s ", panel_heartbeat_symbol(panel));
     enum style style = STYLE_DIM;
     if (panel->state->heartbeat_us != TIME_DISTANT_PAST) {
         const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
         heartbeat =
-            text_temp(" %s %s ", panel_heartbeat_symbol(panel), panel_format_time(age_us).data);
+            short_format(" %s %s ", panel_heartbeat_symbol(panel), panel_format_time(age_us).data);
         style = panel_heartbeat_style(panel, age_us);
     }
 
-    if (text_columns(heartbeat) + side_cols <= outer.cols - 3)
-        cells_put_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat);
+    if (text_columns(heartbeat.data) + side_cols <= outer.cols - 3)
+        cells_put_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat.data);
 }
 
 /* Draws the node's wall clock offset at the left of the bottom edge, if it fits beside a label of

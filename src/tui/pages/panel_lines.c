@@ -166,10 +166,10 @@ static void add_revive(struct panel *panel) {
 
     const bool is_next = targets_revive(d) == node;
     const int key = key_for_node(node);
-    const char *keys = text_temp("%c, then r, revives it", key);
-    if (text_columns(keys) > panel->cols)
-        keys = text_temp("keys: %c r", key);
-    panel_add_line(panel, STYLE_DIM, is_next ? "r revives it" : keys);
+    struct short_text keys = short_format("%c, then r, revives it", key);
+    if (text_columns(keys.data) > panel->cols)
+        keys = short_format("keys: %c r", key);
+    panel_add_line(panel, STYLE_DIM, is_next ? "r revives it" : keys.data);
 }
 
 /* Adds the voting line: a leader's lease (as a warning in its last quarter), a follower's vote, a
