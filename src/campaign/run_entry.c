@@ -70,9 +70,10 @@ void run_failure_describe(const struct run_failure *failure, const struct run_sp
                           struct text *out) {
     const struct event *event = &failure->event;
     if (spec->recording != NULL)
-        text_appendf(out, "%.120s:%" PRIu64 ":1: ", spec->source_name, failure->trace_line);
+        text_appendf(out, "%s:%" PRIu64 ":1: ", text_excerpt(spec->source_name, 120),
+                     failure->trace_line);
     else if (event->kind == EVENT_EXPECT && spec->source_name != NULL)
-        text_appendf(out, "%.100s:%" PRIu32 ":%" PRIu32 ": ", spec->source_name,
+        text_appendf(out, "%s:%" PRIu32 ":%" PRIu32 ": ", text_excerpt(spec->source_name, 100),
                      event->scenario_line, failure->column);
 
     if (event->kind == EVENT_EXPECT) {

@@ -34,16 +34,15 @@ static enum err check_same_campaign(const struct results *first, const struct re
         !text_equal(first->command, other->command))
         return err_describe(info, ERR_USAGE,
                             "this shard is from a different campaign: it is one of %" PRIu64
-                            " shards of `%.150s`, not one of %" PRIu64 " of `%.150s`",
-                            other->shard.count, other->command, first->shard.count, first->command);
+                            " shards of `%s`, not one of %" PRIu64 " of `%s`",
+                            other->shard.count, text_excerpt(other->command, 150),
+                            first->shard.count, text_excerpt(first->command, 150));
     if (!text_equal(first->version, other->version))
-        return err_describe(info, ERR_USAGE,
-                            "this shard was run by %.100s, but the others by %.100s",
-                            other->version, first->version);
+        return err_describe(info, ERR_USAGE, "this shard was run by %s, but the others by %s",
+                            text_excerpt(other->version, 100), text_excerpt(first->version, 100));
     if (!text_equal(first->subject, other->subject))
-        return err_describe(info, ERR_USAGE,
-                            "this shard tested %.150s, but the others tested %.150s",
-                            other->subject, first->subject);
+        return err_describe(info, ERR_USAGE, "this shard tested %s, but the others tested %s",
+                            text_excerpt(other->subject, 150), text_excerpt(first->subject, 150));
     if (first->scenarios_hash != other->scenarios_hash)
         return err_describe(info, ERR_USAGE,
                             "this shard ran a different scenario than the others: the scenario "

@@ -220,7 +220,7 @@ struct table_line {
 static void add_cells(const struct table_builder *self, const struct table_line *line,
                       struct document *document) {
     struct text text = text_local(ROW_BYTES);
-    text_appendf(&text, "%.200s", line->name);
+    text_appendf(&text, "%s", text_excerpt(line->name, 200));
     for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         if (has_column(self, column))
             text_appendf(&text, line->kind == BLOCK_TABLE ? "\t>%s" : "\t%s",
@@ -237,7 +237,7 @@ static void add_aligned(const struct table_builder *self, const struct table_lin
                         struct document *document) {
     struct text text = text_local(ROW_BYTES);
     int end_col = self->style->name_width;
-    text_appendf(&text, "%.200s", line->name);
+    text_appendf(&text, "%s", text_excerpt(line->name, 200));
 
     for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         const char *cell = line->cell[column].data;

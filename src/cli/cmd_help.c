@@ -111,8 +111,8 @@ static int help_main(const struct options *options) {
         return code;
 
     return diagnostics_usage_error(
-        "help: no topic matches `%.60s`%s (`ringleader help` lists the pages)", word.data,
-        subcommand_suggest(&cmd_help, word.data).data);
+        "help: no topic matches `%s`%s (`ringleader help` lists the pages)",
+        text_excerpt(word.data, 60), subcommand_suggest(&cmd_help, word.data).data);
 }
 
 const struct subcommand cmd_help = {

@@ -102,9 +102,9 @@ static int make_spec(const struct options *options, const struct settings *setti
 
     if (diagnostics.exit_code == EXIT_PASS && row->scenario->count == 0 &&
         row->spec.min_duration_us == 0)
-        return diagnostics_usage_error("%.300s: the scenario has only settings; add a line such as "
+        return diagnostics_usage_error("%s: the scenario has only settings; add a line such as "
                                        "`expect leader`, or use --time",
-                                       row->spec.source_name);
+                                       text_excerpt(row->spec.source_name, 300));
 
     return diagnostics_print(&diagnostics);
 }
@@ -116,10 +116,10 @@ static int configure_row(const struct options *options, const char *with,
     struct settings overrides, merged = options->settings;
     struct statement_error error;
     if (!settings_parse(&overrides, text_equal(with, "as-is") ? "" : with, &error))
-        return diagnostics_usage_error("--with `%.100s`: %s", with, error.message);
+        return diagnostics_usage_error("--with `%s`: %s", text_excerpt(with, 100), error.message);
     if (options_has(options, "seeds") && settings_have(&overrides, SETTING_SEED))
-        return diagnostics_usage_error("--with `%.100s`: cannot set a seed together with --seeds",
-                                       with);
+        return diagnostics_usage_error("--with `%s`: cannot set a seed together with --seeds",
+                                       text_excerpt(with, 100));
 
     struct text name = text_init(row->name, ROW_NAME_BYTES);
     if (options->operand_count > 1)
@@ -136,9 +136,9 @@ static int configure_row(const struct options *options, const char *with,
     }
 
     const int code = make_spec(options, &merged, row);
-    return code == EXIT_USAGE
-               ? diagnostics_usage_error("--with `%.100s` is invalid; nothing was run", with)
-               : code;
+    return code == EXIT_USAGE ? diagnostics_usage_error("--with `%s` is invalid; nothing was run",
+                                                        text_excerpt(with, 100))
+                              : code;
 }
 
 /* Loads one scenario and fills in its rows.  The first row owns the scenario.  Returns an exit
@@ -259,8 +259,9 @@ static int check_options(const struct options *options) {
         return diagnostics_usage_error(
             "--trace: with --seeds or --repeat, specify a file; it receives the first failing run");
     if (count_seeds(options) > SERIES_SEEDS_MAX)
-        return diagnostics_usage_error("run: --seeds: `%.60s`; at most %d seeds",
-                                       options_text(options, "seeds"), SERIES_SEEDS_MAX);
+        return diagnostics_usage_error("run: --seeds: `%s`; at most %d seeds",
+                                       text_excerpt(options_text(options, "seeds"), 60),
+                                       SERIES_SEEDS_MAX);
 
     return EXIT_PASS;
 }

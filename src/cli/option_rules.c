@@ -33,9 +33,9 @@ enum err options_check_duplicate(const struct options *self, const struct option
         row->type == TAKES_TEXTS || row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE,
-                        "%s takes one value, but was given twice: `%.60s` and `%.60s`",
-                        as_typed(first).data, first->value, text);
+    return err_describe(info, ERR_USAGE, "%s takes one value, but was given twice: `%s` and `%s`",
+                        as_typed(first).data, text_excerpt(first->value, 60),
+                        text_excerpt(text, 60));
 }
 
 /* Rows are shared between commands, so `requires_one_of` may name options that this command does

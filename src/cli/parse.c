@@ -173,10 +173,10 @@ static enum err reject_value(const struct option_row *row, const char *text,
     /* A very long list would crowd out the hint. */
     const struct line_text hint = did_you_mean(text, choices, count);
     if (hint.data[0] != '\0' && expected.length > sizeof info->text / 2)
-        return err_describe(info, ERR_USAGE, "%s%s: `%.60s` is unknown%s", option_row_prefix(row),
-                            row->name, text, hint.data);
-    return err_describe(info, ERR_USAGE, "%s%s: `%.60s`; expected %s%s", option_row_prefix(row),
-                        row->name, text, expected.data, hint.data);
+        return err_describe(info, ERR_USAGE, "%s%s: `%s` is unknown%s", option_row_prefix(row),
+                            row->name, text_excerpt(text, 60), hint.data);
+    return err_describe(info, ERR_USAGE, "%s%s: `%s`; expected %s%s", option_row_prefix(row),
+                        row->name, text_excerpt(text, 60), expected.data, hint.data);
 }
 
 struct option_value options_value(const struct options *self, const char *name) {
@@ -343,13 +343,15 @@ static enum err reject_name(const struct subcommand *command, const char *typed,
 
     const bool is_for_other_command = message.length > 0;
     if (!is_for_other_command)
-        text_appendf(&message, "unknown %s `%.60s`", name > typed ? "option" : "setting", typed);
+        text_appendf(&message, "unknown %s `%s`", name > typed ? "option" : "setting",
+                     text_excerpt(typed, 60));
 
     if (suggestion != NULL) {
         text_appendf(&message, "; did you mean `%s%s", option_row_prefix(suggestion),
                      suggestion->name);
         if (suggestion->is_setting && suggestion->argument[0] != '\0')
-            text_appendf(&message, "=%.60s", value != NULL ? value : suggestion->argument);
+            text_appendf(&message, "=%s",
+                         text_excerpt(value != NULL ? value : suggestion->argument, 60));
         text_append(&message, "`?");
     }
 
@@ -505,8 +507,8 @@ static enum err check_entry_options(char *const *arguments, int count, struct er
         const char *name = text_temp(" %.*s ", (int)strcspn(arguments[i], "="), arguments[i]);
         if (strstr(catalog_in_use()->reserved_options, name) != NULL)
             return err_describe(info, ERR_USAGE,
-                                "%.60s is an option of ringleader; put it before `-- %.60s`",
-                                arguments[i], arguments[0]);
+                                "%s is an option of ringleader; put it before `-- %s`",
+                                text_excerpt(arguments[i], 60), text_excerpt(arguments[0], 60));
     }
 
     return ERR_NONE;
@@ -604,13 +606,13 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
     if (stat(word, &file_info) == 0 && S_ISDIR(file_info.st_mode))
         return err_describe(
             info, ERR_USAGE,
-            "%.200s is a directory; specify a trace in it, or pass it to `ringleader explain`",
-            word);
+            "%s is a directory; specify a trace in it, or pass it to `ringleader explain`",
+            text_excerpt(word, 200));
 
     const struct line_text hint = suggest_operand(&cmd_dashboard, word);
     struct text message = text_init(info->text, sizeof info->text);
-    text_appendf(&message, "`%.60s` is not a command, a scenario, a system or a file%s", word,
-                 hint.data);
+    text_appendf(&message, "`%s` is not a command, a scenario, a system or a file%s",
+                 text_excerpt(word, 60), hint.data);
     for (int i = 1; hint.data[0] == '\0' && command_set.list[i] != NULL; i++)
         text_appendf(&message, "%s %s", i == 1 ? "; the commands are" : ",",
                      command_set.list[i]->name);
@@ -625,21 +627,21 @@ static enum err check_operand(const struct subcommand *command, const char *word
         return ERR_NONE;
     if (is_bundled(word))
         return err_describe(info, ERR_USAGE,
-                            "the node program must come last: %s ... -- %.60s [ITS OPTIONS]",
-                            subcommand_invocation(command).data, word);
+                            "the node program must come last: %s ... -- %s [ITS OPTIONS]",
+                            subcommand_invocation(command).data, text_excerpt(word, 60));
 
     const struct line_text hint = suggest_operand(command, word);
     if (command_set.unknown_hint != NULL && hint.data[0] == '\0' && subcommand_find(word) == NULL)
-        return err_describe(info, ERR_USAGE, "`%.60s` is not available in this build; %s", word,
-                            command_set.unknown_hint);
+        return err_describe(info, ERR_USAGE, "`%s` is not available in this build; %s",
+                            text_excerpt(word, 60), command_set.unknown_hint);
     if (command == &cmd_dashboard)
         return reject_first_word(word, info);
     if (command->operand_traits != 0)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "`%.60s` is not a system or an example program%s", word,
-                        hint.data[0] != '\0' ? hint.data
-                                             : "; put your own program last, after two dashes");
+    return err_describe(
+        info, ERR_USAGE, "`%s` is not a system or an example program%s", text_excerpt(word, 60),
+        hint.data[0] != '\0' ? hint.data : "; put your own program last, after two dashes");
 }
 
 /* Returns true if the property applies only to subjects that run in real time. */
@@ -717,12 +719,12 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     if (options_has(self, "scenario"))
         return self->operand_count == 0
                    ? ERR_NONE
-                   : err_describe(info, ERR_USAGE, "cannot use both --scenario and `%.100s`",
-                                  self->operands[0]);
+                   : err_describe(info, ERR_USAGE, "cannot use both --scenario and `%s`",
+                                  text_excerpt(self->operands[0], 100));
     if (self->operand_count > operands_max)
-        return err_describe(info, ERR_USAGE, "unexpected argument `%.60s`; usage: %s [OPTIONS]%s%s",
-                            self->operands[operands_max], subcommand_invocation(command).data,
-                            blank, syntax);
+        return err_describe(info, ERR_USAGE, "unexpected argument `%s`; usage: %s [OPTIONS]%s%s",
+                            text_excerpt(self->operands[operands_max], 60),
+                            subcommand_invocation(command).data, blank, syntax);
     if (self->operand_count > 0 || (traits & OPERANDS_REQUIRED) == 0)
         return ERR_NONE;
 

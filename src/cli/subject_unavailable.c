@@ -66,7 +66,7 @@ static void reject_command(struct run_draft *draft) {
             ? "needs the full build: run `make`"
             : "may need the full build: run `make`, or specify a node program's path";
     diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0,
-                    text_temp("`%.100s` %s", command, reason));
+                    text_temp("`%s` %s", text_excerpt(command, 100), reason));
 }
 
 static bool matches_header(const struct trace_header *header) {

@@ -51,9 +51,9 @@ static enum err check_file(struct overwrite_policy policy, const char *path,
                             "only in GitHub Actions");
     if (!output_is_step_summary(path) && !document_format_of(path, &format))
         return err_describe(info, ERR_USAGE,
-                            "--report: `%.200s`; expected a name that ends in .html or .md, or "
+                            "--report: `%s`; expected a name that ends in .html or .md, or "
                             "\"$GITHUB_STEP_SUMMARY\"",
-                            path);
+                            text_excerpt(path, 200));
     /* output_check_overwrite() cannot see this, since the trace does not exist yet. */
     if (policy.trace_path != NULL && text_equal(policy.trace_path, path))
         return output_error(path, ERR_USAGE, "--trace names the same file", info);

@@ -34,7 +34,9 @@ struct text_plot {
 /* Adds a line, without the blanks at its end. */
 static void add_line(struct text_plot *self, bool is_red, const char *name, const char *cells) {
     struct text *text = self->text;
-    text_appendf(text, "%c %*s %s", is_red ? '-' : ' ', self->name_columns, name, cells);
+    text_append(text, is_red ? "- " : "  ");
+    text_append_padded(text, name, self->name_columns);
+    text_appendf(text, " %s", cells);
     while (text->length > 0 && text->data[text->length - 1] == ' ')
         text->data[--text->length] = '\0';
     text_append_char(text, '\n');

@@ -379,7 +379,7 @@ static void append_value(const struct trace_header *header, enum setting setting
     /* Show microseconds as milliseconds, for readability. */
     const int digits = (int)strspn(value, "0123456789");
     if (digits > 3 && text_equal(value + digits, "us"))
-        text_appendf(out, "%.*s.%.3sms", digits - 3, value, value + digits - 3);
+        text_appendf(out, "%.*s.%.*sms", digits - 3, value, 3, value + digits - 3);
     else
         text_appendf(out, "%s", value);
 }

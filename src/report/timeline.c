@@ -122,12 +122,8 @@ static int merge_close_marks(struct timeline_mark *mark, int count, int64_t grai
 
 void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
                        const char *label) {
-    static const char ellipsis[] = "…";
     struct timeline_mark mark = { .t_us = t_us, .kind = kind };
-    struct text text = text_init(mark.label, sizeof mark.label - strlen(ellipsis));
-    text_appendf(&text, "%s", label);
-    if (text.truncated)
-        memcpy(mark.label + text.length, ellipsis, sizeof ellipsis);
+    text_format(mark.label, sizeof mark.label, "%s", label);
 
     int count = (int)(buffer_bytes(&self->marks) / sizeof mark);
     if (count == TIMELINE_MARKS_MAX) {

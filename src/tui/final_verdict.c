@@ -42,7 +42,7 @@ static void capture_session(struct session *session, const char *label) {
     if (label[0] != '\0')
         text_appendf(&name, "%s, ", label);
     else if (title.verdict_name[0] != '\0')
-        text_appendf(&name, "%.80s, ", title.verdict_name);
+        text_appendf(&name, "%s, ", text_excerpt(title.verdict_name, 80));
     text_appendf(&name, "after %s", summary_time(now_us).data);
 
     struct results results;

@@ -331,7 +331,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
             break;
         if (real_us < step.timeout_us)
             return false;
-        err_info_set(&script.failure, "\"%.300s\" did not %s within %s", step.text,
+        err_info_set(&script.failure, "\"%s\" did not %s within %s", text_excerpt(step.text, 300),
                      step.kind == WAIT_NOT ? "disappear" : "appear",
                      short_duration(step.timeout_us).data);
         return false;

@@ -46,7 +46,8 @@ enum err programs_check_command(const char *command, struct err_info *info) {
     if (programs_is_on_path(command))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE,
-                        "the browser version cannot run `%.60s`; " NATIVE_BUILD_ADVICE, command);
+                        "the browser version cannot run `%s`; " NATIVE_BUILD_ADVICE,
+                        text_excerpt(command, 60));
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {

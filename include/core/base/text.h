@@ -1,11 +1,14 @@
-/* A string builder over a fixed buffer, with formatting and parsing helpers.
+/* A string builder over a fixed buffer, with formatting and parsing helpers.  The buffer is always
+ * NUL-terminated.  There are two kinds of text, which differ in what happens to their content:
  *
- * The buffer is always NUL-terminated.  Text that does not fit is truncated at a character
- * boundary.
+ * Display text is read by people.  If it does not fit, it is cut at a character boundary and ends
+ * with "...".  File names, arguments and traces may contain terminal controls or direction marks,
+ * so the formatter escapes unprintable characters, as in \u001b.  Backslashes are not escaped, so
+ * escaping twice is harmless.
  *
- * Untrusted text (file names, arguments, trace contents) may contain terminal controls or direction
- * marks.  Such unprintable characters are escaped, as in \u001b, before display.  Backslashes are
- * not escaped, so escaping twice is harmless.
+ * Exact text is read by a program: a path, command, setting, pattern or line of a protocol.  It is
+ * never escaped or shortened.  If it does not fit, it becomes empty, and the caller must report an
+ * error.  The compiler and .ci/lint/strings.py reject a caller that does not check.
  */
 #pragma once
 
@@ -22,36 +25,55 @@ struct text {
     char *data;      /* borrowed */
     size_t capacity; /* size of `data` in bytes, >= 1 */
     size_t length;   /* without the NUL */
-    bool truncated;
+    bool truncated;  /* something did not fit; later appends are ignored */
+    bool is_exact;
 };
 
-/* Returns an empty text that uses `buffer`.  text_local() uses a buffer with the lifetime of the
- * enclosing block. */
+/* Return an empty display text or exact text that uses `buffer`. */
 struct text text_init(char *buffer, size_t bytes);
-#define text_local(size) text_init((char[size]){ 0 }, size)
+struct text text_init_exact(char *buffer, size_t bytes);
 
 /* Appends a string without escaping. */
 void text_append(struct text *self, const char *string);
 /* Appends `length` bytes without escaping.  The string need not be NUL-terminated. */
 void text_append_n(struct text *self, const char *string, size_t length);
-/* Appends one byte.  If a multi-byte character does not fit, its earlier bytes are removed and
- * further appends are ignored. */
 void text_append_char(struct text *self, char c);
 void text_append_spaces(struct text *self, int count);        /* none if count is negative */
 void text_append_codepoint(struct text *self, uint32_t code); /* encoded as UTF-8 */
-/* Copies a string into a buffer of size `bytes`, truncating at a character boundary. */
-void text_copy(char *out, size_t bytes, const char *string);
 
-/* Appends like printf, but escapes the arguments of %s and %c.  Their width counts columns and
- * their precision counts characters. */
+/* Appends what printf would print, so widths and precisions count bytes.  The one difference is
+ * that display text escapes the arguments of %s and %c.  It supports all of ISO C but %n and wide
+ * characters, which fail an assertion.  To align by columns, see text_append_padded(). */
 void text_appendf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void text_vappendf(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
-/* Formats into out[0, bytes) as text_appendf() does, and returns `out`. */
+/* Appends an escaped string, and spaces up to a display width of abs(columns).  The spaces come
+ * first if `columns` is positive, as for a width of printf. */
+void text_append_padded(struct text *self, const char *string, int columns);
+
+/* Copies a string into out[0, bytes) as display text, without escaping. */
+void text_copy(char *out, size_t bytes, const char *string);
+/* Formats display text into out[0, bytes), and returns `out`. */
 char *text_format(char *out, size_t bytes, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Returns a formatted string with the lifetime of the enclosing block. */
+
+/* Copy or format exact text into out[0, bytes).  If it does not fit, they leave `out` empty, set
+ * errno to ENAMETOOLONG and return false.  Where it always fits, say so with ENSURE(). */
+bool text_copy_exact(char *out, size_t bytes, const char *string)
+    __attribute__((warn_unused_result));
+bool text_format_exact(char *out, size_t bytes, const char *format, ...)
+    __attribute__((format(printf, 3, 4), warn_unused_result));
+
+/* Temporaries.  Their buffer lives until the end of the enclosing block, and the body of an `if` or
+ * a loop is a block even without braces.  .ci/lint/strings.py rejects a temporary that is returned,
+ * or assigned to anything declared outside that block. */
+#define text_local(size) text_init((char[size]){ 0 }, size)
+#define text_local_exact(size) text_init_exact((char[size]){ 0 }, size)
+/* Returns formatted display text. */
 #define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
+/* Returns `string` as display text of at most `bytes` bytes, a constant.  This keeps a long
+ * argument from displacing the rest of a message. */
+#define text_excerpt(string, bytes) text_format((char[(bytes) + 1]){ 0 }, (bytes) + 1, "%s", string)
 
 void text_append_int(struct text *self, int64_t value);
 /* Appends the separator before item `index` of `count`: nothing, ", ", or `last` (such as " and
@@ -62,12 +84,12 @@ static inline const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
 }
 
-/* A small string returned by value: text_appendf(out, "for %s", short_time(us).data). */
+/* A small display text returned by value: text_appendf(out, "for %s", short_time(us).data).  The
+ * `data` of a call's result lives only until the end of the statement. */
 struct short_text {
     char data[32];
 };
 
-/* Formats like text_appendf(), truncating if necessary. */
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Formats a time, rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_DISTANT_PAST and
  * TIME_NEVER. */

@@ -66,7 +66,8 @@ static const struct option_row log_options[] = {
 /* Implements --line: prints how the log rules match one line. */
 static int explain_line(const struct options *options) {
     if (options->operand_count > 0 && !text_equal(options->operands[0], "-"))
-        return diagnostics_usage_error("cannot use both --line and `%.100s`", options->operands[0]);
+        return diagnostics_usage_error("cannot use both --line and `%s`",
+                                       text_excerpt(options->operands[0], 100));
     if (options_check_needs(options, NEEDS(FILES) | NEEDS(TRACES) | NEEDS(VERDICT)) != EXIT_PASS)
         return EXIT_USAGE;
 

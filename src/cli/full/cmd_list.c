@@ -226,7 +226,7 @@ static int list_main(const struct options *options) {
         list++;
     if (list->name == NULL)
         return diagnostics_usage_error(
-            "list: unknown list `%.60s`%s (`ringleader list` shows them all)", name,
+            "list: unknown list `%s`%s (`ringleader list` shows them all)", text_excerpt(name, 60),
             subcommand_suggest(&cmd_list, name).data);
     if (list->print == NULL) {
         print_lines(stdout, help_text(name));

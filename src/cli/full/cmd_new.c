@@ -38,9 +38,9 @@ static enum err find_scenario(const char *path, const char *name, const char **o
         builtin_find(name) != NULL ? builtin_find(name) : catalog_find_scenario(name);
     if (scenario == NULL)
         return err_describe(info, ERR_USAGE,
-                            "new: `%.100s`: there is no built-in scenario of this name to copy "
+                            "new: `%s`: there is no built-in scenario of this name to copy "
                             "(ringleader list scenarios)",
-                            path);
+                            text_excerpt(path, 100));
 
     *out = scenario->contents;
     return ERR_NONE;
@@ -75,9 +75,9 @@ static int new_main(const struct options *options) {
             "new: expected the name of a system after -- (ringleader list systems)");
     if (!is_scenario && (dot == NULL || !text_equal(dot, ".py")))
         return diagnostics_usage_error(
-            "new: `%.100s`: the name must end in .py, or in .ring for a scenario "
+            "new: `%s`: the name must end in .py, or in .ring for a scenario "
             "(other languages: ringleader help nodes)",
-            path);
+            text_excerpt(path, 100));
 
     struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
     struct err_info info;

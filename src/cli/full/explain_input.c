@@ -53,9 +53,8 @@ static bool has_extension(const char *path, const char *extension) {
 
 static enum err reject_mixed_input(const char *path, const char *description,
                                    struct err_info *info) {
-    return err_describe(info, ERR_USAGE,
-                        "explain cannot mix traces, logs and results; %.200s is %s", path,
-                        description);
+    return err_describe(info, ERR_USAGE, "explain cannot mix traces, logs and results; %s is %s",
+                        text_excerpt(path, 200), description);
 }
 
 static enum err add_trace(struct explain_input *self, const char *path) {
@@ -195,8 +194,8 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     if (err == ERR_NONE && system != NULL && !log_reader_has_system(self->reader, system))
         return err_describe(
             info, ERR_USAGE,
-            "--system: unknown system `%.40s`; omit the option to detect it (ringleader help logs)",
-            system);
+            "--system: unknown system `%s`; omit the option to detect it (ringleader help logs)",
+            text_excerpt(system, 40));
 
     for (int i = 0; err == ERR_NONE && self->reader != NULL && i < request->path_count; i++) {
         const char *path = request->paths[i];
@@ -232,8 +231,8 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
     for (int i = 0; i < request->path_count; i++) {
         const char *path = request->paths[i];
         if (is_scenario(path))
-            return err_describe(info, ERR_USAGE,
-                                "%.200s is a scenario; run it with `ringleader run`", path);
+            return err_describe(info, ERR_USAGE, "%s is a scenario; run it with `ringleader run`",
+                                text_excerpt(path, 200));
 
         enum file_type content;
         if (list_path(self, path, &content) != ERR_NONE)

@@ -140,7 +140,7 @@ static void describe_setup(const struct campaign_run *run, struct text *out) {
     text_append(out, "trace of ");
     if (header->scenario[0] != '\0')
         text_appendf(out, "%s on ", header->scenario);
-    text_appendf(out, "%.300s", phrases_of(header).name);
+    text_appendf(out, "%s", text_excerpt(phrases_of(header).name, 300));
 
     /* The seed reproduces only simulated runs. */
     if (header->engine == ENGINE_SIM)

@@ -3,6 +3,7 @@
 #include "core/base/text.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -15,24 +16,49 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 
+static size_t min_size(size_t a, size_t b) {
+    return a < b ? a : b;
+}
+
 struct text text_init(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);
     buffer[0] = '\0';
     return (struct text){ .data = buffer, .capacity = bytes };
 }
 
-void text_append_n(struct text *self, const char *string, size_t length) {
-    /* On overflow, append byte by byte to truncate at a character boundary. */
-    if (self->truncated || length >= self->capacity - self->length) {
-        for (size_t i = 0; i < length; i++)
-            text_append_char(self, string[i]);
-        return;
+struct text text_init_exact(char *buffer, size_t bytes) {
+    struct text text = text_init(buffer, bytes);
+    text.is_exact = true;
+    return text;
+}
+
+/* Ends a text that has filled its buffer and still does not fit. */
+static void overflow(struct text *self) {
+    static const char mark[] = "...";
+    self->truncated = true;
+    self->length = 0;
+    if (!self->is_exact) {
+        const size_t dots = min_size(sizeof mark, self->capacity) - 1;
+        self->length = self->capacity - 1 - dots;
+        while (self->length > 0 && text_is_continuation(self->data[self->length]))
+            self->length--;
+        memcpy(self->data + self->length, mark, dots);
+        self->length += dots;
     }
 
-    if (length > 0)
-        memmove(self->data + self->length, string, length);
-    self->length += length;
     self->data[self->length] = '\0';
+}
+
+void text_append_n(struct text *self, const char *string, size_t length) {
+    if (self->truncated || length == 0)
+        return;
+
+    const size_t fitting = min_size(length, self->capacity - 1 - self->length);
+    memmove(self->data + self->length, string, fitting);
+    self->length += fitting;
+    self->data[self->length] = '\0';
+    if (fitting < length)
+        overflow(self);
 }
 
 void text_append(struct text *self, const char *string) {
@@ -40,22 +66,15 @@ void text_append(struct text *self, const char *string) {
 }
 
 void text_append_char(struct text *self, char c) {
-    if (!self->truncated && self->length + 1 < self->capacity) {
+    if (self->truncated)
+        return;
+
+    if (self->length + 1 < self->capacity) {
         self->data[self->length++] = c;
         self->data[self->length] = '\0';
-        return;
+    } else {
+        overflow(self);
     }
-
-    /* Overflow inside a character: remove its earlier continuation bytes and its lead byte. */
-    if (!self->truncated && text_is_continuation(c)) {
-        while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
-            self->length--;
-        if (self->length > 0)
-            self->length--;
-        self->data[self->length] = '\0';
-    }
-
-    self->truncated = true;
 }
 
 void text_append_spaces(struct text *self, int count) {
@@ -74,6 +93,10 @@ void text_append_codepoint(struct text *self, uint32_t code) {
 void text_copy(char *out, size_t bytes, const char *string) {
     struct text text = text_init(out, bytes);
     text_append(&text, string);
+}
+
+bool text_copy_exact(char *out, size_t bytes, const char *string) {
+    return text_format_exact(out, bytes, "%s", string);
 }
 
 /* ---- untrusted text ---- */
@@ -97,10 +120,11 @@ bool text_is_unprintable(uint32_t code) {
     return false;
 }
 
-/* Decodes the first code point of the string.  An invalid byte counts as an unprintable U+FFFD. */
-static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprintable) {
-    /* No length limit is needed: decoding stops at the NUL. */
-    *bytes = text_char_length(string, SIZE_MAX);
+/* Decodes the first code point of string[0, length).  An invalid byte counts as an unprintable
+ * U+FFFD.  Decoding stops at a NUL, so `length` may be SIZE_MAX for a terminated string. */
+static uint32_t next_codepoint(const char *string, size_t length, size_t *bytes,
+                               bool *unprintable) {
+    *bytes = text_char_length(string, length);
     const uint32_t code = *bytes > 0 ? text_decode_char(string, *bytes) : 0xfffd;
     *unprintable = *bytes == 0 || text_is_unprintable(code);
     if (*bytes == 0)
@@ -108,7 +132,8 @@ static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprinta
     return code;
 }
 
-size_t text_append_escaped_char(struct text *self, const char *string) {
+/* Like text_append_escaped_char(), but reads at most `length` bytes. */
+static size_t append_escaped_char(struct text *self, const char *string, size_t length) {
     size_t bytes;
     bool unprintable;
     if (*string >= 0x20 && *string < 0x7f) {
@@ -116,7 +141,7 @@ size_t text_append_escaped_char(struct text *self, const char *string) {
         return 1;
     }
 
-    uint32_t code = next_codepoint(string, &bytes, &unprintable);
+    uint32_t code = next_codepoint(string, length, &bytes, &unprintable);
     if (!unprintable) {
         text_append_n(self, string, bytes);
         return bytes;
@@ -132,6 +157,10 @@ size_t text_append_escaped_char(struct text *self, const char *string) {
     return bytes;
 }
 
+size_t text_append_escaped_char(struct text *self, const char *string) {
+    return append_escaped_char(self, string, SIZE_MAX);
+}
+
 static bool needs_quotes(const char *word) {
     for (; *word != '\0'; word++) {
         if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL)
@@ -143,7 +172,7 @@ static bool needs_quotes(const char *word) {
 void text_append_shell_word(struct text *self, const char *word) {
     bool unprintable = false;
     for (size_t at = 0, bytes; word[at] != '\0' && !unprintable; at += bytes)
-        (void)next_codepoint(word + at, &bytes, &unprintable);
+        (void)next_codepoint(word + at, SIZE_MAX, &bytes, &unprintable);
     if (!unprintable) {
         text_append_posix_quoted(self, word);
         return;
@@ -151,7 +180,7 @@ void text_append_shell_word(struct text *self, const char *word) {
 
     text_append(self, "$'");
     for (size_t bytes; *word != '\0'; word += bytes) {
-        (void)next_codepoint(word, &bytes, &unprintable);
+        (void)next_codepoint(word, SIZE_MAX, &bytes, &unprintable);
         if (*word == '\'' || *word == '\\')
             text_append_char(self, '\\');
         if (!unprintable)
@@ -194,7 +223,7 @@ static int next_columns(const char *string, size_t *bytes) {
     if (*string >= 0x20 && *string < 0x7f)
         return 1;
 
-    const uint32_t code = next_codepoint(string, bytes, &unprintable);
+    const uint32_t code = next_codepoint(string, SIZE_MAX, bytes, &unprintable);
     if (unprintable)
         return code > 0xffff ? 12 : 6;
 
@@ -247,91 +276,190 @@ size_t text_fitting_words_length(const char *text, int columns) {
 
 /* ---- formatting ---- */
 
-/* Appends an escaped string for %s.  `spec` is the conversion without its letter, such as
- * "%-12.40". */
-static void append_padded_string(struct text *self, const char *spec, const char *string) {
-    while (spec[1] == '\0' && *string != '\0')
-        string += text_append_escaped_char(self, string);
-    if (spec[1] == '\0')
-        return; /* no width or precision */
+/* One conversion of a printf format, with the values of its `*` filled in. */
+struct conversion {
+    char flags[8];    /* each at most once, and without '-' */
+    int width;        /* negative: pad on the right */
+    int precision;    /* negative: none */
+    char modifier[3]; /* such as "ll" */
+    char letter;
+};
 
-    char *end;
-    const int width = (int)strtol(spec + 1, &end, 10); /* negative: pad on the right */
-    /* -1 means no limit. */
-    int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
+/* Reads the digits at *at, or the argument for a `*`. */
+static int read_count(const char **at, va_list *arguments) {
+    if (**at == '*') {
+        ++*at;
+        return va_arg(*arguments, int);
+    }
 
-    int padding = abs(width);
-    const char *stop = string;
-    for (size_t bytes; *stop != '\0' && precision != 0; precision--, stop += bytes)
-        padding -= next_columns(stop, &bytes);
+    int count = 0;
+    while (isdigit((unsigned char)**at))
+        count = 10 * count + (*(*at)++ - '0');
+    return count;
+}
 
-    for (; width > 0 && padding > 0; padding--)
-        text_append_char(self, ' ');
-    while (string < stop)
-        string += text_append_escaped_char(self, string);
-    for (; padding > 0; padding--)
-        text_append_char(self, ' ');
+/* Parses the conversion after a '%', and returns the rest of the format. */
+static const char *parse_conversion(const char *at, va_list *arguments, struct conversion *out) {
+    *out = (struct conversion){ .precision = -1 };
+    bool is_left = false;
+    for (; *at == '-' || *at == '0' || *at == '+' || *at == ' ' || *at == '#'; at++) {
+        if (*at == '-')
+            is_left = true;
+        else if (strchr(out->flags, *at) == NULL)
+            out->flags[strlen(out->flags)] = *at;
+    }
+
+    out->width = read_count(&at, arguments);
+    if (is_left)
+        out->width = -abs(out->width);
+    if (*at == '.') {
+        at++;
+        out->precision = read_count(&at, arguments);
+    }
+
+    for (size_t i = 0; i < 2 && *at != '\0' && strchr("hljztL", *at) != NULL; i++)
+        out->modifier[i] = *at++;
+    out->letter = *at;
+    return at + 1;
+}
+
+static void append_escaped(struct text *self, const char *string, size_t length) {
+    for (size_t at = 0; at < length;)
+        at += append_escaped_char(self, string + at, length - at);
+}
+
+/* Appends `length` bytes for %s or %c.  The padding ignores what escaping adds. */
+static void append_string(struct text *self, int width, const char *string, size_t length) {
+    const int padding = length < (size_t)abs(width) ? abs(width) - (int)length : 0;
+    text_append_spaces(self, width > 0 ? padding : 0);
+    append_escaped(self, string, length);
+    text_append_spaces(self, width < 0 ? padding : 0);
+}
+
+/* Appends what the C library prints. */
+static void __attribute__((format(printf, 2, 0)))
+append_printed(struct text *self, const char *format, va_list arguments) {
+    if (self->truncated)
+        return;
+
+    const size_t space = self->capacity - self->length;
+    const int length = vsnprintf(self->data + self->length, space, format, arguments);
+    REQUIRE(length >= 0);
+    if ((size_t)length < space)
+        self->length += (size_t)length;
+    else
+        overflow(self);
+}
+
+/* Appends a number.  The arguments are the width, the precision, and a value of the type that
+ * `modifier` names. */
+static void append_number(struct text *self, const struct conversion *spec, const char *modifier,
+                          ...) {
+    struct text format = text_local(16);
+    text_append_char(&format, '%');
+    text_append(&format, spec->flags);
+    text_append(&format, "*.*");
+    text_append(&format, modifier);
+    text_append_char(&format, spec->letter);
+
+    va_list arguments;
+    va_start(arguments, modifier);
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+    append_printed(self, format.data, arguments);
+#pragma GCC diagnostic pop
+    va_end(arguments);
+}
+
+/* Fetches an integer of the type that the conversion names, and appends it. */
+static void append_integer(struct text *self, const struct conversion *spec, va_list *arguments) {
+#define APPEND(type)                                                                               \
+    append_number(self, spec, spec->modifier, spec->width, spec->precision,                        \
+                  va_arg(*arguments, type))
+    /* A signed type and its unsigned counterpart are passed alike; so are char, short and int.
+     * NOLINTBEGIN(bugprone-branch-clone): which of these types are the same depends on the ABI. */
+    if (spec->modifier[0] == 'l' && spec->modifier[1] == 'l')
+        APPEND(long long);
+    else if (spec->modifier[0] == 'l')
+        APPEND(long);
+    else if (spec->modifier[0] == 'j')
+        APPEND(intmax_t);
+    else if (spec->modifier[0] == 'z')
+        APPEND(size_t);
+    else if (spec->modifier[0] == 't')
+        APPEND(ptrdiff_t);
+    else
+        APPEND(int);
+        /* NOLINTEND(bugprone-branch-clone) */
+#undef APPEND
+}
+
+static void append_conversion(struct text *self, const struct conversion *spec,
+                              va_list *arguments) {
+    const bool is_plain = spec->modifier[0] == '\0';
+    REQUIRE(spec->letter != '\0');
+    if (spec->letter == 's' && is_plain) {
+        const char *string = va_arg(*arguments, const char *);
+        if (string == NULL)
+            string = "(null)";
+        /* With a precision, the string need not be terminated. */
+        append_string(self, spec->width, string,
+                      spec->precision < 0 ? strlen(string)
+                                          : strnlen(string, (size_t)spec->precision));
+    } else if (strchr("diuxXo", spec->letter) != NULL) {
+        append_integer(self, spec, arguments);
+    } else if (spec->letter == 'c' && is_plain) {
+        const char c = (char)va_arg(*arguments, int);
+        append_string(self, spec->width, &c, 1);
+    } else if (spec->letter == '%') {
+        text_append_char(self, '%');
+    } else if (spec->letter == 'p') {
+        append_number(self, spec, "", spec->width, -1, va_arg(*arguments, void *));
+    } else {
+        REQUIRE(strchr("fFeEgGaA", spec->letter) != NULL);
+        if (spec->modifier[0] == 'L')
+            append_number(self, spec, "L", spec->width, spec->precision,
+                          va_arg(*arguments, long double));
+        else
+            append_number(self, spec, "", spec->width, spec->precision, va_arg(*arguments, double));
+    }
 }
 
 void text_vappendf(struct text *self, const char *format, va_list arguments) {
-    /* snprintf() formats the numbers; strings and characters are escaped here. */
-    while (*format != '\0') {
-        if (*format != '%') {
-            text_append_char(self, *format++);
-            continue;
-        }
-
-        /* Collect flags, width and precision.  Length modifiers are only counted. */
-        struct text spec = text_local(32);
-        char value[64] = "";
-        int longs = 0;
-        do {
-            if (*format == '*')
-                text_append_int(&spec, va_arg(arguments, int));
-            else if (*format == 'l' || *format == 'z')
-                longs++;
-            else
-                text_append_char(&spec, *format);
-        } while (strchr("scduxXfg%", *++format) == NULL);
-
-        const char letter = *format++;
-        if (letter == 's') {
-            const char *string = va_arg(arguments, const char *);
-            append_padded_string(self, spec.data, string != NULL ? string : "(null)");
-            continue;
-        }
-
-        if (letter == 'c' || letter == '%') {
-            value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
-            append_padded_string(self, spec.data, value);
-            continue;
-        }
-
-        /* Fetch each integer as its actual type and print it as intmax_t or uintmax_t. */
-        if (letter != 'f' && letter != 'g')
-            text_append_char(&spec, 'j');
-        text_append_char(&spec, letter);
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wformat-nonliteral"
-        if (letter == 'f' || letter == 'g') {
-            (void)snprintf(value, sizeof value, spec.data, va_arg(arguments, double));
-        } else {
-            uintmax_t number;
-            if (longs == 2)
-                number = va_arg(arguments, unsigned long long);
-            else if (longs == 1 && letter == 'd')
-                number = (uintmax_t)va_arg(arguments, long);
-            else if (longs == 1)
-                number = va_arg(arguments, unsigned long);
-            else if (letter == 'd')
-                number = (uintmax_t)va_arg(arguments, int);
-            else
-                number = va_arg(arguments, unsigned);
-            (void)snprintf(value, sizeof value, spec.data, number);
-        }
-#pragma GCC diagnostic pop
-        text_append(self, value);
+    if (self->is_exact) {
+        append_printed(self, format, arguments);
+        return;
     }
+
+    va_list rest; /* a copy, because a va_list parameter has no portable address */
+    va_copy(rest, arguments);
+    for (const char *percent; (percent = strchr(format, '%')) != NULL;) {
+        struct conversion spec;
+        text_append_n(self, format, (size_t)(percent - format));
+        format = parse_conversion(percent + 1, &rest, &spec);
+        append_conversion(self, &spec, &rest);
+    }
+
+    text_append(self, format);
+    va_end(rest);
+}
+
+void text_append_padded(struct text *self, const char *string, int columns) {
+    const int padding = abs(columns) - text_columns(string);
+    text_append_spaces(self, columns > 0 ? padding : 0);
+    append_escaped(self, string, strlen(string));
+    text_append_spaces(self, columns < 0 ? padding : 0);
+}
+
+bool text_format_exact(char *out, size_t bytes, const char *format, ...) {
+    struct text text = text_init_exact(out, bytes);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vappendf(&text, format, arguments);
+    va_end(arguments);
+    if (text.truncated)
+        errno = ENAMETOOLONG;
+    return !text.truncated;
 }
 
 char *text_format(char *out, size_t bytes, const char *format, ...) {
@@ -353,7 +481,7 @@ void text_appendf(struct text *self, const char *format, ...) {
 /* ---- numbers, times, names ------------------------------------------------------------- */
 
 void text_append_int(struct text *self, int64_t value) {
-    /* text_appendf() cannot be used here, because it calls this function. */
+    /* This is faster than text_appendf(), and traces consist mostly of numbers. */
     char digits[20];
     size_t count = 0;
     if (value < 0)
@@ -697,10 +825,6 @@ enum {
 
 static bool is_same_letter(char a, char b) {
     return tolower((unsigned char)a) == tolower((unsigned char)b);
-}
-
-static size_t min_size(size_t a, size_t b) {
-    return a < b ? a : b;
 }
 
 /* Returns the optimal string alignment distance between `a` and `b`: insertions, deletions,

@@ -149,7 +149,7 @@ static void describe_expectation(const struct verdict *self, const char *file, s
     else if (file == NULL)
         text_appendf(out, "the expectation on line %u", line);
     else
-        text_appendf(out, "the expectation at %.100s:%u", file, line);
+        text_appendf(out, "the expectation at %s:%u", text_excerpt(file, 100), line);
 
     if (others > 0)
         text_appendf(out, " and %s more were not met", short_count(others).data);

@@ -119,7 +119,7 @@ static void quote_body(struct incident_step *step, const char *body) {
     const char *value = json_is_object(body) ? json_find(body, "type") : NULL;
     if (value != NULL)
         json_copy_raw(value, &type);
-    incident_step_set_text(step, text_temp("{\"type\":%s}", value != NULL ? type.data : "null"));
+    incident_step_set_text(step, text_temp("{\"type\":%s}...", value != NULL ? type.data : "null"));
     step->is_text_truncated = true;
 }
 

@@ -92,7 +92,7 @@ static void add_nodes(const struct sentence *self, struct node_set nodes) {
 }
 
 static void add_quotation(const struct sentence *self) {
-    text_appendf(self->out, "%s%s", self->step->text, self->step->is_text_truncated ? "…" : "");
+    text_appendf(self->out, "%s", self->step->text);
 }
 
 void sentence_expand(const struct sentence *self, const char *pattern) {

@@ -506,8 +506,8 @@ static int64_t read_integer(struct json_parser *parser, const char *value, int64
 static uint8_t read_node(struct json_parser *parser, const char *name) {
     if (name[0] >= 'A' && name[0] < 'A' + parser->nodes && name[1] == '\0')
         return (uint8_t)(name[0] - 'A');
-    fail(parser, "field `%s` names `%.80s`; expected a node, A to %c", parser->field->name, name,
-         'A' + parser->nodes - 1);
+    fail(parser, "field `%s` names `%s`; expected a node, A to %c", parser->field->name,
+         text_excerpt(name, 80), 'A' + parser->nodes - 1);
     return 0;
 }
 
@@ -582,7 +582,8 @@ static void read_rules(struct json_parser *parser, const char *list, struct rule
     for (const char *item; (item = next_item(parser, &list)) != NULL;) {
         const enum rule rule = rule_by_name(item);
         if (rule == RULE_COUNT)
-            fail(parser, "`%s` names the unknown rule `%.80s`", parser->field->name, item);
+            fail(parser, "`%s` names the unknown rule `%s`", parser->field->name,
+                 text_excerpt(item, 80));
         else
             *rules = rule_set_with(*rules, rule);
     }
@@ -595,7 +596,8 @@ static void read_changes(struct json_parser *parser, const char *list, struct ev
         else if (item[0] == '-')
             event->leaving = set_with(event->leaving, read_node(parser, item + 1));
         else
-            fail(parser, "`%s` has `%.80s`; expected +X or -X", parser->field->name, item);
+            fail(parser, "`%s` has `%s`; expected +X or -X", parser->field->name,
+                 text_excerpt(item, 80));
     }
 }
 
@@ -663,8 +665,8 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
                 return i;
         }
         if (field->when != WHEN_SET) /* a newer version may add values to an optional field */
-            fail(parser, "field `%s` has the unknown value `%.80s`", field->name,
-                 read_string(parser, value));
+            fail(parser, "field `%s` has the unknown value `%s`", field->name,
+                 text_excerpt(read_string(parser, value), 80));
         return 0;
     default:
         return read_node(parser, read_string(parser, value));
@@ -709,13 +711,14 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
         struct command *command = at;
         const uint8_t note_kind = command->note_kind;
         if (!command_parse(read_string(parser, value), parser->nodes, command))
-            fail(parser, "field `%s` is `%.80s`, which is not a statement", field->name,
-                 parser->string);
+            fail(parser, "field `%s` is `%s`, which is not a statement", field->name,
+                 text_excerpt(parser->string, 80));
         command->note_kind = note_kind;
     } else if (field->type == FIELD_SEED) {
         const char *seed = read_string(parser, value);
         if (!text_parse_uint(seed, strlen(seed), at))
-            fail(parser, "field `%s` is `%.80s`; expected a number in a string", field->name, seed);
+            fail(parser, "field `%s` is `%s`; expected a number in a string", field->name,
+                 text_excerpt(seed, 80));
     } else if (field->type == FIELD_OBJECT) {
         parser->object = field->name;
         read_object(parser, value, field->inner, record);
@@ -875,7 +878,7 @@ static void read_event(struct json_parser *parser, const char *object,
     memset(out, 0, sizeof *out);
     if (!find_kind(name, subject, out)) {
         parser->record = NULL;
-        fail(parser, "unknown event `%.80s` (ringleader list events)", name);
+        fail(parser, "unknown event `%s` (ringleader list events)", text_excerpt(name, 80));
         return;
     }
 
@@ -917,7 +920,7 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
         read_object(&parser, line, verdict_fields[subject->has_message_types], &out->verdict);
     } else {
         parser.record = NULL;
-        fail(&parser, "`type` is `%.80s`; expected header, event or verdict", type);
+        fail(&parser, "`type` is `%s`; expected header, event or verdict", text_excerpt(type, 80));
     }
 
     return parser.failed ? ERR_TRACE : ERR_NONE;

@@ -299,7 +299,7 @@ static void on_checked_event(struct event_sink *sink, const struct event *event)
 }
 
 enum err counterexample_replay(struct model_check *check, struct err_info *info) {
-    static const char truncation_note[] = "...\nthe remaining steps are in the trace\n";
+    static const char truncation_note[] = "\nthe remaining steps are in the trace\n";
     struct path_writer *self = calloc(1, sizeof *self);
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");

@@ -142,10 +142,9 @@ static enum err choose(struct analysis *self, group_list *groups, const char *re
     list_sort(groups, by_priority);
     const char *chosen = requested != NULL ? find_requested(groups, requested) : groups->data->name;
     if (chosen == NULL)
-        return err_describe(
-            info, ERR_TRACE,
-            "--group: no election has `%.40s` in its name; an example of a name is %.100s",
-            requested, groups->data->name);
+        return err_describe(info, ERR_TRACE,
+                            "--group: no election has `%s` in its name; an example of a name is %s",
+                            text_excerpt(requested, 40), text_excerpt(groups->data->name, 100));
 
     self->group = chosen;
     LIST_EACH (const struct group, group, groups) {

@@ -110,8 +110,8 @@ static enum err choose(struct analysis *self, const score_list *scores, const ch
     if (best == NULL && second != NULL)
         return err_describe(
             info, ERR_TRACE,
-            "no log line matches the election rules for `%.40s`, but some lines are from %s",
-            requested, second->system->name);
+            "no log line matches the election rules for `%s`, but some lines are from %s",
+            text_excerpt(requested, 40), second->system->name);
     if (best == NULL)
         return err_describe(info, ERR_TRACE,
                             "no log line (of %lu) matches the election rules of a known system; "
@@ -167,9 +167,9 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
 
         if ((rule->meanings & MEANS(FOREIGN)) != 0)
             return err_describe(info, ERR_TRACE,
-                                "%.80s:%lu is from %s, which the rules for %s would misread; for "
+                                "%s:%lu is from %s, which the rules for %s would misread; for "
                                 "custom rules see ringleader help log-rules",
-                                log->path, (unsigned long)fact->line.line_no,
+                                text_excerpt(log->path, 80), (unsigned long)fact->line.line_no,
                                 rule->detail[0] != '\0' ? rule->detail : "another system",
                                 rule->system->title);
         if ((rule->meanings & MEANS(PRODUCT)) != 0 && rule->detail[0] != '\0')

@@ -7,6 +7,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "logs/read/cause_rules.h"
 #include "logs/read/list.h"
@@ -128,7 +129,7 @@ static bool read_message(struct reader *tokens, char out[LOG_WORD_BYTES]) {
     if (length < 2 || length > LOG_WORD_BYTES)
         return reader_fail_with(tokens, "expected a short name for the message, as in `>ask`");
 
-    text_copy(out, length, word + 1);
+    ENSURE(text_format_exact(out, LOG_WORD_BYTES, "%.*s", (int)length - 1, word + 1));
     /* The name need not end where the tokenizer's word does, so set that end before consuming
      * it. */
     tokens->word_end = tokens->word_start + length;
@@ -309,8 +310,8 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     for (size_t i = 0; i < self->causes.count; i++) {
         const struct log_cause *cause = self->causes.data[i];
         if (cause->advice[0] == '\0')
-            return err_describe(info, ERR_USAGE, "%s:%d:1: `%.40s` has no `advice`", name,
-                                cause->line_no, cause->name);
+            return err_describe(info, ERR_USAGE, "%s:%d:1: `%s` has no `advice`", name,
+                                cause->line_no, text_excerpt(cause->name, 40));
     }
 
     return ERR_NONE;

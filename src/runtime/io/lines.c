@@ -20,15 +20,15 @@ enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
 enum err lines_error(const struct lines *self, int column, const char *message,
                      struct err_info *info) {
-    return err_describe(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
-                        column, text_temp("%s", message));
+    return err_describe(info, ERR_TRACE, "%s:%" PRIu64 ":%d: %s", text_excerpt(self->path, 150),
+                        self->line_no, column, text_excerpt(text_temp("%s", message), 220));
 }
 
 /* Describes errno.  A path that is not a file is a usage error (ERR_TRACE); anything else is a
  * system error (ERR_READ). */
 static enum err read_error(const char *path, struct err_info *info) {
     const int error = errno;
-    err_info_set(info, "cannot read %.200s: %s", path, strerror(error));
+    err_info_set(info, "cannot read %s: %s", text_excerpt(path, 200), strerror(error));
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
 }
 
@@ -39,7 +39,8 @@ struct wait_handle lines_begin_waiting(const char *path) {
         S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))
         return (struct wait_handle){ 0 };
 
-    return waiting_begin(text_temp("input from %.200s", is_stdin ? "stdin" : path), TIME_NEVER);
+    return waiting_begin(text_temp("input from %s", text_excerpt(is_stdin ? "stdin" : path, 200)),
+                         TIME_NEVER);
 }
 
 int lines_open_waiting(const char *path) {
@@ -96,7 +97,8 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
 
     struct wait_handle waiting = { 0 };
     if (self->file_bytes == 0)
-        waiting = waiting_begin(text_temp("input from %.200s", self->path), TIME_NEVER);
+        waiting =
+            waiting_begin(text_temp("input from %s", text_excerpt(self->path, 200)), TIME_NEVER);
 
     do
         count = read(self->fd, self->unread.data + self->unread.end, READ_BYTES);

@@ -116,8 +116,10 @@ static void put_text_row(struct manual *self, const char *name, const char *desc
     const int indent = self->is_indented ? 2 : 0;
     const bool is_narrow = self->line_width - self->name_width - 1 < DESCRIPTION_COLUMNS_MIN;
     if (self->line_width == 0 || (!is_narrow && indent + text_columns(name) < self->name_width)) {
+        const int padding = self->name_width - indent - text_columns(name);
         manual_print_wrapped(
-            self, text_temp("%*s%-*s ", indent, "", self->name_width - indent, name), description);
+            self, text_temp("%*s%s%*s ", indent, "", name, padding > 0 ? padding : 0, ""),
+            description);
         return;
     }
 

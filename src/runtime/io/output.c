@@ -28,7 +28,7 @@ static const struct {
 };
 
 enum err output_error(const char *path, enum err err, const char *reason, struct err_info *info) {
-    return err_describe(info, err, "cannot write %.200s: %s", path, reason);
+    return err_describe(info, err, "cannot write %s: %s", text_excerpt(path, 200), reason);
 }
 
 /* Returns true if `path` is the file described by `status`.  `path` may be NULL, or "-" for
@@ -70,8 +70,8 @@ enum err output_check_overwrite(struct overwrite_policy policy, const char *path
 
     return err_describe(
         info, ERR_USAGE,
-        "cannot write %.200s: it exists and is not a %s; name another file, or add --force", path,
-        kinds[kind].name);
+        "cannot write %s: it exists and is not a %s; name another file, or add --force",
+        text_excerpt(path, 200), kinds[kind].name);
 }
 
 /* Returns 0 if the file could be opened for writing, otherwise an errno value. */
@@ -133,7 +133,7 @@ FILE *output_open(struct overwrite_policy policy, const char *path, enum output_
     struct stat status;
     struct wait_handle waiting = { 0 };
     if (stat(path, &status) == 0 && S_ISFIFO(status.st_mode))
-        waiting = waiting_begin(text_temp("a reader of %.200s", path), TIME_NEVER);
+        waiting = waiting_begin(text_temp("a reader of %s", text_excerpt(path, 200)), TIME_NEVER);
 
     FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
     waiting_end(&waiting);

@@ -35,7 +35,7 @@ void print_va_list(FILE *out, const char *format, va_list arguments) {
     text_vappendf(&text, format, arguments);
     put(out, buffer);
     if (text.truncated)
-        fputs("...\n", out);
+        fputc('\n', out);
 }
 
 size_t print_character(FILE *out, const char *string) {

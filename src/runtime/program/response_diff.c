@@ -107,9 +107,9 @@ static void append_value(struct span value, size_t differs_at, struct text *out)
     while (from > 0 && text_is_continuation(value.data[from]))
         from--;
 
-    struct text part = text_local(VALUE_BYTES + 1);
+    struct text part = text_local(VALUE_BYTES + sizeof "...");
     text_append_n(&part, value.data + from, value.length - from);
-    text_appendf(out, "%s%s%s", from > 0 ? "..." : "", part.data, part.truncated ? "..." : "");
+    text_appendf(out, "%s%s", from > 0 ? "..." : "", part.data);
 }
 
 /* Returns the body of a line that is a message with a type, or NULL. */
@@ -148,7 +148,7 @@ static struct pair describe_location(struct pair lines, struct text *out) {
     if (both_are(values, JSON_OBJECT))
         text_append(out, path.length > 0 ? "the order in " : "the order of the fields");
     if (path.length > 0)
-        text_appendf(out, "`%s%s`", path.data, path.truncated ? "..." : "");
+        text_appendf(out, "`%s`", path.data);
     text_append(out, " of its ");
     append_value(types.first, 0, out);
     return values;

@@ -75,8 +75,8 @@ static void record_location(struct stderr_tail *self, const char *line) {
         return;
 
     const char *slash = strrchr(path, '/');
-    text_format(self->location, sizeof self->location, " (%.40s, line %s)",
-                slash != NULL ? slash + 1 : path, number);
+    text_format(self->location, sizeof self->location, " (%s, line %s)",
+                text_excerpt(slash != NULL ? slash + 1 : path, 40), number);
 }
 
 static void add_indented(struct stderr_tail *self, const char *line) {

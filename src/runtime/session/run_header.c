@@ -124,8 +124,8 @@ static void describe_rejection(const struct subject *subject, const char *comman
         owner_is_later |= *owner == subject;
 
     if ((SETTINGS_BUILT_IN_ONLY >> option & 1) != 0)
-        err_info_set(info, "%s is a setting of the built-in election%s; the nodes run `%.300s`",
-                     word, option == SETTING_LEASE ? " or of a lock" : "", command);
+        err_info_set(info, "%s is a setting of the built-in election%s; the nodes run `%s`", word,
+                     option == SETTING_LEASE ? " or of a lock" : "", text_excerpt(command, 300));
     else if (!owner_is_later)
         err_info_set(info, "%s does not apply to %s", word, usage_of(subject));
     else if ((SETTINGS_EXTERNAL_ONLY >> option & 1) != 0)

@@ -90,15 +90,15 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     const char *other = detect_non_scenario(bytes, length);
     if (other != NULL) {
         diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
-                        text_temp("%.300s is %s, not a scenario; read it with `ringleader explain`",
-                                  diagnostics->source, other));
+                        text_temp("%s is %s, not a scenario; read it with `ringleader explain`",
+                                  text_excerpt(diagnostics->source, 300), other));
         return NULL;
     }
 
     if (length > SCENARIO_BYTES_MAX) {
-        diagnostics_add(
-            diagnostics, EXIT_USAGE, 0, 0,
-            text_temp("%.300s is larger than %d bytes", diagnostics->source, SCENARIO_BYTES_MAX));
+        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
+                        text_temp("%s is larger than %d bytes",
+                                  text_excerpt(diagnostics->source, 300), SCENARIO_BYTES_MAX));
         return NULL;
     }
 
@@ -124,8 +124,8 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (diagnostics->exit_code == EXIT_PASS && is_empty(scenario))
         diagnostics_add(
             diagnostics, EXIT_USAGE, 0, 0,
-            text_temp("%.300s: the scenario is empty; it needs a line such as `expect leader`",
-                      diagnostics->source));
+            text_temp("%s: the scenario is empty; it needs a line such as `expect leader`",
+                      text_excerpt(diagnostics->source, 300)));
     if (diagnostics->exit_code == EXIT_PASS)
         return scenario;
 
@@ -178,9 +178,9 @@ static void add_read_error(const char *path, int code, struct diagnostics *diagn
     int count = 0;
     for (; count < builtin_count && count < 100; count++)
         names[count] = builtins[count].name;
-    diagnostics_add(
-        diagnostics, code, 0, 0,
-        text_temp("cannot read %.300s: %s%s", path, reason, did_you_mean(path, names, count).data));
+    diagnostics_add(diagnostics, code, 0, 0,
+                    text_temp("cannot read %s: %s%s", text_excerpt(path, 300), reason,
+                              did_you_mean(path, names, count).data));
 }
 
 struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {

@@ -96,8 +96,8 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     enum err err = file_type_peek(&file, path, &type, info);
     if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_dir(path))
         err = err_describe(info, ERR_TRACE,
-                           "%.200s is not a trace; read logs and results with `ringleader explain`",
-                           file.path);
+                           "%s is not a trace; read logs and results with `ringleader explain`",
+                           text_excerpt(file.path, 200));
     if (err == ERR_NONE)
         return trace_source_adopt(self, file, info);
 

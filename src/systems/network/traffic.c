@@ -233,7 +233,7 @@ static void describe_packet(const struct packet *packet, struct packet_summary *
     if (packet->name != NULL)
         text_append(&name, packet->name);
     else if (packet->label != NULL)
-        text_appendf(&name, "%.18s data", packet->label); /* truncated to fit into out->name */
+        text_appendf(&name, "%s data", text_excerpt(packet->label, 18));
     else
         text_appendf(&name, "%s %u", packet->transport, packet->port);
 

@@ -61,15 +61,10 @@ void settings_query_refresh(struct settings_query *self, struct host *host) {
 
 static void emit(struct network *network, uint8_t node, enum system_event_kind kind,
                  enum setting_source source, const char *value) {
-    /* Mark a truncated value, so that it does not look complete. */
-    struct text text = text_local(EVENT_TEXT_BYTES - sizeof "...");
-    text_appendf(&text, "%s", value);
-
     struct event event;
     system_event_init(&event, network->now_us, kind, node);
     system_event(&event)->setting_source = (uint8_t)source;
-    text_format(event.custom_text, sizeof event.custom_text, "%s%s", text.data,
-                text.truncated ? "..." : "");
+    text_format(event.custom_text, sizeof event.custom_text, "%s", value);
     network_emit(network, &event);
 }
 

@@ -33,9 +33,9 @@ static struct node_set strip_voters(struct host *host, uint8_t id, char *line) {
         const uint8_t node = query_find_node(host, name);
         if (node == NODE_NONE) {
             host_report_protocol_error(host, id, PROTOCOL_ERROR_FIELD,
-                                       "'s state names the voter `%.40s`, which is not a node; "
+                                       "'s state names the voter `%s`, which is not a node; "
                                        "expected ROLE [TERM [LEADER]] voters=A,B,C",
-                                       name);
+                                       text_excerpt(name, 40));
             return SET_EMPTY;
         }
 

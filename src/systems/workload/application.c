@@ -266,8 +266,8 @@ static void describe_unmatched(const struct application *self, struct text *out)
 
     for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
         if (patterns[kind][0] != '\0' && !self->has_matched[kind]) {
-            text_appendf(out, "no output line of your application has matched %s `%.50s`",
-                         patterns_option_name(kind), patterns[kind]);
+            text_appendf(out, "no output line of your application has matched %s `%s`",
+                         patterns_option_name(kind), text_excerpt(patterns[kind], 50));
             return;
         }
     }

@@ -208,8 +208,9 @@ enum err patterns_check(struct system_setup *setup, struct err_info *info) {
         return err;
 
     if (patterns_match(patterns, "", &match))
-        err = err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
-                           patterns_option_name(match.kind), sources[match.kind]);
+        err =
+            err_describe(info, ERR_USAGE, "%s `%s` matches even an empty line",
+                         patterns_option_name(match.kind), text_excerpt(sources[match.kind], 100));
 
     setup->groups = (struct pattern_groups){ 0 };
     for (int kind = 0; kind < PATTERN_KINDS && err == ERR_NONE; kind++) {

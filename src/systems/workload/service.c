@@ -493,9 +493,10 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
         text_appendf(&text, "within %s, no line of the %s matched", short_seconds(waited_us).data,
                      subject_noun(self));
 
-    text_appendf(&text, " %s `%.50s`", patterns_option_name(first_pattern(self)),
-                 self->work.uses_begin_end ? programs_setup(programs)->begins
-                                           : programs_setup(programs)->works);
+    text_appendf(&text, " %s `%s`", patterns_option_name(first_pattern(self)),
+                 text_excerpt(self->work.uses_begin_end ? programs_setup(programs)->begins
+                                                        : programs_setup(programs)->works,
+                              50));
     text_append(&text, self->repeat_count > 0 ? "\nIts last lines were:" : "; it printed nothing");
     bool is_refused = false;
     for (int i = 0; i < SERVICE_UNMATCHED_LINES; i++) {

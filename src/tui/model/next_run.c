@@ -221,8 +221,8 @@ int next_run_prepare_first(struct next_run *self, const struct tui_options *comm
     };
     settings_init(&self->comparison);
     if (self->has_comparison && !comparison_parse(&self->comparison, command_line->compare, &error))
-        return diagnostics_usage_error("--compare `%.100s`: %s", command_line->compare,
-                                       error.message);
+        return diagnostics_usage_error("--compare `%s`: %s",
+                                       text_excerpt(command_line->compare, 100), error.message);
     /* A recording has its own header, so there is no run to prepare. */
     if (command_line->is_replay)
         return EXIT_PASS;

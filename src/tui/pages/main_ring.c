@@ -338,9 +338,9 @@ static void draw_message(const struct scene *self, const struct state_message *f
         draw_trail(self, &message);
 
     /* A program's message type is truncated to 14 columns. */
-    const char *label = self->runs_programs
-                            ? text_temp("%s%.14s", message.is_dropped ? "✗ " : "", flight->type)
-                            : text_temp("%s %s", glyph, node_name(flight->origin));
+    const char *label = self->runs_programs ? text_temp("%s%s", message.is_dropped ? "✗ " : "",
+                                                        text_excerpt(flight->type, 14))
+                                            : text_temp("%s %s", glyph, node_name(flight->origin));
     /* A heartbeat collects votes on its way round.  Show one dot per needed vote, or a count if the
      * dots do not fit. */
     if (!self->runs_programs && flight->message == MESSAGE_HEARTBEAT && self->votes_needed > 0) {

@@ -21,8 +21,11 @@ struct short_text panel_format_outage(int64_t us) {
 }
 
 struct short_text panel_format_vote_dots(int votes, int needed) {
-    votes = clamp(votes, 0, needed);
-    return short_format("%.*s%.*s", votes, "●●●●●●●●●●", needed - votes, "○○○○○○○○○○");
+    struct short_text dots;
+    struct text text = text_init(dots.data, sizeof dots.data);
+    for (int i = 0; i < needed; i++)
+        text_append(&text, i < votes ? "●" : "○");
+    return dots;
 }
 
 struct short_text panel_format_votes(const struct state *state, struct node_set voters) {

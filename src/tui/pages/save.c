@@ -73,7 +73,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     if (length == 0)
         text_copy(name, sizeof name, "recorded");
     else
-        text_copy(name, length < sizeof name ? length + 1 : sizeof name, base);
+        text_format(name, sizeof name, "%.*s", (int)length, base);
 
     struct err_info info;
     FILE *out = output_create(file, d->is_scripted, &info);

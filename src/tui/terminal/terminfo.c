@@ -102,15 +102,16 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
      */
     screen = newterm(NULL, output_queue_file(), stdin);
     if (screen == NULL) {
-        return err_describe(info, ERR_NO_TERMINAL, "TERM=%.60s %s" OTHER_TERM_ADVICE, name,
+        return err_describe(info, ERR_NO_TERMINAL, "TERM=%s %s" OTHER_TERM_ADVICE,
+                            text_excerpt(name, 60),
                             has_entry(name) ? "is known, but curses cannot start on it"
                                             : "is unknown (no terminfo entry)");
     }
 
     if (cursor_address == NULL || !record_sequences(sequences)) {
         return err_describe(info, ERR_NO_TERMINAL,
-                            "TERM=%.60s does not support cursor positioning" OTHER_TERM_ADVICE,
-                            name);
+                            "TERM=%s does not support cursor positioning" OTHER_TERM_ADVICE,
+                            text_excerpt(name, 60));
     }
 
     return ERR_NONE;

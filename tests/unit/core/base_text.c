@@ -1,6 +1,9 @@
 /* Tests that text never overruns its buffer, and that numbers, durations and JSON are parsed
  * exactly or rejected. */
+#include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
 
 #include "core/base/json.h"
 #include "core/base/macros.h"
@@ -11,30 +14,54 @@
 
 /* ---- writing ---- */
 
-TEST(a_text_that_does_not_fit_is_cut_and_stays_a_string) {
-    for (size_t bytes = 1; bytes <= 8; bytes++) {
+TEST(display_text_that_does_not_fit_ends_with_dots) {
+    size_t bytes = 0;
+    FOR_EACH (fits, "", ".", "..", "...", "1...", "12...", "123456", "123456") {
         char buffer[] = "##########";
-        struct text small = text_init(buffer, bytes);
-        assert_false(small.truncated);
-        text_append(&small, "abcdef");
-        EXPECT_TEXT(buffer, text_temp("%.*s", (int)bytes - 1, "abcdef"));
+        struct text small = text_init(buffer, ++bytes);
+        text_append(&small, "123456");
+        EXPECT_TEXT(buffer, fits);
         assert_int_equal(small.length, strlen(buffer));
         assert_int_equal(small.truncated, bytes < 7);
+        EXPECT_TEXT(text_format(buffer, bytes, "%s", "123456"), fits);
+        EXPECT_TEXT(text_format(buffer, bytes, "%d", 123456), fits);
         assert_int_equal(buffer[bytes], '#');
     }
+    EXPECT_TEXT(text_excerpt("abcdefgh", 8), "abcdefgh");
+    EXPECT_TEXT(text_excerpt("abcdefghi", 8), "abcde...");
 }
 
-TEST(a_text_is_cut_between_two_characters) {
-    char buffer[8];
-    size_t bytes = 0;
-    FOR_EACH (fits, "", "a", "a", "a", "a€", "a€") {
-        text_copy(buffer, ++bytes, "a€ä"); /* of 1, 3 and 2 bytes */
+TEST(display_text_is_cut_between_two_characters) {
+    char buffer[16];
+    size_t bytes = 3;
+    FOR_EACH (fits, "...", "a...", "a...", "a...", "a€...", "a€...", "a€ä...", "a€ä💡") {
+        text_copy(buffer, ++bytes, "a€ä💡"); /* of 1, 3, 2 and 4 bytes */
         EXPECT_TEXT(buffer, fits);
     }
-    struct text small = text_init(buffer, 3);
-    text_append(&small, "a€");
+    struct text small = text_init(buffer, 7);
+    text_append(&small, "a💡€");
     text_append(&small, "b"); /* would fit, but must not follow a truncation */
-    EXPECT_TEXT(buffer, "a");
+    text_append_char(&small, 'c');
+    text_appendf(&small, "%d", 1);
+    EXPECT_TEXT(buffer, "a...");
+}
+
+TEST(exact_text_is_unchanged_or_empty) {
+    char path[8];
+    assert_true(text_format_exact(path, sizeof path, "%s/%d", "a\t\xff", 123));
+    EXPECT_TEXT(path, "a\t\xff/123");
+    errno = 0;
+    assert_false(text_format_exact(path, sizeof path, "%s/%d", "a\t\xff", 1234));
+    assert_int_equal(errno, ENAMETOOLONG);
+    EXPECT_TEXT(path, "");
+    assert_true(text_copy_exact(path, sizeof path, "1234567"));
+    assert_false(text_copy_exact(path, sizeof path, "12345678"));
+
+    struct text command = text_local_exact(12);
+    text_append(&command, "rm -r /tmp/x");
+    text_append(&command, "/");
+    assert_true(command.truncated);
+    EXPECT_TEXT(command.data, "");
 }
 
 static void show(const char *untrusted, struct text *out) {
@@ -54,12 +81,51 @@ TEST(hidden_characters_and_bad_utf8_are_made_visible) {
     EXPECT_TEXT(text_temp("%s", "\n"), "\\u000a");
 }
 
-TEST(formats_are_those_of_printf_but_count_characters) {
-    EXPECT_TEXT(text_temp("%d %05d %-4d|%4u %c%%", -7, 42, 3, 9u, 'x'), "-7 00042 3   |   9 x%");
-    EXPECT_TEXT(text_temp("%lld %zu", -1234567890123LL, sizeof(char)), "-1234567890123 1");
-    EXPECT_TEXT(text_temp("%.0f %.2f %6.1f", 2.6, 0.999, 12.34), "3 1.00   12.3");
-    EXPECT_TEXT(text_temp("%-4s|%4s|%*s|%.2s", "ä", "ä", 3, "", "ä\x1bz"),
-                "ä   |   ä|   |ä\\u001b");
+static void __attribute__((format(printf, 1, 2))) expect_as_printf(const char *format, ...) {
+    char expected[512];
+    struct text actual = text_local(sizeof expected);
+    va_list arguments, copy;
+    va_start(arguments, format);
+    va_copy(copy, arguments);
+    vsnprintf(expected, sizeof expected, format, arguments);
+    text_vappendf(&actual, format, copy);
+    va_end(copy);
+    va_end(arguments);
+    EXPECT_TEXT(actual.data, expected);
+}
+
+TEST(every_conversion_prints_what_printf_prints) {
+    expect_as_printf("%d %05d %-4d|%4u %c%% %+d % d %.3d %#x %#o %X", -7, 42, 3, 9u, 'x', 1, 2, 3,
+                     255u, 8u, 255u);
+    expect_as_printf("%hhd %hhu %hd %hu", 200, 300, 40000, 70000);
+    expect_as_printf("%ld %lu %lld %llu %jd %ju %zd %zu %td", LONG_MIN, ULONG_MAX, LLONG_MIN,
+                     ULLONG_MAX, INTMAX_MIN, UINTMAX_MAX, (ssize_t)-1, SIZE_MAX, PTRDIFF_MIN);
+    expect_as_printf("%.0f %.2f %6.1f %e %E %g %G %a %lf %Lf", 2.6, 0.999, 12.34, 1e9, 1e-9, 1e20,
+                     1e-20, 0.5, 1.5, 2.5L);
+    expect_as_printf("%f|%100d", 1e100, 1);
+    expect_as_printf("%*d|%*d|%-*d|%-*d|%.*d|%.*f", 4, 1, -4, 2, 4, 3, -4, 4, -1, 5, -1, 0.5);
+    expect_as_printf("%3c|%-3c|", 'a', 'b');
+    expect_as_printf("%i", -1);
+    expect_as_printf("%p", (void *)&errno);
+}
+
+TEST(the_width_and_precision_of_a_string_count_bytes) {
+    expect_as_printf("%.*s", (int)strlen("ééé"), "ééé=1");
+    expect_as_printf("%-4s|%4s|%*s|%*s|%.2s|%5.2s|%.*s|%.s|", "ä", "ä", 3, "", -3, "a", "äz", "abc",
+                     -1, "all", "none");
+
+    /* Nothing after the precision is read, even to complete a character. */
+    const char unterminated[] = { 'a', '\xe2', '\x82' };
+    EXPECT_TEXT(text_temp("%.*s", 3, unterminated), "a\\ufffd\\ufffd");
+    EXPECT_TEXT(text_temp("%.3s", "ä\x1bz"), "ä\\u001b");
+}
+
+TEST(padding_counts_columns) {
+    struct text out = text_local(40);
+    text_append_padded(&out, "ä", 3);
+    text_append_padded(&out, "\t", -8);
+    text_append_padded(&out, "long", 2);
+    EXPECT_TEXT(out.data, "  ä\\u0009  long");
 }
 
 TEST(human_readable_times_are_rounded_down) {

@@ -830,7 +830,7 @@ TEST(a_name_taken_from_a_file_names_no_dir_and_is_cut_between_characters) {
     reprinted("", 0, "a/b%c");
     EXPECT_TEXT(scenario.settings.name, "a_b_c");
     reprinted("", 0, text_temp("%0*d€", NAME_BYTES - 2, 0));
-    assert_int_equal(strlen(scenario.settings.name), NAME_BYTES - 2);
+    EXPECT_TEXT(scenario.settings.name, text_temp("%0*d...", NAME_BYTES - 4, 0));
 }
 
 /* ---- settings on the command line ---- */

@@ -61,7 +61,7 @@ TEST(data_is_named_by_its_port_whatever_it_contains) {
     EXPECT_TEXT(DESCRIBED, "redis data (tcp 7000, 4 B)");
     begin("the-longest-word-of-all");
     assert_true(tcp_after(0, TO_SERVER, PING));
-    EXPECT_TEXT(packet.name, "the-longest-word-o data");
+    EXPECT_TEXT(packet.name, "the-longest-wor... data");
     begin(NULL);
     assert_true(tcp_after(0, TO_CLIENT, PING));
     EXPECT_TEXT(DESCRIBED, "tcp 7000 (tcp 7000, 14 B)");

@@ -114,7 +114,7 @@ TEST(a_row_never_overruns_its_buffer) {
     clear();
     put(0, 0, "★★★★★");
     assert_int_equal(cells_row_text(&cells, 0, small, sizeof small), 6);
-    EXPECT_TEXT(small, "★★");
+    EXPECT_TEXT(small, "★...");
     assert_int_equal(cells_row_text(&cells, 99, small, sizeof small), 0);
 }
 

@@ -504,13 +504,14 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
     if (file->is_class && result.status == EXIT_USAGE)
         return err_describe(info, ERR_USAGE, "%s: %s", title.data, result.reason);
     if (file->builtin != NULL && result.status != 0 && !is_python_exception(result.reason))
-        return err_describe(
-            info, ERR_USAGE, "%s is not installed%s: %s", title.data,
-            strstr(file->options, "programs=") != NULL ? text_temp(" (%.150s)", result.reason) : "",
-            install.data);
+        return err_describe(info, ERR_USAGE, "%s is not installed%s: %s", title.data,
+                            strstr(file->options, "programs=") != NULL
+                                ? text_temp(" (%s)", text_excerpt(result.reason, 150))
+                                : "",
+                            install.data);
 
-    return err_describe(info, ERR_USAGE, "%s did not report a `version` (%.150s)%s%s", title.data,
-                        result.reason[0] != '\0' ? result.reason : "no output",
+    return err_describe(info, ERR_USAGE, "%s did not report a `version` (%s)%s%s", title.data,
+                        text_excerpt(result.reason[0] != '\0' ? result.reason : "no output", 150),
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 

@@ -61,7 +61,7 @@ static enum err read_once(const char *path, const char **out, struct err_info *i
     free(text);
 
     if (problem != NULL)
-        return err_describe(info, ERR_USAGE, "--config %.200s: %s", path, problem);
+        return err_describe(info, ERR_USAGE, "--config %s: %s", text_excerpt(path, 200), problem);
     return *out != NULL ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 

@@ -51,9 +51,9 @@ static enum err check_dir(struct log_dir logs, const char *path, struct err_info
 
     const char *log = logs.force ? NULL : next_log(dir);
     if (log != NULL)
-        err = err_describe(
-            info, ERR_USAGE,
-            "%.200s already contains %.60s; choose another directory, or add --force", path, log);
+        err = err_describe(info, ERR_USAGE,
+                           "%s already contains %s; choose another directory, or add --force",
+                           text_excerpt(path, 200), text_excerpt(log, 60));
 
     closedir(dir);
     return err;
@@ -76,8 +76,8 @@ static enum err open_dir(const char *path, struct trace_header *header, struct e
         if (log == NULL)
             break;
         if (unlinkat(dirfd(dir), log, 0) != 0)
-            err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path, log,
-                               strerror(errno));
+            err = err_describe(info, ERR_WRITE, "cannot replace %s/%s: %s", text_excerpt(path, 200),
+                               text_excerpt(log, 60), strerror(errno));
     }
 
     closedir(dir);

@@ -98,7 +98,7 @@ static enum err choose_store_node_count(const struct adapter_file *file,
     const struct metadata_value minimum = adapter_file_value(file, "nodes");
     struct metadata_value list = adapter_file_value(file, "store-nodes");
     if (list.data[0] == '\0')
-        text_format(list.data, sizeof list.data, "%.8s+",
+        text_format(list.data, sizeof list.data, "%s+",
                     minimum.data[0] != '\0' ? minimum.data : STRINGIFY(SYSTEM_NODES));
 
     if (setup->assignment.proxy_port != 0)
@@ -108,8 +108,8 @@ static enum err choose_store_node_count(const struct adapter_file *file,
 
     const long default_count = strtol(list.data, NULL, 10);
     if (default_count < 1 || default_count > NODES_MAX - NODES_MIN)
-        return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%.40s`",
-                            title.data, NODES_MAX - NODES_MIN, list.data);
+        return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%s`", title.data,
+                            NODES_MAX - NODES_MIN, text_excerpt(list.data, 40));
     if (setup->store_node_count == 0)
         setup->store_node_count = setup->assignment.node_count > 0 ? setup->assignment.node_count
                                                                    : (uint8_t)default_count;
@@ -121,7 +121,7 @@ static enum err choose_store_node_count(const struct adapter_file *file,
     text_appendf(&text, "--store-nodes %u: the number of nodes for this store must be ",
                  setup->store_node_count);
     for (const char *at = list.data; *at != '\0'; at++)
-        text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%.1s", at));
+        text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%c", *at));
     text_append(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
     return ERR_USAGE;
 }

@@ -54,7 +54,7 @@ static void describe_title(const struct trace_header *header, int cols, struct r
     out->product = setup->system_version;
     out->size_text = short_format("%u %s", instances, instances == 1 ? "instance" : "instances");
     out->verdict_name = header->programs.command;
-    text_format(out->name, sizeof out->name, "store: %.30s", setup->system_version);
+    text_format(out->name, sizeof out->name, "store: %s", text_excerpt(setup->system_version, 30));
 }
 
 /* ---- the headline and the status line ---- */

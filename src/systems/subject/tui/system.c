@@ -59,7 +59,7 @@ static void add_app_status(const struct app_evidence *evidence, struct strip *st
     if (connection.length > 0)
         strip_add(strip, 17, STYLE_BAD, "app %s", connection.data);
     else if (evidence->error[0] != '\0')
-        strip_add(strip, 17, STYLE_BAD, "app: %.40s", evidence->error);
+        strip_add(strip, 17, STYLE_BAD, "app: %s", text_excerpt(evidence->error, 40));
 }
 
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
