@@ -376,8 +376,7 @@ static void append_integer(struct text *self, const struct conversion *spec, va_
 #define APPEND(type)                                                                               \
     append_number(self, spec, spec->modifier, spec->width, spec->precision,                        \
                   va_arg(*arguments, type))
-    /* A signed type and its unsigned counterpart are passed alike; so are char, short and int.
-     * NOLINTBEGIN(bugprone-branch-clone): which of these types are the same depends on the ABI. */
+    /* A signed type and its unsigned counterpart are passed alike; so are char, short and int. */
     if (spec->modifier[0] == 'l' && spec->modifier[1] == 'l')
         APPEND(long long);
     else if (spec->modifier[0] == 'l')
@@ -390,7 +389,6 @@ static void append_integer(struct text *self, const struct conversion *spec, va_
         APPEND(ptrdiff_t);
     else
         APPEND(int);
-        /* NOLINTEND(bugprone-branch-clone) */
 #undef APPEND
 }
 
@@ -403,9 +401,10 @@ static void append_conversion(struct text *self, const struct conversion *spec,
         if (string == NULL)
             string = "(null)";
         /* With a precision, the string need not be terminated. */
-        append_string(self, spec->width, string,
-                      spec->precision < 0 ? strlen(string)
-                                          : strnlen(string, (size_t)spec->precision));
+        size_t length = spec->precision < 0 ? strlen(string) : 0;
+        while ((int)length < spec->precision && string[length] != '\0')
+            length++;
+        append_string(self, spec->width, string, length);
     } else if (strchr("diuxXo", spec->letter) != NULL) {
         append_integer(self, spec, arguments);
     } else if (spec->letter == 'c' && is_plain) {
