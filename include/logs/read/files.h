@@ -9,8 +9,9 @@ struct log_reader;
 
 /* Reads a file (optionally compressed), all files under a directory, or standard input ("-").
  * Skips files that have neither a timestamp nor a known line, and files in a directory that are not
- * logs.  Returns ERR_USAGE if `path` cannot be opened, and ERR_TRACE if it is not text or needs too
- * much memory to decompress.  May also return ERR_READ or an error of log_input_feed(). */
+ * logs.  Returns ERR_USAGE if `path` or an entry under it cannot be opened, and ERR_TRACE if `path`
+ * is not text or needs too much memory to decompress.  May also return ERR_READ or an error of
+ * log_input_feed(). */
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info);
 
 /* Reads a log (optionally compressed) from `fd`, which stays open.  `path` is the name used in

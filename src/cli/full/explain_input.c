@@ -4,7 +4,7 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -61,16 +61,18 @@ static enum err add_trace(struct explain_input *self, const char *path) {
     return buffer_add(&self->trace_paths, path, strlen(path) + 1) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
+/* Also adds a file that cannot be read, so that its error is reported. */
 static enum err add_if_trace(struct explain_input *self, const char *dir, const char *name) {
-    struct text path = text_local(PATH_MAX);
-    text_append(&path, dir);
-    text_append(&path, path.data[path.length - 1] == '/' ? "" : "/");
-    text_append(&path, name);
+    char *path;
+    if (asprintf(&path, "%s%s%s", dir, dir[strlen(dir) - 1] == '/' ? "" : "/", name) < 0)
+        return ERR_NO_MEMORY;
 
     enum file_type content;
-    if (!file_type_detect(path.data, &content))
-        return ERR_NO_MEMORY;
-    return content == FILE_TYPE_TRACE ? add_trace(self, path.data) : ERR_NONE;
+    enum err err = file_type_detect(path, &content) ? ERR_NONE : ERR_NO_MEMORY;
+    if (err == ERR_NONE && (content == FILE_TYPE_TRACE || access(path, R_OK) != 0))
+        err = add_trace(self, path);
+    free(path);
+    return err;
 }
 
 /* Adds the traces in `dir`, unless `dir` also contains logs.  A --keep directory has its logs in

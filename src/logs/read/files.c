@@ -4,9 +4,9 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <limits.h>
 #include <poll.h>
 #include <spawn.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -35,7 +35,7 @@
 /* Completes the message "waiting for ..." when a source is slow. */
 #define WAITING_FOR "more log data or end of input"
 
-enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, DIR_DEPTH_MAX = 16 };
+enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048 };
 
 /* Limit on the decompression window, whose size the archive controls.  It is enough for `xz -9` and
  * `zstd -19`.  The windows of gzip and bzip2 are always small. */
@@ -73,8 +73,8 @@ static enum err fill(struct file_source *self, size_t min_bytes, struct err_info
         }
 
         if (got < 0)
-            return err_describe(info, ERR_READ, "cannot read %s: %s", self->input->path,
-                                strerror(errno));
+            return err_describe(info, ERR_READ, "cannot read %s: %s",
+                                text_excerpt(self->input->path, 400), strerror(errno));
 
         self->pending.length += (size_t)got;
         self->at_eof = got == 0;
@@ -92,7 +92,7 @@ static enum err reject(struct log_input *input, const char *reason, struct err_i
     input->rejection_reason = pool_intern(&input->reader->pool, slice_of(reason));
     if (input->rejection_reason == NULL)
         return logs_no_memory(info);
-    return err_describe(info, ERR_TRACE, "%s %s", input->path, reason);
+    return err_describe(info, ERR_TRACE, "%s %s", text_excerpt(input->path, 300), reason);
 }
 
 static enum err reject_large_window(struct log_input *input, struct err_info *info) {
@@ -401,7 +401,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 static enum err cannot_open(const char *path, struct err_info *info) {
     if (errno == ENOMEM)
         return logs_no_memory(info);
-    return err_describe(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
+    return err_describe(info, ERR_USAGE, "cannot open %s: %s", text_excerpt(path, 400),
+                        strerror(errno));
 }
 
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
@@ -426,11 +427,6 @@ static enum err skip(struct log_reader *self, const char *path, const char *reas
     return ERR_NONE;
 }
 
-static bool is_regular_file(const char *path) {
-    struct stat file;
-    return stat(path, &file) == 0 && S_ISREG(file.st_mode);
-}
-
 static int is_visible(const struct dirent *entry) {
     return entry->d_name[0] != '.';
 }
@@ -439,42 +435,46 @@ static int by_name(const struct dirent **a, const struct dirent **b) {
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-/* Reads all logs under a directory recursively, in name order.  Skips other files. */
-static enum err read_dir(struct log_reader *self, const char *path, int depth,
-                         struct err_info *info) {
+static enum err read_dir(struct log_reader *self, const char *path, struct err_info *info);
+
+/* Reads one entry of a directory, or skips it if it is not a log.  An entry that cannot be read is
+ * an error, because it may be the log of a node. */
+static enum err read_entry(struct log_reader *self, const char *path, struct err_info *info) {
+    struct stat file;
+    if (lstat(path, &file) == 0 && S_ISDIR(file.st_mode))
+        return read_dir(self, path, info);
+    if (has_extension(path, OTHER_EXTENSIONS))
+        return skip(self, path, "is not a log", info);
+    if (stat(path, &file) != 0)
+        return cannot_open(path, info);
+    if (S_ISDIR(file.st_mode))
+        return skip(self, path, "is a link to a directory", info);
+    if (!S_ISREG(file.st_mode))
+        return skip(self, path, "is not a regular file", info);
+
+    /* After ERR_TRACE, the input is already marked as rejected. */
+    const enum err err = read_file(self, path, info);
+    return err == ERR_TRACE ? ERR_NONE : err;
+}
+
+/* Reads all logs under a directory recursively, in name order. */
+static enum err read_dir(struct log_reader *self, const char *path, struct err_info *info) {
     struct dirent **entries;
     const int count = scandir(path, &entries, is_visible, by_name);
     if (count < 0)
         return cannot_open(path, info);
 
+    const char *slash = path[strlen(path) - 1] == '/' ? "" : "/";
     enum err err = ERR_NONE;
-
     for (int i = 0; i < count; i++) {
-        struct text inner = text_local(PATH_MAX);
-        text_append(&inner, path);
-        if (path[strlen(path) - 1] != '/')
-            text_append_char(&inner, '/');
-
-        text_append(&inner, entries[i]->d_name);
+        char *inner;
+        if (err == ERR_NONE && asprintf(&inner, "%s%s%s", path, slash, entries[i]->d_name) < 0)
+            err = logs_no_memory(info);
+        if (err == ERR_NONE) {
+            err = read_entry(self, inner, info);
+            free(inner);
+        }
         free(entries[i]);
-        if (err != ERR_NONE)
-            continue;
-
-        /* Follow links to files, but not to directories. */
-        struct stat file;
-        const bool exists = !inner.truncated && lstat(inner.data, &file) == 0;
-        err = ERR_USAGE;
-        if (exists && S_ISDIR(file.st_mode) && depth < DIR_DEPTH_MAX)
-            err = read_dir(self, inner.data, depth + 1, info);
-        else if (exists && is_regular_file(inner.data) &&
-                 !has_extension(inner.data, OTHER_EXTENSIONS))
-            err = read_file(self, inner.data, info);
-        /* ERR_USAGE: the file was not read or cannot be opened.  ERR_TRACE: its input is already
-         * marked as rejected.  Neither stops the scan of the directory. */
-        if (err == ERR_USAGE)
-            err = skip(self, inner.data, "is not a log", info);
-        if (err == ERR_TRACE)
-            err = ERR_NONE;
     }
 
     free(entries);
@@ -490,7 +490,7 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
         return read_file(self, path, info);
 
     const size_t before = self->inputs.count;
-    const enum err err = read_dir(self, path, 0, info);
+    const enum err err = read_dir(self, path, info);
     /* Each file that is read or skipped adds an input.  If none did, record the directory itself.
      */
     if (err == ERR_NONE && self->inputs.count == before)

@@ -97,7 +97,7 @@ enum err log_reader_check_has_logs(const struct log_reader *self, struct err_inf
     if (count == 0)
         return err_describe(info, ERR_TRACE, "no logs found");
 
-    return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.data[0]->path,
+    return err_describe(info, ERR_TRACE, "%s %s%s", text_excerpt(self->inputs.data[0]->path, 300),
                         rejection_reason(self->inputs.data[0]),
                         count > 1 ? ", and no other file is a log" : "");
 }
