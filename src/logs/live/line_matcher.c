@@ -235,14 +235,8 @@ static void format_excerpt(const struct log_line *line, struct slice part, struc
         text_append(out, "... ");
     }
 
-    const size_t space = out->capacity - out->length - sizeof "...";
-    const char *to = (size_t)(end - from) > space ? from + space : end;
-    while (to < end && to > from && text_is_continuation(*to))
-        to--;
-
-    for (; from < to; from++)
+    for (; from < end && !out->truncated; from++)
         text_append_char(out, *from == '\t' ? ' ' : *from);
-    text_append(out, to < end ? "..." : "");
 }
 
 bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,

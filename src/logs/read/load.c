@@ -1,12 +1,10 @@
 /* Loads the built-in and user-supplied rule files into a log reader. */
 #include "logs/read/load.h"
 
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/error.h"
-#include "core/base/text.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
@@ -53,10 +51,12 @@ enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_i
 
     while (err == ERR_NONE && rule_paths != NULL && *rule_paths != '\0') {
         const size_t length = strcspn(rule_paths, ",");
-        struct text path = text_local(PATH_MAX);
-        text_append_n(&path, rule_paths, length);
-        if (length > 0)
-            err = add_rules_file(reader, path.data, info);
+        char *path = strndup(rule_paths, length);
+        if (path == NULL)
+            err = logs_no_memory(info);
+        else if (length > 0)
+            err = add_rules_file(reader, path, info);
+        free(path);
         rule_paths += length + (rule_paths[length] == ',');
     }
 

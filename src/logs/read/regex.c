@@ -135,9 +135,10 @@ struct regex *regex_compile(const struct pattern *pattern) {
     if (self == NULL)
         return NULL;
 
-    struct text source = text_local(SOURCE_BYTES);
+    struct text source = text_local_exact(SOURCE_BYTES);
     self->pattern = *pattern;
     translate(self, &source);
+    ENSURE(!source.truncated);
 
     int error;
     PCRE2_SIZE offset;

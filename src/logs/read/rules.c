@@ -39,7 +39,7 @@ static bool read_names(struct reader *tokens, char out[LOG_PHRASE_BYTES]) {
     if (!reader_rest_of_line(tokens, names, sizeof names))
         return false;
 
-    text_format(out, LOG_PHRASE_BYTES, "%s ", names);
+    ENSURE(text_format_exact(out, LOG_PHRASE_BYTES, "%s ", names));
     return true;
 }
 
@@ -276,8 +276,9 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     const char *slash = strrchr(name, '/'), *base = slash != NULL ? slash + 1 : name;
     const char *dot = strrchr(base, '.');
     const bool has_suffix = dot != NULL && dot > base && text_equal(dot, ".logs");
-    struct text stem = text_init(system->name, sizeof system->name);
-    text_append_n(&stem, base, has_suffix ? (size_t)(dot - base) : strlen(base));
+    system->name = pool_copy(&self->pool, has_suffix ? slice_between(base, dot) : slice_of(base));
+    if (system->name == NULL)
+        return logs_no_memory(info);
     text_copy(system->title, sizeof system->title, system->name);
 
     char *end = at + text.length;

@@ -122,15 +122,15 @@ enum leadership_model {
 
 /* `= runs vault for Vault`: a system that ringleader can run to reproduce what the logs show. */
 struct log_repro_system {
-    char system[LOG_PHRASE_BYTES]; /* the system's name and options */
-    char product[LOG_WORD_BYTES];  /* applies only to this product; "" for any */
+    char system[LOG_PHRASE_BYTES];  /* the system's name and options */
+    char product[LOG_PHRASE_BYTES]; /* applies only to this product; "" for any */
 };
 
 enum { LOG_REPRO_SYSTEMS_MAX = 2 };
 
 struct log_system {
     const char *path;             /* of the rule file */
-    char name[LOG_WORD_BYTES];    /* the file name without .logs */
+    const char *name;             /* the file name without .logs */
     char title[LOG_PHRASE_BYTES]; /* `# logs: etcd` */
     enum leadership_model leadership_model;
     char together_in[LOG_PHRASE_BYTES]; /* WORDS of `together in WORDS`, or "" */
