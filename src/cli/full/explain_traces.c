@@ -47,7 +47,7 @@ struct trace_check {
     struct run_record *record; /* owned; NULL unless an incident summary or a report is needed */
     struct history history;    /* open only for a query */
     const char *tolerated;     /* the first violations that do not fail the run, one per line */
-    int tolerated_count;
+    int tolerated_count;       /* lines in `tolerated` */
 };
 
 static bool wants_incident(const struct traces_request *request) {
@@ -62,8 +62,11 @@ static bool wants_timeline(const struct traces_request *request) {
 
 static void record_tolerated_violation(struct trace_check *self, const struct run *run,
                                        const struct event *event) {
-    if (self->tolerated_count == TOLERATED_MAX)
+    if (self->tolerated_count >= TOLERATED_MAX) {
+        results_add_lines(self->results, &self->tolerated, "... and more: -vv prints every event");
+        self->tolerated_count = TOLERATED_MAX + 1;
         return;
+    }
 
     const struct run_failure tolerated = { .event = *event,
                                            .trace_line = run_trace_line(run, event) };
