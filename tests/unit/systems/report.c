@@ -12,6 +12,7 @@
 #include "report/reproduce.h"
 #include "report/run_record.h"
 #include "report/timeline.h"
+#include "systems/subject/report/configuration_report.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
@@ -127,6 +128,23 @@ TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
     assert_non_null(strstr(code, "\nfailover 1s # This is the time allowed for a failover"));
     assert_null(strstr(code, "\nfailover 1s\n"));
     assert_null(strstr(code, "\nring "));
+
+    document_free(&document);
+    run_record_free(record);
+}
+
+TEST(a_note_with_non_ascii_text_ends_with_its_line) {
+    struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
+    system_setup(&header)->assignment =
+        (struct config_assignment){ .same_identity = "AB\tidentité\nBC\tname\n" };
+    struct run_record *record = run_record_new(&header);
+    assert_non_null(record);
+
+    struct document document = { 0 };
+    configuration_add_tables(&document, record);
+    assert_string_equal(document.first->text, "A and B have the same `identité` in your files, and "
+                                              "keep it in the test. It should be unique.");
+    EXPECT_TEXT(document.first->next->text, "B and C have the same `name` [...]");
 
     document_free(&document);
     run_record_free(record);
