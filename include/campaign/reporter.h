@@ -9,6 +9,7 @@
  */
 #pragma once
 
+#include <limits.h>
 #include <stdio.h>
 
 #include "campaign/campaign.h"
@@ -50,6 +51,11 @@ struct reporter {
  * called. */
 int reporter_open(struct reporter *self, const struct results_kind *kind,
                   const struct reporter_request *request);
+
+/* Expands request->trace_path for the group `name`.  Returns ERR_USAGE if the path is too long, or
+ * an error of output_check_overwrite(). */
+enum err reporter_trace_path(const struct reporter_request *request, const char *name,
+                             char out[PATH_MAX], struct err_info *info);
 
 /* Prints the text that precedes the entries, if any.  Set results.total first. */
 void reporter_print_header(struct reporter *self);

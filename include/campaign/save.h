@@ -11,12 +11,15 @@
 #include "report/document.h"
 #include "runtime/io/output.h"
 
+/* The size of a directory's path, which leaves space for NAME-logs/FILE in PATH_MAX. */
+enum { SAVE_DIR_BYTES = PATH_MAX - 2 * (NAME_MAX + 1) };
+
 struct save_dir {
-    /* Borrowed; if NULL, the first unused ringleader-failure-N is used. */
+    /* Borrowed; must fit in `path`.  If NULL, the first unused ringleader-failure-N is used. */
     const char *requested_path;
     struct overwrite_policy overwrite;
 
-    char path[PATH_MAX]; /* "" until the directory is created */
+    char path[SAVE_DIR_BYTES]; /* "" until the directory is created */
     enum err err;
     struct err_info info;
 };

@@ -3,6 +3,7 @@
 
 #include <limits.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "campaign/campaign.h"
 #include "campaign/save.h"
@@ -42,6 +43,9 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
         return check_exit;
 
     struct err_info info;
+    if (request->save_path != NULL && strlen(request->save_path) >= SAVE_DIR_BYTES)
+        return diagnostics_usage_error("--keep: the path is longer than %d bytes",
+                                       SAVE_DIR_BYTES - 1);
     if (request->save_path != NULL &&
         output_check_dir_writable(request->save_path, &info) != ERR_NONE)
         return diagnostics_report(ERR_WRITE, &info);
@@ -51,6 +55,12 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
         results_format_command(&self->results, &(struct command_line_edits){ 0 });
     if (request->shard.count > 0)
         self->results.shard = request->shard;
+
+    /* The command identifies the campaign when its shards are merged. */
+    if (request->shard.count > 1 && self->results.command[0] == '\0' &&
+        !self->results.is_out_of_memory)
+        return diagnostics_usage_error("--shard: the command line is longer than %d bytes",
+                                       COMMAND_LINE_BYTES - 1);
     return EXIT_PASS;
 }
 
@@ -87,6 +97,16 @@ static void print_entry(struct reporter *self, const struct entry *entry) {
     print_document(self, &document);
 }
 
+enum err reporter_trace_path(const struct reporter_request *request, const char *name,
+                             char out[PATH_MAX], struct err_info *info) {
+    struct text path = text_init_exact(out, PATH_MAX);
+    output_expand_trace_path(request->trace_path, name, &path);
+    if (path.truncated)
+        return err_describe(info, ERR_USAGE, "--trace: the path is longer than %d bytes",
+                            PATH_MAX - 1);
+    return output_check_overwrite(request->report.overwrite, out, OUTPUT_TRACE, info);
+}
+
 /* Exports `run`, the worst of its group so far, for --trace and --report. */
 static enum err export_run(const struct reporter_request *request, struct entry *entry,
                            struct campaign_run *run, struct err_info *info) {
@@ -95,9 +115,10 @@ static enum err export_run(const struct reporter_request *request, struct entry 
     if (err != ERR_NONE || request->trace_path == NULL || run->spec.trace_path != NULL)
         return err;
 
-    struct text path = text_local(PATH_MAX);
-    output_expand_trace_path(request->trace_path, entry->group, &path);
-    return save_trace(run, request->report.overwrite, path.data, info);
+    char path[PATH_MAX];
+    if (reporter_trace_path(request, entry->group, path, info) != ERR_NONE)
+        return ERR_WRITE;
+    return save_trace(run, request->report.overwrite, path, info);
 }
 
 /* A run that was ended by an error, a signal or a closed stdout cannot be reproduced. */

@@ -19,6 +19,7 @@
 #include "campaign/scratch.h"
 #include "core/base/error.h"
 #include "core/base/range.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -39,13 +40,8 @@ enum { FILE_STEM_BYTES = NAME_MAX - sizeof ".jsonl" };
 /* Joins `dir`, `name` and `suffix` into the path `out`, and returns `out`. */
 static const char *join_path(char out[PATH_MAX], const char *dir, const char *name,
                              const char *suffix) {
-    struct text path = text_init(out, PATH_MAX);
-
-    text_append(&path, dir);
-    if (path.length > 0 && out[path.length - 1] != '/')
-        text_append_char(&path, '/');
-    text_append(&path, name);
-    text_append(&path, suffix);
+    const char *slash = dir[0] == '\0' || dir[strlen(dir) - 1] == '/' ? "" : "/";
+    ENSURE(text_format_exact(out, PATH_MAX, "%s%s%s%s", dir, slash, name, suffix));
     return out;
 }
 
@@ -157,7 +153,7 @@ static enum err make_dir(struct save_dir *self) {
 
         output_make_parents(path, 0777);
         if (mkdir(path, 0777) == 0 || (errno == EEXIST && self->requested_path != NULL))
-            text_copy(self->path, sizeof self->path, path);
+            ENSURE(text_copy_exact(self->path, sizeof self->path, path));
         else if (errno != EEXIST)
             return output_error(path, ERR_WRITE, strerror(errno), &self->info);
     }

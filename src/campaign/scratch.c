@@ -12,6 +12,7 @@
 #include "campaign/run.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/io/output.h"
 #include "runtime/session/engine.h"
@@ -19,25 +20,29 @@
 #include "runtime/session/subject_session.h"
 
 void scratch_reserve(struct scratch *self) {
+    _Static_assert(sizeof programs_launcher.dir + sizeof "/run-4294967295" <=
+                       sizeof self->path_prefix,
+                   "every scratch path fits");
     static unsigned count;
     struct err_info ignored;
 
     if (programs_open(&ignored) == ERR_NONE)
-        snprintf(self->path_prefix, sizeof self->path_prefix, "%s/run-%u", programs_launcher.dir,
-                 ++count);
+        ENSURE(text_format_exact(self->path_prefix, sizeof self->path_prefix, "%s/run-%u",
+                                 programs_launcher.dir, ++count));
 }
 
 void scratch_prepare(struct scratch *self, struct run_spec *spec) {
     if (self->path_prefix[0] == '\0')
         return;
 
-    snprintf(self->trace_path, sizeof self->trace_path, "%s-%d.jsonl", self->path_prefix,
-             (int)getpid());
+    ENSURE(text_format_exact(self->trace_path, sizeof self->trace_path, "%s-%d.jsonl",
+                             self->path_prefix, (int)getpid()));
     spec->scratch_trace_path = self->trace_path;
 
     const struct log_dir logs = { .path = self->log_dir, .force = true };
     struct err_info ignored;
-    snprintf(self->log_dir, sizeof self->log_dir, "%s-%d-logs", self->path_prefix, (int)getpid());
+    ENSURE(text_format_exact(self->log_dir, sizeof self->log_dir, "%s-%d-logs", self->path_prefix,
+                             (int)getpid()));
     if (spec->header.subject->speaks_node_protocol)
         spec->scratch_log_dir = self->log_dir;
     else if (log_dir_open(logs, NULL, &spec->header, &ignored) != ERR_NONE)
@@ -62,14 +67,15 @@ enum err scratch_copy_file(const char *from, struct overwrite_policy overwrite, 
 }
 
 static void save_log(const struct engine *engine, uint8_t node, const char *dir) {
-    struct text last_line = text_local(RUN_LINE_BYTES), log = text_local(PATH_MAX);
+    struct text last_line = text_local(RUN_LINE_BYTES), log = text_local_exact(PATH_MAX);
     engine_append_stderr(engine, node, &last_line, &log);
+    ENSURE(!log.truncated);
     if (last_line.length == 0)
         return;
 
     char copy[PATH_MAX];
     struct err_info ignored;
-    snprintf(copy, sizeof copy, "%s/%s.log", dir, node_name(node));
+    ENSURE(text_format_exact(copy, sizeof copy, "%s/%s.log", dir, node_name(node)));
     (void)mkdir(dir, 0700);
     (void)scratch_copy_file(log.data, (struct overwrite_policy){ .force = true }, copy, &ignored);
 }

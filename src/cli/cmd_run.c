@@ -16,7 +16,6 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
-#include "runtime/io/output.h"
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/run_header.h"
@@ -169,15 +168,12 @@ static int load_rows(const struct options *options, const char *operand,
     return code;
 }
 
-static int set_trace_paths(const char *pattern, struct scenario_row rows[], int count) {
+static int set_trace_paths(const struct reporter_request *output, struct scenario_row rows[],
+                           int count) {
     struct err_info info;
     enum err err = ERR_NONE;
-
-    for (struct scenario_row *row = rows; err == ERR_NONE && row < rows + count; row++) {
-        struct text path = text_init(row->trace_path, sizeof row->trace_path);
-        output_expand_trace_path(pattern, row->name, &path);
-        err = output_check_overwrite(row->spec.overwrite, row->trace_path, OUTPUT_TRACE, &info);
-    }
+    for (struct scenario_row *row = rows; err == ERR_NONE && row < rows + count; row++)
+        err = reporter_trace_path(output, row->name, row->trace_path, &info);
 
     return diagnostics_report(err, &info);
 }
@@ -208,8 +204,9 @@ static int execute_rows(const struct options *options, struct scenario_row rows[
     };
     request.print_level = print_level_of(options, request.output.format);
 
-    const char *trace = request.output.trace_path;
-    const int code = trace != NULL ? set_trace_paths(trace, rows, count) : EXIT_PASS;
+    const int code = request.output.trace_path != NULL
+                         ? set_trace_paths(&request.output, rows, count)
+                         : EXIT_PASS;
     return code != EXIT_PASS ? code : scenario_campaign_execute(&request);
 }
 

@@ -70,9 +70,10 @@ static const char *pager_command(void) {
 /* Starts a shell command that reads from `input`, with the signals that we ignore restored.
  * Returns its process id, or -1. */
 static pid_t start_pager(const char *command, int input) {
-    char shell[] = "sh", option[] = "-c", line[4096];
+    char shell[] = "sh", option[] = "-c", *line = strdup(command);
     char *const argv[] = { shell, option, line, NULL };
-    text_copy(line, sizeof line, command);
+    if (line == NULL)
+        return -1;
 
     sigset_t ignored;
     sigemptyset(&ignored);
@@ -94,6 +95,7 @@ static pid_t start_pager(const char *command, int input) {
 
     posix_spawn_file_actions_destroy(&actions);
     posix_spawnattr_destroy(&attributes);
+    free(line);
     return pid;
 }
 

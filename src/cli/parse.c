@@ -516,14 +516,17 @@ static enum err check_entry_options(char *const *arguments, int count, struct er
 
 static enum err set_program(struct options *self, char *const *arguments, int count,
                             struct err_info *info) {
-    /* One extra byte, so that an overlong command is rejected rather than truncated. */
-    struct text command = text_local(PROGRAM_BYTES + 1);
+    struct text command = text_local_exact(PROGRAM_BYTES);
     struct statement_error error;
     for (int i = 0; i < count; i++) {
         if (i > 0)
             text_append_char(&command, ' ');
         text_append_posix_quoted(&command, arguments[i]);
     }
+
+    if (command.truncated)
+        return err_describe(info, ERR_USAGE, "--: the program's command is longer than %d bytes",
+                            PROGRAM_BYTES - 1);
 
     self->program = arguments;
     if (!settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))

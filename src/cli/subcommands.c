@@ -39,8 +39,8 @@ const struct subcommand *subcommand_find(const char *name) {
 
 struct line_text subcommand_invocation(const struct subcommand *self) {
     struct line_text typed;
-    snprintf(typed.data, sizeof typed.data, "ringleader%s%s", self == &cmd_dashboard ? "" : " ",
-             self->name);
+    text_format(typed.data, sizeof typed.data, "ringleader%s%s", self == &cmd_dashboard ? "" : " ",
+                self->name);
     return typed;
 }
 

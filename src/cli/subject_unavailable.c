@@ -12,18 +12,29 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "runtime/io/builtin.h"
+#include "runtime/io/lines.h"
 #include "runtime/session/diagnostics.h"
-#include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
+
+enum { SOURCE_LINE_BYTES = 65536 }; /* a longer line ends the search */
 
 enum file_class { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
 
 /* Returns true if the file's header marks it as an adapter (assets/manual/embedded.md). */
 static bool is_adapter(const char *path) {
-    char head[2048] = "\n";
-    size_t length;
-    return setup_read_file(path, head + 1, sizeof head - 2, &length) == EXIT_PASS &&
-           strstr(head, "\n# system:") != NULL;
+    static const char mark[] = "# system:";
+    struct lines file;
+    struct err_info ignored;
+    enum err err = lines_open(&file, path, SOURCE_LINE_BYTES, &ignored);
+    bool found = false;
+    for (size_t bytes = 1; err == ERR_NONE && bytes > 0 && !found;) {
+        const char *line;
+        err = lines_next(&file, &line, &bytes, &ignored);
+        found = err == ERR_NONE && bytes >= strlen(mark) && memcmp(line, mark, strlen(mark)) == 0;
+    }
+
+    lines_close(&file);
+    return found;
 }
 
 static enum file_class classify_files(const char *command) {

@@ -18,18 +18,16 @@
 #include "systems/subject/session/systems.h"
 #include "systems/adapters.h"
 
-/* Prints the node program template, replacing every NAME with `path`. */
-static void print_template(FILE *out, const char *path) {
+/* Prints the node program template, replacing every NAME with `quoted_path`. */
+static void print_template(FILE *out, const char *quoted_path) {
     /* The example program "new" always exists. */
     const char *at = example_program_find("new")->contents;
-    struct text expanded = text_local(16000);
     for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
-        text_append_n(&expanded, at, (size_t)(next - at));
-        text_append_posix_quoted(&expanded, path);
+        print_lines_until(out, at, next);
+        print(out, "%s", quoted_path);
     }
 
-    text_append(&expanded, at);
-    print_lines(out, expanded.data);
+    print_lines(out, at);
 }
 
 static enum err find_scenario(const char *path, const char *name, const char **out,
@@ -94,17 +92,18 @@ static int new_main(const struct options *options) {
     FILE *out = output_create(path, false, &info);
     if (out == NULL)
         return diagnostics_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
+
+    text_append_shell_path(&quoted, path);
     if (text != NULL)
         print_lines(out, text);
     else
-        print_template(out, path);
+        print_template(out, quoted.data);
 
     err = output_close(out, path, &info);
     if (err != ERR_NONE || is_scenario)
         return diagnostics_report(err, &info);
 
     (void)chmod(path, 0755);
-    text_append_shell_path(&quoted, path);
     if (system != NULL)
         print(stdout, "%s %s%s\n",
               store != NULL ? "use it with: --store" : "watch it: ringleader --",

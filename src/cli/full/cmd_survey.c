@@ -5,12 +5,12 @@
 
 #include "harness/survey/survey.h"
 #include "harness/survey/survey_faults.h"
+#include "campaign/reporter.h"
 #include "cli/campaign_options.h"
 #include "cli/full/commands.h"
 #include "cli/option_row.h"
 #include "cli/option_rules.h"
 #include "cli/options.h"
-#include "runtime/io/output.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/run_header.h"
 #include "systems/subject/session/systems.h"
@@ -95,11 +95,9 @@ static int check_traces(const struct survey_request *request) {
 
     struct err_info info;
     enum err err = ERR_NONE;
-    for (int i = 0; err == ERR_NONE && i < request->fault_count; i++) {
-        struct text path = text_local(PATH_MAX);
-        output_expand_trace_path(request->output.trace_path, request->faults[i]->name, &path);
-        err = output_check_overwrite(request->spec.overwrite, path.data, OUTPUT_TRACE, &info);
-    }
+    char path[PATH_MAX];
+    for (int i = 0; err == ERR_NONE && i < request->fault_count; i++)
+        err = reporter_trace_path(&request->output, request->faults[i]->name, path, &info);
 
     return diagnostics_report(err, &info);
 }

@@ -176,6 +176,9 @@ static int check_messages(const struct test_request *request) {
         char body[NOTE_BYTES];
         if (strchr(text, '\n') != NULL)
             return diagnostics_usage_error("--send: the message must be on one line");
+        if (strlen(text) >= sizeof body)
+            return diagnostics_usage_error("--send: the message is longer than %zu bytes",
+                                           sizeof body - 1);
 
         reader_init(&reader, text, strlen(text), NODES_MAX);
         if (!reader_json_message(&reader, body, sizeof body) && !reader_fail(&reader))

@@ -15,17 +15,16 @@
 #include "runtime/io/print.h"
 #include "systems/adapters.h"
 
-/* Prints prefix + word if it starts with `typed`.  Appends a tab and `help` unless that is NULL. */
-static void offer(const char *typed, const char *prefix, const char *word, const char *help) {
-    char candidate[400];
-    snprintf(candidate, sizeof candidate, "%s%s", prefix, word);
-    if (text_starts_with(candidate, typed))
-        print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", candidate, help);
+/* Prints the first `kept` bytes of `typed` and then `word`, if that completes `typed`.  Appends a
+ * tab and `help` unless that is NULL. */
+static void offer(const char *typed, size_t kept, const char *word, const char *help) {
+    if (text_starts_with(word, typed + kept))
+        print(stdout, help != NULL ? "%.*s%s\t%s\n" : "%.*s%s\n", (int)kept, typed, word, help);
 }
 
 static void offer_builtins(const char *typed, const struct builtin *rows, int count) {
     for (int i = 0; i < count; i++)
-        offer(typed, "", rows[i].name, rows[i].title);
+        offer(typed, 0, rows[i].name, rows[i].title);
 }
 
 /* Returns the option named by `word` (up to any "=") if it takes a value, or NULL. */
@@ -41,17 +40,14 @@ static const struct option_row *option_with_value(const struct subcommand *comma
 static enum completion offer_values(const struct option_row *row, const char *typed,
                                     size_t value_offset) {
     const char *words[OPTION_CHOICES_MAX];
-    char prefix[300];
-    snprintf(prefix, sizeof prefix, "%.*s", (int)value_offset, typed);
     for (int i = 0, count = option_row_get_choices(row, words); i < count; i++)
-        offer(typed, prefix, words[i], NULL);
+        offer(typed, value_offset, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* e.g. quorum=majority,lea */
         struct completions found = { .count = 0 };
         completion_find(SYNTAX_SETTINGS, typed + value_offset, strlen(typed + value_offset),
                         NODES_MAX, &found);
-        snprintf(prefix, sizeof prefix, "%.*s", (int)(value_offset + found.start), typed);
         for (int i = 0; i < found.count; i++)
-            offer(typed, prefix, found.word[i], NULL);
+            offer(typed, value_offset + found.start, found.word[i], NULL);
     }
 
     const bool is_path = text_equal(row->argument, "FILE") || text_equal(row->argument, "DIR");
@@ -63,7 +59,7 @@ static enum completion offer_settings(const struct subcommand *command, const ch
                                       size_t value_offset) {
     const char *comma = strrchr(typed, ',');
     const char *item = comma != NULL ? comma + 1 : typed + value_offset;
-    const char *before = text_temp("%.*s", (int)(item - typed), typed);
+    const size_t kept = (size_t)(item - typed);
     const struct option_row *rows[OPTIONS_MAX];
 
     for (int i = 0, count = subcommand_get_options(command, rows); i < count; i++) {
@@ -73,8 +69,8 @@ static enum completion offer_settings(const struct subcommand *command, const ch
 
         const char *start = text_temp("%s=", row->name);
         if (text_starts_with(item, start))
-            return offer_values(row, typed, (size_t)(item - typed) + strlen(start));
-        offer(typed, before, row->argument[0] != '\0' ? start : row->name, row->help);
+            return offer_values(row, typed, kept + strlen(start));
+        offer(typed, kept, row->argument[0] != '\0' ? start : row->name, row->help);
     }
 
     return COMPLETE_NOTHING;
@@ -85,12 +81,12 @@ static enum completion offer_operands(const struct subcommand *command, const ch
                                       bool is_first) {
     const char *word, *help;
     for (int i = 1; is_first && command_set.list[i] != NULL; i++)
-        offer(typed, "", command_set.list[i]->name, command_set.list[i]->summary);
+        offer(typed, 0, command_set.list[i]->name, command_set.list[i]->summary);
     if (is_first && typed[0] == '\0')
         return COMPLETE_NOTHING; /* the command names already fill a screen */
     for (int i = 0; command->operand_choice != NULL && command->operand_choice(i, &word, &help);
          i++)
-        offer(typed, "", word, help);
+        offer(typed, 0, word, help);
     if ((command->operand_traits & OPERANDS_SCENARIOS) != 0)
         offer_builtins(typed, builtins, builtin_count);
     if (command->takes_program)
@@ -107,7 +103,8 @@ enum completion completion_print(const char *line) {
     char buffer[4096], *rest = buffer;
     bool in_program = false;
     int count = 0;
-    text_copy(buffer, sizeof buffer, line);
+    if (!text_copy_exact(buffer, sizeof buffer, line))
+        return COMPLETE_FILES; /* only a list of files is this long */
 
     while (rest != NULL) {
         const char *word = strsep(&rest, " ");
@@ -153,7 +150,7 @@ enum completion completion_print(const char *line) {
         struct text help = text_local(OPTION_HELP_BYTES);
         option_help_append(command, rows[i], &help);
         if (!rows[i]->is_setting)
-            offer(typed, "--", rows[i]->name, help.data);
+            offer(typed, 0, text_temp("--%s", rows[i]->name), help.data);
     }
 
     return COMPLETE_NOTHING;

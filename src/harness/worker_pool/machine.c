@@ -2,6 +2,7 @@
  * tightest limit of this process's cgroup and its ancestors. */
 #include "harness/worker_pool/machine.h"
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,13 +13,14 @@
 #include "runtime/threads/sys.h"
 
 #define USABLE_FRACTION 0.75
-enum { FILE_BYTES = 4096 };
+enum { FILE_BYTES = 16384 };
 
 /* Returns the number that follows `key` in a file, or -1 if there is none, as for "max". */
 static int64_t read_number(const char *dir, const char *name, const char *key) {
-    char text[FILE_BYTES], *end;
-    const char *at =
-        sys_read_file(text_temp("%s/%s", dir, name), text, sizeof text) ? strstr(text, key) : NULL;
+    char path[PATH_MAX], text[FILE_BYTES], *end;
+    const bool is_read = text_format_exact(path, sizeof path, "%s/%s", dir, name) &&
+                         sys_read_file(path, text, sizeof text);
+    const char *at = is_read ? strstr(text, key) : NULL;
     if (at == NULL)
         return -1;
 
@@ -76,8 +78,10 @@ static void read_cgroup_hierarchy(struct machine *self, const char *list, const 
 
     group += strlen(key);
     for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
-        if (group[length] == '/' || (group[length] == '\n' && length > 1))
-            read_cgroup(self, text_temp("%s%.*s", root, length, group));
+        char dir[PATH_MAX];
+        if ((group[length] == '/' || (group[length] == '\n' && length > 1)) &&
+            text_format_exact(dir, sizeof dir, "%s%.*s", root, length, group))
+            read_cgroup(self, dir);
     }
 }
 

@@ -1,6 +1,7 @@
 /* Tests how a run is set up, started and read back for a subject that is defined only by its
  * `struct subject`. */
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "cli/subject_unavailable.h"
 #include "core/base/error.h"
@@ -121,6 +122,17 @@ TEST(a_subject_is_chosen_by_its_name_and_starts_on_the_engines_that_it_has) {
     header.engine = ENGINE_THREADS;
     assert_int_equal(session_open(session, &options), ERR_USAGE);
     free(session);
+}
+
+TEST(an_adapter_with_a_long_comment_needs_the_full_build) {
+    char path[] = "/tmp/adapter.XXXXXX";
+    assert_int_equal(close(mkstemp(path)), 0);
+    assert_int_equal(system(text_temp("printf '#%%3000s\\n# system: Toy\\n' > %s", path)), 0);
+    const bool is_good = set_up(text_temp("program=%s", path), "end");
+    assert_int_equal(unlink(path), 0);
+
+    assert_false(is_good);
+    EXPECT_TEXT(diagnostics.first_error.text, "[...]` needs the full build[...]");
 }
 
 /* Simulates the scenario for at most an hour, and prints its exit code and the reason. */
