@@ -89,6 +89,11 @@ def test_clients_use_the_frontend_for_writes_and_localhost_only_those_of_the_clu
     assert adapter.user_proxy.configs[0].cluster_ports() == [5000, 5001]
 
 
+def test_every_port_of_the_cluster_is_forwarded_from_localhost():
+    adapter = configured("redis", files={"lb": listen(*(f"bind :{5001 + n}" for n in range(20)))})
+    assert "5020=proxy" in head_values(adapter, "ports")[0]
+
+
 def test_servers_on_one_host_are_distinguished_by_their_ports():
     text = rendered("galera", example("galera.cfg"))
     assert "server two 10.0.0.2:3306 port 9200 backup\n" in text

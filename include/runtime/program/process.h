@@ -25,12 +25,9 @@ struct process {
     bool is_skipping_line;     /* discarding the rest of an overlong line */
     int64_t log_offset;        /* size of the log file at the latest start */
     uint64_t written_bytes;    /* to its stdin */
-    /* Additional environment for process_start(), as "NAME=value\0...\0".  Borrowed; may be
-     * NULL. */
-    char *extra_env;
-    bool stdin_is_socket;    /* for process_start(): use a socket, not a pipe */
-    bool no_terminal;        /* for process_start(): new session, so it cannot open /dev/tty */
-    bool has_persistent_log; /* see process_set_persistent_log() */
+    bool stdin_is_socket;      /* for process_start(): use a socket, not a pipe */
+    bool no_terminal;          /* for process_start(): new session, so it cannot open /dev/tty */
+    bool has_persistent_log;   /* see process_set_persistent_log() */
     bool is_stopped;
     bool is_out_of_memory; /* an I/O buffer could not be grown */
     int wait_status;       /* from waitpid() */
@@ -45,6 +42,10 @@ bool process_set_persistent_log(struct process *self, struct launcher *launcher,
  * ERR_NO_FD, ERR_NO_THREAD (cannot spawn). */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info);
+
+/* Like process_start(), with additional variables in the form "NAME=value\0...\0". */
+enum err process_start_with_env(struct process *self, struct launcher *launcher,
+                                const char *command, char *extra_env, struct err_info *info);
 
 /* Sends SIGSTOP or SIGCONT to the process group. */
 void process_set_stopped(struct process *self, bool is_stopped);

@@ -188,8 +188,8 @@ class ConfigFile:
 def read_files(runs_commands: bool) -> list[ConfigFile]:
     """Returns the --config files in order. CONFIG_FILES lists the paths of their copies, and
     CONFIG_ARGUMENTS the option values."""
-    copies = os.getenv("CONFIG_FILES", "").splitlines()
-    arguments = os.getenv("CONFIG_ARGUMENTS", "").splitlines() or copies
+    copies = re.findall(".+", os.getenv("CONFIG_FILES", ""))
+    arguments = re.findall(".+", os.getenv("CONFIG_ARGUMENTS", "")) or copies
     files = []
     for copy, argument in zip(copies, arguments, strict=True):
         path = re.sub(r"^[A-J](,[A-J])*:", "", argument)

@@ -12,7 +12,6 @@ from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.system import System
 
-_MAX_PORTS = 16  # in the line `# ports:`
 _MAX_FAILOVER_S = 3600
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
 _SESSIONS_ADVICE = (
@@ -115,7 +114,7 @@ def _ports(system: System) -> str:
     ports = dict(system.ports)
     if system.user_proxy and system.proxy:
         for config in system.user_proxy.configs:
-            for port in config.cluster_ports()[: _MAX_PORTS - len(ports)]:
+            for port in config.cluster_ports():
                 ports[port] = system.ports.get(port, "proxy")
     return " ".join(f"{port}={name}" for port, name in ports.items())
 

@@ -202,20 +202,25 @@ static void notify_guard(const struct process *self, char change) {
     (void)!write(self->launcher->guard_pipe, line.data, strlen(line.data));
 }
 
-static int spawn_program(struct process *self, const char *command, int in, int out) {
+static int spawn_program(struct process *self, const char *command, char *extra_env, int in,
+                         int out) {
     const struct path dir = path_of(self, "");
-    char line[4096], node_dir[sizeof dir + sizeof "NODE_DIR="];
-    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
-    text_copy(line, sizeof line, command);
-    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.data);
+    char node_dir[sizeof dir + sizeof "NODE_DIR="];
+    /* posix_spawn() does not modify its arguments, although they are not const. */
+    const union {
+        const char *given;
+        char *argument;
+    } line = { command };
+    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line.argument, NULL };
+    ENSURE(text_format_exact(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.data));
     if (mkdir(dir.data, 0700) != 0 && errno != EEXIST)
         return errno;
 
-    /* The inherited environment, then self->variables, which override it in the shell. */
+    /* The inherited environment, then extra_env, which overrides it in the shell. */
     size_t count = 0, extra = 0;
     while (environ[count] != NULL)
         count++;
-    for (char *at = self->extra_env; at != NULL && *at != '\0'; at += strlen(at) + 1)
+    for (char *at = extra_env; at != NULL && *at != '\0'; at += strlen(at) + 1)
         extra++;
 
     /* Two extra slots, for NODE_DIR and the final NULL. */
@@ -224,7 +229,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
         return ENOMEM;
 
     memcpy(environment, environ, count * sizeof *environment);
-    for (char *at = self->extra_env; extra > 0; extra--, at += strlen(at) + 1)
+    for (char *at = extra_env; extra > 0; extra--, at += strlen(at) + 1)
         environment[count++] = at;
     environment[count] = node_dir;
 
@@ -237,6 +242,11 @@ static int spawn_program(struct process *self, const char *command, int in, int 
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
+    return process_start_with_env(self, launcher, command, NULL, info);
+}
+
+enum err process_start_with_env(struct process *self, struct launcher *launcher,
+                                const char *command, char *extra_env, struct err_info *info) {
     int in[2], out[2] = { -1, -1 };
     REQUIRE(self->pid == 0);
 
@@ -256,7 +266,7 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
      * and leave -1 in both ends. */
     const bool piped =
         (self->stdin_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
-    const int error = piped ? spawn_program(self, command, in[0], out[1]) : errno;
+    const int error = piped ? spawn_program(self, command, extra_env, in[0], out[1]) : errno;
     sys_close(&in[0]);
     sys_close(&out[1]);
     self->stdin_fd = in[1];

@@ -24,7 +24,7 @@ uint64_t payload_read_number(struct payload self, size_t offset, size_t bytes);
 /* Returns the bytes from `offset` on, or an empty payload if that is out of bounds. */
 struct payload payload_from(struct payload self, size_t offset);
 
-enum { TRAFFIC_PORTS_MAX = 16, TRAFFIC_RECENT_MAX = 24 };
+enum { TRAFFIC_PORTS_MAX = 64, TRAFFIC_RECENT_MAX = 24 };
 
 /* An entry of a small LRU cache. */
 struct traffic_recent {

@@ -63,7 +63,8 @@ void virtual_network_init(struct virtual_network *self, struct host *host,
 enum err virtual_network_label_ports(struct virtual_network *self, const char *ports,
                                      struct err_info *info) {
     if (!traffic_init(&self->traffic, ports))
-        return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=LABEL ...", ports);
+        return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=LABEL ..., at most %d",
+                            text_excerpt(ports, 200), TRAFFIC_PORTS_MAX);
 
     const struct trace_header *header = &self->host->header;
     const uint16_t port = self->traffic.ports[0].number;

@@ -14,7 +14,7 @@ struct system_config {
     char name[NAME_BYTES]; /* of a built-in system, or "" */
     /* Shell command for each job; those of the client are "" if there is no client. */
     char command[JOB_COUNT][PROGRAM_COMMAND_BYTES];
-    char ports[200];              /* in the format of traffic_init() */
+    char ports[2048];             /* in the format of traffic_init() */
     char path[SYSTEM_PATH_BYTES]; /* the nodes' PATH */
     /* Path of the copy of each --config file, one per line. */
     char config_files[CONFIG_FILES_BYTES];

@@ -133,11 +133,9 @@ enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct 
                            : "");
 
     /* Its stdin is a socket, so that it can pass a descriptor back to us. */
-    process->extra_env = variables.data;
     process->stdin_is_socket = true;
-    const enum err err = process_start(process, self->host->launcher, self->host->command, info);
-    /* The list is on our stack, and was only borrowed for the start. */
-    process->extra_env = NULL;
+    const enum err err = process_start_with_env(process, self->host->launcher, self->host->command,
+                                                variables.data, info);
     if (err != ERR_NONE)
         return err;
 

@@ -140,8 +140,13 @@ TEST(packets_of_a_new_size_are_reported_up_to_a_rate) {
 
 TEST(malformed_ports_are_rejected) {
     FOR_EACH (wrong, "80", "80=", "=http", "0=a", "65536=a", "80=a,81=b", "80=\033",
-              "80=a-word-of-24-letters-xyz",
-              "1=a 2=a 3=a 4=a 5=a 6=a 7=a 8=a 9=a 10=a 11=a 12=a 13=a 14=a 15=a 16=a 17=a")
+              "80=a-word-of-24-letters-xyz")
         assert_false(traffic_init(&traffic, wrong));
     assert_true(traffic_init(&traffic, " 6379=redis  65535=gossip "));
+
+    struct text ports = text_local(1024);
+    for (int port = 1; port <= TRAFFIC_PORTS_MAX + 1; port++) {
+        text_appendf(&ports, "%d=a ", port);
+        assert_int_equal(traffic_init(&traffic, ports.data), port <= TRAFFIC_PORTS_MAX);
+    }
 }

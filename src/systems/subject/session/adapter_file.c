@@ -1,6 +1,7 @@
 /* Finds, loads and calls the adapter of a real system or store. */
 #include "systems/subject/session/adapter_file.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
@@ -36,27 +38,45 @@
 
 #define VERB_TIMEOUT_NS (60 * NS_PER_S) /* for verbs that run outside the sandboxes */
 #define PYTHON_DIR "python"             /* in package_dir() */
-enum { SCRIPT_METADATA_BYTES = 2048, IMPORTS_BYTES = 16384, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
+enum { SOURCE_BYTES_MAX = 256 << 10, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
 
 /* ---- lookup ---- */
 
-bool adapter_file_next_value(const char **at, const char *key, struct text *out) {
-    const char *begin = text_temp("\n# %s: ", key), *line = strstr(*at, begin);
-    if (line == NULL)
-        return false;
+const char *adapter_file_next_value(const char **at, const char *key) {
+    const char *begin = text_temp("# %s: ", key);
+    while (**at != '\0') {
+        const char *line = *at;
+        *at += strlen(line) + 1;
+        if (text_starts_with(line, begin))
+            return line + strlen(begin);
+    }
 
-    const char *value = line + strlen(begin);
-    *at = value + strcspn(value, "\r\n");
-    text_append_n(out, value, (size_t)(*at - value));
-    return true;
+    return NULL;
 }
 
-struct metadata_value adapter_file_value(const struct adapter_file *file, const char *key) {
-    struct metadata_value value;
-    struct text text = text_init(value.data, sizeof value.data);
-    const char *at = file->metadata;
-    (void)adapter_file_next_value(&at, key, &text);
-    return value;
+const char *adapter_file_value(const struct adapter_file *file, const char *key) {
+    const char *at = file->metadata, *value = adapter_file_next_value(&at, key);
+    return value != NULL ? value : "";
+}
+
+enum err adapter_file_reject(const struct adapter_file *file, const char *key, const char *reason,
+                             struct err_info *info) {
+    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s",
+                        text_excerpt(adapter_file_value(file, "system"), NAME_BYTES), key,
+                        text_excerpt(adapter_file_value(file, key), 100), reason);
+}
+
+static enum err reject_length(const struct adapter_file *file, const char *key, size_t bytes,
+                              struct err_info *info) {
+    return adapter_file_reject(
+        file, key, text_temp("the value is too long: at most %zu bytes", bytes - 1), info);
+}
+
+enum err adapter_file_copy_value(const struct adapter_file *file, const char *key, char *out,
+                                 size_t bytes, struct err_info *info) {
+    return text_copy_exact(out, bytes, adapter_file_value(file, key))
+               ? ERR_NONE
+               : reject_length(file, key, bytes, info);
 }
 
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
@@ -77,26 +97,25 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
         return;
 
     has_warned = true;
-    for (const char *at = strstr(file->metadata, "\n# "); at != NULL; at = strstr(at + 1, "\n# ")) {
-        const char *word = at + strlen("\n# ");
-        const size_t length = strcspn(word, ": \n");
+    for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
+        const char *word = at + strlen("# ");
+        const size_t length = strcspn(word, ": ");
         struct text typed = text_local(40);
         text_append_n(&typed, word, length);
 
         const char *suggestion = text_closest_match(typed.data, keys, COUNT_OF(keys));
         if (word[length] == ':' && suggestion != NULL &&
-            adapter_file_value(file, suggestion).data[0] == '\0' &&
-            !text_equal(typed.data, suggestion))
+            adapter_file_value(file, suggestion)[0] == '\0' && !text_equal(typed.data, suggestion))
             print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",
                   typed.data, suggestion);
     }
 
-    const struct metadata_value user = adapter_file_value(file, "user");
-    if (user.data[0] != '\0' && !text_starts_with(user.data, "root"))
+    const char *user = adapter_file_value(file, "user");
+    if (user[0] != '\0' && !text_starts_with(user, "root"))
         print(
             stderr,
             "ringleader: warning: `# user: %s` is only a comment; the only valid value is `root`\n",
-            user.data);
+            user);
 }
 
 void adapter_file_from_builtin(const struct builtin *builtin, const char *command,
@@ -108,25 +127,27 @@ void adapter_file_from_builtin(const struct builtin *builtin, const char *comman
                                   .options = command + strcspn(command, " ") };
 }
 
-/* Reads the beginning of a regular file into out[0, bytes).  Prepends a newline, so that every line
- * follows one. */
-static void read_beginning(const char *path, char *out, size_t bytes) {
+/* Reads a regular file into `out`, and prepends a newline, so that every line follows one.  Returns
+ * 0 or an errno value.  With EFBIG, `out` holds the beginning of the text. */
+static int read_source(const char *path, char out[SOURCE_BYTES_MAX + 3]) {
     struct stat status;
     FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
-    text_copy(out, bytes, "\n");
+    out[0] = '\n';
+    out[1] = '\0';
     if (file == NULL)
-        return;
+        return errno;
 
-    out[1 + fread(out + 1, 1, bytes - 2, file)] = '\0';
+    out[1 + fread(out + 1, 1, SOURCE_BYTES_MAX + 1, file)] = '\0';
+    const int error = ferror(file) ? errno : strlen(out + 1) > SOURCE_BYTES_MAX ? EFBIG : 0;
     fclose(file);
+    return error;
 }
 
 /* Returns true if file->path is an adapter.  Sets file->is_class. */
 static bool is_adapter(struct adapter_file *file) {
-    char text[IMPORTS_BYTES];
-    read_beginning(file->path, text, sizeof text);
-    const char *title = strstr(text, "\n# system: ");
-    if (title != NULL && title - text < SCRIPT_METADATA_BYTES)
+    char text[SOURCE_BYTES_MAX + 3];
+    (void)read_source(file->path, text);
+    if (strstr(text, "\n# system: ") != NULL)
         return true;
 
     file->is_class = strstr(text, "\nfrom ringleader.") != NULL ||
@@ -163,21 +184,29 @@ bool adapter_file_find(const char *command, struct adapter_file *out) {
     return false;
 }
 
-void adapter_file_append_path(const struct adapter_file *file, struct text *out) {
-    const struct metadata_value install = adapter_file_value(file, "install");
-    const char *dir = strstr(install.data, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
+enum err adapter_file_format_path(const struct adapter_file *file, char out[SYSTEM_PATH_BYTES],
+                                  struct err_info *info) {
+    struct text text = text_init_exact(out, SYSTEM_PATH_BYTES);
+    const char *install = adapter_file_value(file, "install");
+    const char *dir = strstr(install, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
     if (dir != NULL)
         dir += strlen(" -p ");
     if (dir != NULL && home != NULL) {
         if (dir[0] == '~')
-            text_append(out, home);
+            text_append(&text, home);
         dir += dir[0] == '~';
-        text_append_n(out, dir, strcspn(dir, " "));
-        text_append(out, "/bin:");
+        text_append_n(&text, dir, strcspn(dir, " "));
+        text_append(&text, "/bin:");
     }
 
-    text_append(out, path != NULL ? path : "/usr/bin:/bin");
-    text_append(out, ":/usr/sbin:/sbin");
+    text_append(&text, path != NULL ? path : "/usr/bin:/bin");
+    text_append(&text, ":/usr/sbin:/sbin");
+    if (text.truncated)
+        return err_describe(
+            info, ERR_USAGE,
+            "$PATH is too long: at most %d bytes, including the system's directories",
+            SYSTEM_PATH_BYTES - 1);
+    return ERR_NONE;
 }
 
 /* ---- running verbs ---- */
@@ -195,10 +224,13 @@ static enum err unpack_package(struct err_info *info) {
 
     enum err err = ERR_NONE;
     for (const struct builtin *row = python_files; err == ERR_NONE && row->name != NULL; row++) {
-        struct text path = text_local(PATH_MAX);
+        char name[PATH_MAX];
+        struct text path = text_local_exact(PATH_MAX);
         struct builtin file = *row;
-        file.name = text_temp(PYTHON_DIR "/%s", row->name);
+        ENSURE(text_format_exact(name, sizeof name, PYTHON_DIR "/%s", row->name));
+        file.name = name;
         err = programs_extract_file(&file, "", &path, info);
+        ENSURE(err != ERR_NONE || !path.truncated);
     }
 
     return err;
@@ -206,14 +238,14 @@ static enum err unpack_package(struct err_info *info) {
 
 /* Appends the part of the command before the verb. */
 static void append_program(const struct adapter_file *file, struct text *out) {
-    const struct metadata_value interpreter = adapter_file_value(file, "interpreter");
-    const bool has_interpreter = file->is_class && interpreter.data[0] != '\0';
+    const char *interpreter = adapter_file_value(file, "interpreter");
+    const bool has_interpreter = file->is_class && interpreter[0] != '\0';
     if (file->builtin == NULL && !has_interpreter) {
         text_append_n(out, file->command, (size_t)(file->options - file->command));
         return;
     }
 
-    text_append_posix_quoted(out, has_interpreter ? interpreter.data : "python3");
+    text_append_posix_quoted(out, has_interpreter ? interpreter : "python3");
     text_append_char(out, ' ');
     text_append_posix_quoted(out, file->builtin != NULL ? package_dir() : file->path);
     if (file->builtin != NULL)
@@ -222,7 +254,7 @@ static void append_program(const struct adapter_file *file, struct text *out) {
 
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
                                      char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
-    struct text text = text_init(out, PROGRAM_COMMAND_BYTES);
+    struct text text = text_init_exact(out, PROGRAM_COMMAND_BYTES);
     const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
     if (file->is_class) {
         text_append(&text, "PYTHONPATH=");
@@ -238,23 +270,26 @@ enum err adapter_file_format_command(const struct adapter_file *file, const char
     if (file->is_class || !text_equal(verb, "version"))
         scoped_options_append_common(file->options, &text);
     if (err == ERR_NONE && text.truncated)
-        return err_describe(info, ERR_USAGE, "the command is too long after expanding $TMPDIR");
+        return err_describe(
+            info, ERR_USAGE,
+            "the adapter's command is too long: at most %d bytes, including $TMPDIR",
+            PROGRAM_COMMAND_BYTES - 1);
     return err;
 }
 
 /* The result of a verb that ran outside the sandboxes. */
 struct verb_result {
     const char *lines; /* each preceded by a newline; never freed; NULL on failure */
-    int status;        /* as a shell reports it; 0 on timeout */
+    int status;        /* as a shell reports it; 0 if it did not exit */
     char reason[sizeof(struct err_info)]; /* of a failure */
 };
 
-/* Reads the output of a process until it exits.  Returns false on timeout. */
-static bool read_output(struct process *process, struct buffer *out) {
+/* Reads the output of a process until it exits.  Otherwise appends the reason and returns false. */
+static bool read_output(struct process *process, struct buffer *out, struct text *reason) {
     const int64_t until_ns = sys_real_ns() + VERB_TIMEOUT_NS;
     enum process_read_result status = PROCESS_NO_DATA;
-    while (status != PROCESS_EXITED && sys_real_ns() < until_ns &&
-           buffer_bytes(out) < VERB_OUTPUT_BYTES_MAX) {
+    while (status != PROCESS_EXITED && status != PROCESS_LINE_TOO_LONG &&
+           sys_real_ns() < until_ns && buffer_bytes(out) < VERB_OUTPUT_BYTES_MAX) {
         const char *line;
         size_t length;
         status = process_read_line(process, &line, &length);
@@ -266,6 +301,12 @@ static bool read_output(struct process *process, struct buffer *out) {
     }
 
     process->is_out_of_memory |= !buffer_add(out, "\n", sizeof "\n");
+    if (status == PROCESS_LINE_TOO_LONG)
+        text_appendf(reason, "it printed a line of more than %d bytes", PROGRAM_LINE_BYTES);
+    else if (buffer_bytes(out) >= VERB_OUTPUT_BYTES_MAX && status != PROCESS_EXITED)
+        text_appendf(reason, "it printed more than %d bytes", VERB_OUTPUT_BYTES_MAX);
+    else if (status != PROCESS_EXITED)
+        text_appendf(reason, "timed out after %s", short_seconds(VERB_TIMEOUT_NS / 1000).data);
     return status == PROCESS_EXITED;
 }
 
@@ -274,15 +315,13 @@ static enum err await_verb(struct process *process, const char *key, struct verb
                            struct err_info *info) {
     struct text reason = text_init(out->reason, sizeof out->reason);
     struct buffer output = { 0 };
-    const bool has_ended = read_output(process, &output);
+    const bool has_ended = read_output(process, &output, &reason);
     out->status = process_shell_status(process->wait_status);
 
-    if (!has_ended) {
-        text_appendf(&reason, "timed out after %s", short_seconds(VERB_TIMEOUT_NS / 1000).data);
-    } else if (out->status != 0) {
+    if (has_ended && out->status != 0) {
         process_append_error_line(process, &reason);
-    } else if (!process->is_out_of_memory) {
-        out->lines = text_cache_append(key, output.data);
+    } else if (has_ended && !process->is_out_of_memory) {
+        out->lines = text_cache_append(key, output.data, buffer_bytes(&output));
         process->is_out_of_memory = out->lines == NULL;
     }
 
@@ -314,32 +353,33 @@ static void append_exports(const struct adapter_file *file, struct text *out) {
 static enum err run_verb(const struct adapter_file *file, const char *verb,
                          const char *more_options, struct verb_result *out, struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES];
+    char variables[sizeof "PATH=" + SYSTEM_PATH_BYTES] = "PATH=";
     enum err err = programs_open(info);
+    if (err == ERR_NONE)
+        err = adapter_file_format_path(file, variables + strlen("PATH="), info);
     if (err == ERR_NONE)
         err = adapter_file_format_command(file, verb, call, info);
     if (err != ERR_NONE)
         return err;
 
-    struct text command = text_local(2 * PROGRAM_COMMAND_BYTES + 2 * PROGRAM_BYTES);
+    struct text command = text_local_exact(2 * PROGRAM_COMMAND_BYTES + 2 * PROGRAM_BYTES);
     append_exports(file, &command);
     text_append(&command, call);
     text_append(&command, more_options);
     if (command.truncated)
-        return err_describe(info, ERR_USAGE, "--config: too many files");
+        return err_describe(
+            info, ERR_USAGE,
+            "the adapter's options and --config paths are too long: at most %zu bytes",
+            command.capacity - 1);
 
     *out = (struct verb_result){ .lines = text_cache_find(command.data) };
     if (out->lines != NULL)
         return ERR_NONE;
 
-    char variables[SYSTEM_PATH_BYTES + 1] = "";
-    struct text path = text_init(variables, SYSTEM_PATH_BYTES);
-    text_append(&path, "PATH=");
-    adapter_file_append_path(file, &path);
-
-    struct process process = { .stdin_fd = -1, .stdout_fd = -1, .extra_env = variables };
+    struct process process = { .stdin_fd = -1, .stdout_fd = -1 };
     struct wait_handle waiting =
         waiting_begin(text_temp("the adapter's reply to `%s`", verb), VERB_TIMEOUT_NS / 1000);
-    err = process_start(&process, &programs_launcher, command.data, info);
+    err = process_start_with_env(&process, &programs_launcher, command.data, variables, info);
     if (err == ERR_NONE)
         err = await_verb(&process, command.data, out, info);
     waiting_end(&waiting);
@@ -380,9 +420,32 @@ enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char
 
 /* ---- metadata ---- */
 
+/* Sets file->metadata from a text in which every line follows a newline. */
+static enum err set_metadata(struct adapter_file *file, const char *text, struct err_info *info) {
+    struct buffer lines = { 0 };
+    bool has_memory = true;
+    for (const char *at = text; (at = strstr(at, "\n# ")) != NULL;) {
+        at++;
+        has_memory &= buffer_add(&lines, at, strcspn(at, "\r\n")) && buffer_add(&lines, "", 1);
+    }
+
+    const char *metadata = has_memory && buffer_add(&lines, "", 1)
+                               ? text_cache_append(text, lines.data, buffer_bytes(&lines))
+                               : NULL;
+    free(lines.data);
+    if (metadata == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    file->metadata = metadata;
+    return ERR_NONE;
+}
+
 static enum err load_class(struct adapter_file *file, struct err_info *info) {
-    const enum err err = run_class_verb(file, "describe", &file->metadata, info);
-    if (err == ERR_NONE && adapter_file_value(file, "system").data[0] == '\0')
+    const char *lines = "";
+    enum err err = run_class_verb(file, "describe", &lines, info);
+    if (err == ERR_NONE)
+        err = set_metadata(file, lines, info);
+    if (err == ERR_NONE && adapter_file_value(file, "system")[0] == '\0')
         return err_describe(info, ERR_USAGE,
                             "%s describes no system: its class needs a `title`, and the file must "
                             "end with a call such as main(Mine)",
@@ -391,24 +454,25 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
 }
 
 static enum err load_script(struct adapter_file *file, struct err_info *info) {
-    char text[SCRIPT_METADATA_BYTES];
-    read_beginning(file->path, text, sizeof text);
-    const char *metadata = text_cache_append(text, text);
-    if (metadata == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory");
-
-    file->metadata = metadata;
-    return ERR_NONE;
+    char text[SOURCE_BYTES_MAX + 3];
+    const int error = read_source(file->path, text);
+    if (error == EFBIG)
+        return err_describe(info, ERR_USAGE, "%s: an adapter script must not exceed %d KiB",
+                            text_excerpt(file->path, 200), SOURCE_BYTES_MAX >> 10);
+    if (error != 0)
+        return err_describe(info, ERR_READ, "cannot read %s: %s", text_excerpt(file->path, 200),
+                            strerror(error));
+    return set_metadata(file, text, info);
 }
 
 static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {
-    for (const char *at = file->metadata;;) {
-        struct text secret = text_local(REDACT_LIST_BYTES);
-        if (!adapter_file_next_value(&at, "secret", &secret))
-            return ERR_NONE;
-        if (!redact_register(secret.data))
+    const char *at = file->metadata;
+    for (const char *secret; (secret = adapter_file_next_value(&at, "secret")) != NULL;) {
+        if (!redact_register(secret))
             return err_describe(info, ERR_USAGE, "--config: too many passwords and keys to redact");
     }
+
+    return ERR_NONE;
 }
 
 enum err adapter_file_load(struct adapter_file *file, const struct program_config *programs,
@@ -417,19 +481,19 @@ enum err adapter_file_load(struct adapter_file *file, const struct program_confi
     file->programs = programs;
     file->first_node = first_node;
 
-    struct text copies = text_init(file->config_files, sizeof file->config_files);
     file->has_short_timeouts = text_equal(setup->timeouts, "short");
 
     enum err err = programs_open(info);
     if (err == ERR_NONE)
-        err = config_files_copy(setup->config_paths, getenv("HOME"), &copies, info);
+        err = config_files_copy(setup->config_paths, getenv("HOME"), file->config_files, info);
     if (err == ERR_NONE && file->is_class)
         err = load_class(file, info);
     else if (err == ERR_NONE && file->path[0] != '\0')
         err = load_script(file, info);
     if (err == ERR_NONE)
         err = register_secrets(file, info);
-    if (err != ERR_NONE || copies.length == 0 || adapter_file_value(file, "config").data[0] != '\0')
+    if (err != ERR_NONE || file->config_files[0] == '\0' ||
+        adapter_file_value(file, "config")[0] != '\0')
         return err;
 
     if (file->metadata[0] == '\0')
@@ -437,7 +501,7 @@ enum err adapter_file_load(struct adapter_file *file, const struct program_confi
                             "--config needs a system or a store that ringleader configures "
                             "(ringleader list systems)");
     return err_describe(info, ERR_USAGE, "--config: %s does not accept a configuration file",
-                        adapter_file_value(file, "system").data);
+                        adapter_file_value(file, "system"));
 }
 
 /* ---- version and installation ---- */
@@ -455,7 +519,8 @@ static bool is_python_exception(const char *line) {
     return false;
 }
 
-static void read_advice(const struct adapter_file *file, struct system_setup *setup) {
+static enum err read_advice(const struct adapter_file *file, struct system_setup *setup,
+                            struct err_info *info) {
     static const char *const keys[ADVICE_TOPIC_COUNT] = {
         [ADVICE_LOST_WRITES] = "advice lost-writes",
         [ADVICE_LOST_ON_RESTART] = "advice lost-on-restart",
@@ -468,22 +533,22 @@ static void read_advice(const struct adapter_file *file, struct system_setup *se
         [ADVICE_PROXY_SESSIONS] = "advice proxy-sessions",
     };
 
-    for (enum advice_topic i = 0; i < ADVICE_TOPIC_COUNT; i++)
-        text_copy(setup->advice[i], sizeof setup->advice[i],
-                  adapter_file_value(file, keys[i]).data);
+    enum err err = ERR_NONE;
+    for (enum advice_topic i = 0; err == ERR_NONE && i < ADVICE_TOPIC_COUNT; i++)
+        err =
+            adapter_file_copy_value(file, keys[i], setup->advice[i], sizeof setup->advice[i], info);
+    return err;
 }
 
 static void read_configuration(const struct adapter_file *file, struct system_setup *setup) {
     static const char *const keys[CHANGE_KIND_COUNT] = { "replaced", "dropped" };
-    setup->reports_settings = text_equal(adapter_file_value(file, "settings").data, "yes");
+    setup->reports_settings = text_equal(adapter_file_value(file, "settings"), "yes");
     setup->changes = (struct config_changes){ .omitted_count = 0 };
 
     for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++) {
-        struct text change = text_local(3 * CHANGE_FIELD_BYTES);
-        for (const char *at = file->metadata; adapter_file_next_value(&at, keys[kind], &change);) {
-            config_changes_add(&setup->changes, kind, change.data);
-            change = text_init(change.data, change.capacity);
-        }
+        const char *at = file->metadata;
+        for (const char *change; (change = adapter_file_next_value(&at, keys[kind])) != NULL;)
+            config_changes_add(&setup->changes, kind, change);
     }
 }
 
@@ -499,20 +564,20 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
     if (**lines != '\0')
         return ERR_NONE;
 
-    const struct metadata_value title = adapter_file_value(file, "system"),
-                                install = adapter_file_value(file, "install");
+    const char *title = adapter_file_value(file, "system"),
+               *install = adapter_file_value(file, "install");
     if (file->is_class && result.status == EXIT_USAGE)
-        return err_describe(info, ERR_USAGE, "%s: %s", title.data, result.reason);
+        return err_describe(info, ERR_USAGE, "%s: %s", title, result.reason);
     if (file->builtin != NULL && result.status != 0 && !is_python_exception(result.reason))
-        return err_describe(info, ERR_USAGE, "%s is not installed%s: %s", title.data,
+        return err_describe(info, ERR_USAGE, "%s is not installed%s: %s", title,
                             strstr(file->options, "programs=") != NULL
                                 ? text_temp(" (%s)", text_excerpt(result.reason, 150))
                                 : "",
-                            install.data);
+                            install);
 
-    return err_describe(info, ERR_USAGE, "%s did not report a `version` (%s)%s%s", title.data,
+    return err_describe(info, ERR_USAGE, "%s did not report a `version` (%s)%s%s", title,
                         text_excerpt(result.reason[0] != '\0' ? result.reason : "no output", 150),
-                        install.data[0] != '\0' ? "; to install it: " : "", install.data);
+                        install[0] != '\0' ? "; to install it: " : "", install);
 }
 
 /* Appends a node's version to setup->system unless it is already there.  A second line is the
@@ -553,11 +618,9 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
         add_version(lines, setup);
     }
 
-    text_copy(setup->title, sizeof setup->title, adapter_file_value(file, "system").data);
+    text_copy(setup->title, sizeof setup->title, adapter_file_value(file, "system"));
     read_configuration(file, setup);
-    if (!programs_are_service(programs))
-        read_advice(file, setup);
-    return ERR_NONE;
+    return programs_are_service(programs) ? ERR_NONE : read_advice(file, setup, info);
 }
 
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install) {
@@ -569,23 +632,23 @@ void adapter_file_describe(struct adapter_file *file, struct text *version, stru
 
     text_append(version,
                 is_installed ? programs_setup(&programs)->system_version : "not installed");
-    text_append(install, adapter_file_value(file, "install").data);
+    text_append(install, adapter_file_value(file, "install"));
 }
 
 enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, setting_name(setting));
+    const char *value = adapter_file_value(file, setting_name(setting));
     const bool is_list = setting == SETTING_VOTERS;
-    const char *second = strchr(value.data, ' '),
-               *word = has_default_timeouts && second != NULL && !is_list ? second + 1 : value.data;
+    const char *second = strchr(value, ' '),
+               *word = has_default_timeouts && second != NULL && !is_list ? second + 1 : value;
     const size_t length = is_list ? strlen(word) : strcspn(word, " ");
     struct statement_error error;
+    char chosen[PROGRAM_BYTES];
 
-    if (word[0] == '\0' || settings_set(out, setting, text_temp("%.*s", (int)length, word), &error))
+    if (!text_format_exact(chosen, sizeof chosen, "%.*s", (int)length, word))
+        return reject_length(file, setting_name(setting), sizeof chosen, info);
+    if (word[0] == '\0' || settings_set(out, setting, chosen, &error))
         return ERR_NONE;
-
-    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s",
-                        adapter_file_value(file, "system").data, setting_name(setting), value.data,
-                        error.message);
+    return adapter_file_reject(file, setting_name(setting), error.message, info);
 }

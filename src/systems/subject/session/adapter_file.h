@@ -22,7 +22,8 @@
 #include "runtime/program/launcher.h"
 
 struct adapter_file {
-    /* Never freed.  "" if there is no adapter, or before adapter_file_load(). */
+    /* The lines "# ...", each followed by a NUL, and then "".  Never freed.  "" if there is no
+     * adapter, or before adapter_file_load(). */
     const char *metadata;
     bool is_class;           /* implemented as a class of the Python package */
     bool has_short_timeouts; /* --timeouts short */
@@ -35,10 +36,6 @@ struct adapter_file {
     /* Both point into the caller's command.  `options` is the part that follows the adapter's
      * name. */
     const char *command, *options;
-};
-
-struct metadata_value {
-    char data[700];
 };
 
 /* Finds the adapter that `command` names.  Tries the built-in adapters, then the first word as a
@@ -55,11 +52,17 @@ void adapter_file_from_builtin(const struct builtin *builtin, const char *comman
 enum err adapter_file_load(struct adapter_file *file, const struct program_config *programs,
                            uint8_t first_node, struct err_info *info);
 
-/* Returns the VALUE of the first metadata line "# KEY: VALUE", or "". */
-struct metadata_value adapter_file_value(const struct adapter_file *file, const char *key);
-/* Iterates over a repeated key.  Appends the next VALUE to `out` and advances *at, which must
- * initially be adapter_file.metadata.  Returns false at the end. */
-bool adapter_file_next_value(const char **at, const char *key, struct text *out);
+/* Returns the VALUE of the first metadata line "# KEY: VALUE", or "".  It is never freed. */
+const char *adapter_file_value(const struct adapter_file *file, const char *key);
+/* Iterates over a repeated key.  Returns the next VALUE, or NULL at the end, and advances *at,
+ * which must initially be adapter_file.metadata. */
+const char *adapter_file_next_value(const char **at, const char *key);
+/* Copies the value of `key` into out[0, bytes).  Returns ERR_USAGE if it does not fit. */
+enum err adapter_file_copy_value(const struct adapter_file *file, const char *key, char *out,
+                                 size_t bytes, struct err_info *info);
+/* Describes why the value of `key` is invalid, and returns ERR_USAGE. */
+enum err adapter_file_reject(const struct adapter_file *file, const char *key, const char *reason,
+                             struct err_info *info);
 /* Warns about metadata lines that look like misspelled keys, once per process. */
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file);
 /* Sets `setting` in *out to the default from the metadata, if there is one.  A line such as "#
@@ -69,12 +72,13 @@ enum err adapter_file_apply_default(const struct adapter_file *file, enum settin
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info);
 
-/* Appends the PATH for the adapter's commands.  If the "# install:" line names a conda environment
+/* Formats the PATH for the adapter's commands.  If the "# install:" line names a conda environment
  * (-p DIR), DIR/bin comes first, so that the environment need not be activated.  The sbin
- * directories come last. */
-void adapter_file_append_path(const struct adapter_file *file, struct text *out);
+ * directories come last.  Returns ERR_USAGE if it is too long. */
+enum err adapter_file_format_path(const struct adapter_file *file, char out[SYSTEM_PATH_BYTES],
+                                  struct err_info *info);
 /* Formats the shell command "PYTHONPATH=... exec FILE VERB OPTIONS".  programs_launcher must be
- * open.  Returns the errors of programs_extract_file(). */
+ * open.  Returns ERR_USAGE if it is too long, or the errors of programs_extract_file(). */
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
                                      char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
 /* Runs the verb `help` or `new` of a built-in adapter, and sets *out to its output, which is never

@@ -7,6 +7,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/adapter_file.h"
@@ -20,31 +21,24 @@ static const char reserved_verbs[] =
     "describe help new settings version start state write read lookup manager server " VERBS_ONCE
     " " VERB_CHECK_OPTIONS;
 
-static enum err reject(const struct adapter_file *file, const char *key, const char *reason,
-                       struct err_info *info) {
-    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s",
-                        adapter_file_value(file, "system").data, key,
-                        adapter_file_value(file, key).data, reason);
-}
-
 /* Parses the action names under `key` into list[0, ACTION_LIST_BYTES). */
 static enum err read_names(const struct adapter_file *file, const char *key, char *list,
                            struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, key);
-    struct text out = text_init(list, ACTION_LIST_BYTES);
+    const char *value = adapter_file_value(file, key);
+    struct text out = text_init_exact(list, ACTION_LIST_BYTES);
     struct reader in;
-    reader_init(&in, value.data, strlen(value.data), NODES_MAX);
+    reader_init(&in, value, strlen(value), NODES_MAX);
 
     for (int count = 0; reader_has_word(&in); count++) {
         char name[ACTION_NAME_BYTES];
         if (!command_read_action_name(&in, name)) {
             (void)reader_fail(&in);
-            return reject(file, key, in.error.message, info);
+            return adapter_file_reject(file, key, in.error.message, info);
         }
 
         text_appendf(&out, "%s%s", count > 0 ? " " : "", name);
         if (count == ACTIONS_MAX || out.truncated)
-            return reject(file, key, "too many names", info);
+            return adapter_file_reject(file, key, "too many names", info);
     }
 
     return ERR_NONE;
@@ -56,8 +50,9 @@ static enum err read_startup_steps(const struct adapter_file *file, char *list,
     const struct action_names names = action_list_split(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(VERBS_ONCE, names.name[i]))
-            return reject(file, "setup-steps",
-                          "expected `" VERB_BEFORE_START "`, `" VERB_AFTER_START "` or both", info);
+            return adapter_file_reject(
+                file, "setup-steps",
+                "expected `" VERB_BEFORE_START "`, `" VERB_AFTER_START "` or both", info);
     }
 
     return err;
@@ -70,8 +65,8 @@ static enum err read_action_subset(const struct adapter_file *file, const char *
     const struct action_names names = action_list_split(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(actions, names.name[i]))
-            return reject(file, key, text_temp("`# actions:` does not list `%s`", names.name[i]),
-                          info);
+            return adapter_file_reject(
+                file, key, text_temp("`# actions:` does not list `%s`", names.name[i]), info);
     }
 
     return err;
@@ -86,8 +81,9 @@ static enum err read_targets(const struct adapter_file *file, struct program_con
         err = read_action_subset(file, "required-target", setup->actions,
                                  setup->required_target_actions, info);
     if (err == ERR_NONE && action_is_listed(setup->required_target_actions, VERB_RESIGN))
-        return reject(file, "required-target",
-                      "`survey` and the dashboard call `resign` without a target", info);
+        return adapter_file_reject(file, "required-target",
+                                   "`survey` and the dashboard call `resign` without a target",
+                                   info);
     return err;
 }
 
@@ -105,19 +101,19 @@ static bool is_surveyed(const char *fault) {
 static enum err read_procedures(const struct adapter_file *file, const char *key,
                                 const struct system_setup *setup, char *list,
                                 struct err_info *info) {
-    struct text out = text_init(list, ACTION_LIST_BYTES);
-    text_append(&out, adapter_file_value(file, key).data);
-    if (out.truncated)
-        return reject(file, key, "the line is too long", info);
+    const enum err err = adapter_file_copy_value(file, key, list, ACTION_LIST_BYTES, info);
+    if (err != ERR_NONE)
+        return err;
 
     for (const char *at = list + strspn(list, " "); *at != '\0'; at += strspn(at, " ")) {
         const struct short_text fault = short_format("%.*s", (int)strcspn(at, "= "), at);
         const struct short_text action = action_for_fault(at, fault.data);
         if (!is_surveyed(fault.data))
-            return reject(file, key, text_temp("`survey` has no fault `%s`", fault.data), info);
+            return adapter_file_reject(file, key,
+                                       text_temp("`survey` has no fault `%s`", fault.data), info);
         if (!action_is_listed(setup->actions, action.data) ||
             action_is_listed(setup->required_target_actions, action.data))
-            return reject(
+            return adapter_file_reject(
                 file, key,
                 text_temp("expected %s=ACTION, with an action that needs no target", fault.data),
                 info);
@@ -130,17 +126,18 @@ static enum err read_procedures(const struct adapter_file *file, const char *key
 /* Reads the text that identifies a component's processes. */
 static enum err read_component(const struct adapter_file *file, enum component component,
                                struct program_config *programs, struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, component_name(component));
-    const char *text = value.data + strspn(value.data, " \t");
+    const char *value = adapter_file_value(file, component_name(component));
+    const char *text = value + strspn(value, " \t");
     size_t length = strlen(text);
     while (length > 0 && strchr(" \t", text[length - 1]) != NULL)
         length--;
 
-    struct text out = text_init(programs_setup(programs)->component[component],
-                                sizeof programs_setup(programs)->component[component]);
-    text_append_n(&out, text, length);
-    return out.truncated ? reject(file, component_name(component), "the text is too long", info)
-                         : ERR_NONE;
+    if (text_format_exact(programs_setup(programs)->component[component], NAME_BYTES, "%.*s",
+                          (int)length, text))
+        return ERR_NONE;
+    return adapter_file_reject(file, component_name(component),
+                               text_temp("the value is too long: at most %d bytes", NAME_BYTES - 1),
+                               info);
 }
 
 enum err adapter_verbs_read(const struct adapter_file *file, struct program_config *programs,
@@ -162,13 +159,14 @@ enum err adapter_verbs_read(const struct adapter_file *file, struct program_conf
     const struct action_names names = action_list_split(setup->actions);
     for (int i = 0; i < names.count; i++) {
         if (action_is_listed(reserved_verbs, names.name[i]))
-            return reject(file, "actions",
-                          text_temp("`%s` is a reserved verb; choose another name for the action",
-                                    names.name[i]),
-                          info);
+            return adapter_file_reject(
+                file, "actions",
+                text_temp("`%s` is a reserved verb; choose another name for the action",
+                          names.name[i]),
+                info);
     }
 
-    setup->has_fencing = action_is_listed(adapter_file_value(file, "fencing").data, "yes");
+    setup->has_fencing = action_is_listed(adapter_file_value(file, "fencing"), "yes");
 
     err = read_component(file, COMPONENT_MANAGER, programs, info);
     if (err != ERR_NONE)
@@ -178,17 +176,17 @@ enum err adapter_verbs_read(const struct adapter_file *file, struct program_conf
 }
 
 bool adapter_verbs_need_root(const struct adapter_file *file) {
-    return action_is_listed(adapter_file_value(file, "user").data, "root");
+    return action_is_listed(adapter_file_value(file, "user"), "root");
 }
 
 static enum err read_stop_signal(const struct adapter_file *file, int *number,
                                  struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, "stop-server");
-    const bool interrupts = action_is_listed(value.data, "SIGINT");
+    const char *value = adapter_file_value(file, "stop-server");
+    const bool interrupts = action_is_listed(value, "SIGINT");
     *number = interrupts ? SIGINT : SIGTERM;
-    if (interrupts || value.data[0] == '\0' || action_is_listed(value.data, "SIGTERM"))
+    if (interrupts || value[0] == '\0' || action_is_listed(value, "SIGTERM"))
         return ERR_NONE;
-    return reject(file, "stop-server", "expected `SIGTERM` or `SIGINT`", info);
+    return adapter_file_reject(file, "stop-server", "expected `SIGTERM` or `SIGINT`", info);
 }
 
 enum err adapter_verbs_configure(const struct adapter_file *file, struct system_config *config,
@@ -200,18 +198,18 @@ enum err adapter_verbs_configure(const struct adapter_file *file, struct system_
     if (err != ERR_NONE)
         return err;
 
-    text_copy(config->options, sizeof config->options,
-              file->metadata[0] != '\0' ? file->options : "");
+    ENSURE(text_copy_exact(config->options, sizeof config->options,
+                           file->metadata[0] != '\0' ? file->options : ""));
     config->is_user_adapter = file->builtin == NULL;
-    text_copy(config->config_files, sizeof config->config_files, file->config_files);
+    memcpy(config->config_files, file->config_files, CONFIG_FILES_BYTES);
     config->assigns_config_files = file->is_class;
     config->needs_root = adapter_verbs_need_root(file);
     config->has_before_start = action_is_listed(once, VERB_BEFORE_START);
     config->has_after_start = action_is_listed(once, VERB_AFTER_START);
-    if (once[0] == '\0' && adapter_file_value(file, "actions").data[0] == '\0' &&
-        adapter_file_value(file, "settings").data[0] == '\0' &&
-        adapter_file_value(file, "server").data[0] == '\0' &&
-        adapter_file_value(file, "manager").data[0] == '\0')
+    if (once[0] == '\0' && adapter_file_value(file, "actions")[0] == '\0' &&
+        adapter_file_value(file, "settings")[0] == '\0' &&
+        adapter_file_value(file, "server")[0] == '\0' &&
+        adapter_file_value(file, "manager")[0] == '\0')
         return ERR_NONE;
 
     return adapter_file_format_command(file, "\"$1\"", config->verb_command, info);

@@ -10,6 +10,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
@@ -47,17 +48,16 @@ static const char *read_text(const char *path, char *text) {
 
 /* Sets *out to the file's contents, cached at the first call. */
 static enum err read_once(const char *path, const char **out, struct err_info *info) {
-    struct text key = text_local(2 * PROGRAM_BYTES);
-    text_append(&key, "--config ");
-    text_append(&key, path);
-    *out = text_cache_find(key.data);
+    char key[sizeof "--config " + PATH_MAX];
+    ENSURE(text_format_exact(key, sizeof key, "--config %s", path));
+    *out = text_cache_find(key);
     if (*out != NULL)
         return ERR_NONE;
 
     char *text = calloc(CONFIG_BYTES_MAX + 1, 1);
     const char *problem = text != NULL ? read_text(path, text) : NULL;
     if (text != NULL && problem == NULL)
-        *out = text_cache_append(key.data, text);
+        *out = text_cache_append(key, text, strlen(text) + 1);
     free(text);
 
     if (problem != NULL)
@@ -68,36 +68,47 @@ static enum err read_once(const char *path, const char **out, struct err_info *i
 /* Each copy has a directory of its own, since two files may have the same name. */
 static enum err copy_file(const char *path, int number, struct text *out, struct err_info *info) {
     const char *slash = strrchr(path, '/');
-    struct builtin file = { .name = text_temp("config/%d/%s", number,
-                                              slash != NULL ? slash + 1 : path) };
+    char name[32 + PATH_MAX];
+    ENSURE(text_format_exact(name, sizeof name, "config/%d/%s", number,
+                             slash != NULL ? slash + 1 : path));
+    struct builtin file = { .name = name };
     enum err err = read_once(path, &file.contents, info);
     if (err != ERR_NONE)
         return err;
 
-    struct text copy = text_local(PATH_MAX);
+    struct text copy = text_local_exact(PATH_MAX);
     file.length = strlen(file.contents);
     err = programs_extract_file(&file, "", &copy, info);
+    ENSURE(err != ERR_NONE || !copy.truncated);
     text_append(out, number > 1 ? "\n" : "");
     text_append(out, copy.data);
-    return out->truncated ? err_describe(info, ERR_USAGE, "--config: too many files") : err;
+    return err;
 }
 
-enum err config_files_copy(const char *paths, const char *home, struct text *out,
+enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_FILES_BYTES],
                            struct err_info *info) {
+    struct text copies = text_init_exact(out, CONFIG_FILES_BYTES);
     const char *end = paths + strlen(paths);
     enum err err = ERR_NONE;
     for (int number = 1; err == ERR_NONE && paths < end; number++) {
-        struct text path = text_local(PROGRAM_BYTES);
+        char path[PATH_MAX];
         size_t length;
         const bool has_scope = !set_is_empty(config_parse_scope(&paths));
         const char *line = text_next_line(&paths, end, &length);
 
         /* A shell does not expand the tilde after a scope. */
         const bool is_in_home = has_scope && home != NULL && text_starts_with(line, "~/");
-        text_append(&path, is_in_home ? home : "");
-        text_append_n(&path, line + is_in_home, length - is_in_home);
-        err = copy_file(path.data, number, out, info);
+        if (!text_format_exact(path, sizeof path, "%s%.*s", is_in_home ? home : "",
+                               (int)length - is_in_home, line + is_in_home))
+            return err_describe(info, ERR_USAGE,
+                                "--config: the path is too long after expanding ~");
+        err = copy_file(path, number, &copies, info);
     }
 
+    if (err == ERR_NONE && copies.truncated)
+        return err_describe(
+            info, ERR_USAGE,
+            "--config: too many files: the paths of their copies in $TMPDIR exceed %d bytes",
+            CONFIG_FILES_BYTES - 1);
     return err;
 }

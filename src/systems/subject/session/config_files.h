@@ -2,15 +2,15 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/base/text.h"
+#include "systems/node/config.h"
 
-/* Copies the files into the directory of programs_launcher, which must be open, and appends the
- * path of each copy to `out` as a line.  `paths` has one path per line.  A path may have a node
+/* Copies the files into the directory of programs_launcher, which must be open, and stores the
+ * path of each copy in `out` as a line.  `paths` has one path per line.  A path may have a node
  * scope, as in "B:FILE".  `home` replaces a tilde after a scope, and may be NULL.
  *
  * A node may not be allowed to read the original.  Each file is read only once, so all runs of a
- * campaign get the same contents.  Returns ERR_USAGE if a path is not a readable text file.  Other
- * errors are ERR_WRITE and ERR_NO_MEMORY.
+ * campaign get the same contents.  Returns ERR_USAGE if a path is not a readable text file, or if
+ * there are too many.  Other errors are ERR_WRITE and ERR_NO_MEMORY.
  */
-enum err config_files_copy(const char *paths, const char *home, struct text *out,
+enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_FILES_BYTES],
                            struct err_info *info);

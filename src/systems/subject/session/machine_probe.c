@@ -6,6 +6,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/command.h"
@@ -81,7 +82,7 @@ static enum err run_probe(enum probe probe, struct err_info *info) {
 
     const struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
     struct system_config config = { .ports = "" };
-    text_copy(config.command[JOB_START], sizeof config.command[JOB_START], probes[probe].script);
+    ENSURE(text_copy_exact(config.command[JOB_START], PROGRAM_COMMAND_BYTES, probes[probe].script));
     const struct probe_options options = { .disk_delay_us = probes[probe].disk_us,
                                            .timeout_ns = PROBE_NS };
     has_passed[probe] =

@@ -68,8 +68,11 @@ static enum err open_dir(const char *path, struct trace_header *header, struct e
     DIR *dir = made && realpath(path, absolute) != NULL ? opendir(absolute) : NULL;
     if (dir == NULL)
         return output_error(path, ERR_WRITE, strerror(errno), info);
-    if (strlen(absolute) >= sizeof system_setup(header)->log_dir)
-        err = output_error(path, ERR_WRITE, strerror(ENAMETOOLONG), info);
+    if (!text_copy_exact(system_setup(header)->log_dir, LOG_DIR_BYTES, absolute))
+        err = output_error(path, ERR_WRITE,
+                           text_temp("the absolute path of a log directory is limited to %d bytes",
+                                     LOG_DIR_BYTES - 1),
+                           info);
 
     while (err == ERR_NONE) {
         const char *log = next_log(dir);
@@ -81,16 +84,18 @@ static enum err open_dir(const char *path, struct trace_header *header, struct e
     }
 
     closedir(dir);
-    text_copy(system_setup(header)->log_dir, sizeof system_setup(header)->log_dir, absolute);
     return err;
 }
 
 enum err saved_logs_open(struct log_dir logs, const char *run, struct trace_header *header,
                          struct err_info *info) {
-    struct text path = text_local(PATH_MAX);
+    struct text path = text_local_exact(PATH_MAX);
     text_append(&path, logs.path);
     if (run != NULL)
         output_expand_trace_path("/%", run, &path);
+
+    if (path.truncated)
+        return output_error(logs.path, ERR_WRITE, strerror(ENAMETOOLONG), info);
 
     const enum err err = check_dir(logs, path.data, info);
     return err != ERR_NONE ? err : open_dir(path.data, header, info);

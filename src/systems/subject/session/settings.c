@@ -35,8 +35,8 @@ static bool read_kinds(struct reader *in, struct settings *settings) {
         const uint8_t node = (uint8_t)(word[0] - 'A');
         const enum kind kind = kind_by_name(word + 2, length - 2);
         if (kind == KIND_COUNT)
-            return reader_failf(in, "unknown kind `%.*s`: expected member, " KIND_NAMES_TEXT,
-                                (int)(length - 2 < 40 ? length - 2 : 40), word + 2);
+            return reader_failf(in, "unknown kind `%s`: expected member, " KIND_NAMES_TEXT,
+                                text_excerpt(text_temp("%.*s", (int)length - 2, word + 2), 40));
         if (set_has(kinds_declared(out), node))
             return reader_failf(in, "`%c` is named twice", word[0]);
 

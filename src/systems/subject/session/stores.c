@@ -2,8 +2,10 @@
  * is treated as a real system; see systems.c. */
 #include "systems/subject/session/stores.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
@@ -49,7 +51,7 @@ static const struct builtin *find_builtin(const char *word) {
 }
 
 enum err stores_find(const char *command, struct adapter_file *out, struct err_info *info) {
-    struct text word = text_local(64);
+    struct text word = text_local(PROGRAM_BYTES);
     text_append_n(&word, command, strcspn(command, " "));
 
     if (find_builtin(word.data) != NULL) {
@@ -60,14 +62,17 @@ enum err stores_find(const char *command, struct adapter_file *out, struct err_i
         return programs_check_command(command, info);
 
     struct text text = text_init(info->text, sizeof info->text);
+    const char *shown = text_excerpt(word.data, 200);
     const char *suggestion = text_closest_match(word.data, stores_common, COMMON_STORES);
     if (strstr(word.data, "://") != NULL)
         text_append(&text,
                     "--store does not accept an address, because ringleader starts its own store");
+    else if (strchr(word.data, '/') != NULL && access(word.data, R_OK) != 0 && errno != ENOENT)
+        text_appendf(&text, "--store: cannot read %s: %s", shown, strerror(errno));
     else if (strchr(word.data, '/') != NULL)
-        text_appendf(&text, "--store: %s is not a file with a line `# system:`", word.data);
+        text_appendf(&text, "--store: %s is not a file with a line `# system:`", shown);
     else
-        text_appendf(&text, "--store: unknown store `%s`", word.data);
+        text_appendf(&text, "--store: unknown store `%s`", shown);
 
     if (suggestion != NULL)
         text_appendf(&text, "; did you mean `%s`?", suggestion);
@@ -94,33 +99,33 @@ static bool list_includes(const char *list, long count) {
 static enum err choose_store_node_count(const struct adapter_file *file,
                                         struct program_config *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
-    const struct metadata_value title = adapter_file_value(file, "system");
-    const struct metadata_value minimum = adapter_file_value(file, "nodes");
-    struct metadata_value list = adapter_file_value(file, "store-nodes");
-    if (list.data[0] == '\0')
-        text_format(list.data, sizeof list.data, "%s+",
-                    minimum.data[0] != '\0' ? minimum.data : STRINGIFY(SYSTEM_NODES));
+    const char *title = adapter_file_value(file, "system");
+    const char *minimum = adapter_file_value(file, "nodes");
+    const char *or_more = text_temp("%s+", minimum[0] != '\0' ? minimum : STRINGIFY(SYSTEM_NODES));
+    const char *list = adapter_file_value(file, "store-nodes");
+    if (list[0] == '\0')
+        list = or_more;
 
     if (setup->assignment.proxy_port != 0)
         return err_describe(
             info, ERR_USAGE,
             "--config: a store cannot have a proxy node, so haproxy.cfg is not supported");
 
-    const long default_count = strtol(list.data, NULL, 10);
+    const long default_count = strtol(list, NULL, 10);
     if (default_count < 1 || default_count > NODES_MAX - NODES_MIN)
-        return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%s`", title.data,
-                            NODES_MAX - NODES_MIN, text_excerpt(list.data, 40));
+        return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%s`", title,
+                            NODES_MAX - NODES_MIN, text_excerpt(list, 40));
     if (setup->store_node_count == 0)
         setup->store_node_count = setup->assignment.node_count > 0 ? setup->assignment.node_count
                                                                    : (uint8_t)default_count;
-    if (list_includes(list.data, setup->store_node_count))
+    if (list_includes(list, setup->store_node_count))
         return ERR_NONE;
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
     struct text text = text_init(info->text, sizeof info->text);
     text_appendf(&text, "--store-nodes %u: the number of nodes for this store must be ",
                  setup->store_node_count);
-    for (const char *at = list.data; *at != '\0'; at++)
+    for (const char *at = list; *at != '\0'; at++)
         text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%c", *at));
     text_append(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
     return ERR_USAGE;

@@ -28,13 +28,8 @@ static bool list_defines(const char *list, const char *variable) {
 /* Appends the variables of all "# KEY: ..." lines, skipping names already in the list. */
 static void append_variables(const struct adapter_file *file, const char *key, struct text *list) {
     const char *metadata = file->metadata;
-    while (!list->truncated) {
-        struct text line = text_local(SYSTEM_VARIABLES_BYTES);
-        if (!adapter_file_next_value(&metadata, key, &line))
-            return;
-
-        list->truncated |= line.truncated;
-        const char *at = line.data + strspn(line.data, " ");
+    for (const char *at; (at = adapter_file_next_value(&metadata, key)) != NULL;) {
+        at += strspn(at, " ");
         while (variable_length(at) > 0 && !list->truncated) {
             if (!list_defines(list->data, at)) {
                 text_append_n(list, at, variable_length(at));
@@ -49,7 +44,7 @@ static void append_variables(const struct adapter_file *file, const char *key, s
 
 enum err system_access_configure(const struct adapter_file *file, const struct trace_header *header,
                                  struct system_config *out, struct err_info *info) {
-    struct text list = text_init(out->variables, sizeof out->variables);
+    struct text list = text_init_exact(out->variables, sizeof out->variables);
     text_copy(out->store_name, sizeof out->store_name,
               file->builtin != NULL ? file->builtin->name : "");
 

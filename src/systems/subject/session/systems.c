@@ -8,6 +8,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
@@ -117,11 +118,13 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
                                     .is_user_adapter = true };
     char call[PROGRAM_COMMAND_BYTES];
     struct err_info info;
-    if (adapter_file_format_command(file, "\"$1\"", call, &info) != ERR_NONE)
+    if (adapter_file_format_command(file, "\"$1\"", call, &info) != ERR_NONE ||
+        adapter_file_format_path(file, config.path, &info) != ERR_NONE)
         return false;
 
     /* An error message may include the verb, so strip the verbs before comparing. */
-    struct text script = text_init(config.command[JOB_START], sizeof config.command[JOB_START]);
+    struct text script =
+        text_init_exact(config.command[JOB_START], sizeof config.command[JOB_START]);
     text_append(&script, "answer() { { (");
     text_append(&script, call);
     text_append(&script,
@@ -129,8 +132,6 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
                 "usual=$(answer nosuchverb)\n"
                 "[ \"$(answer write)\" = \"$usual\" ] && [ \"$(answer read)\" = \"$usual\" ]");
 
-    struct text path = text_init(config.path, sizeof config.path);
-    adapter_file_append_path(file, &path);
     const struct trace_header header = header_of(settings);
 
     struct wait_handle waiting =
@@ -148,11 +149,11 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
  * verbs. */
 static bool has_client(const struct adapter_file *file, const struct settings *settings) {
     const char *user_command = system_setup(settings)->client_command;
-    const struct metadata_value declared_client = adapter_file_value(file, "client");
+    const char *declared_client = adapter_file_value(file, "client");
     if (user_command[0] != '\0' || file->metadata[0] == '\0')
         return user_command[0] != '\0' && !text_equal(user_command, "none");
-    if (declared_client.data[0] != '\0')
-        return !text_equal(declared_client.data, "none");
+    if (declared_client[0] != '\0')
+        return !text_equal(declared_client, "none");
 
     return file->is_class || mentions_client_verbs(file) || !ignores_client_verbs(file, settings);
 }
@@ -179,7 +180,7 @@ static enum err choose_client_option(const struct adapter_file *file,
                       "yes");
     if (*out && is_adapter_client && file->builtin != NULL && !settings_have(&declared, setting))
         return err_describe(info, ERR_USAGE, "`%s yes` is not supported by the client for %s",
-                            setting_name(setting), adapter_file_value(file, "system").data);
+                            setting_name(setting), adapter_file_value(file, "system"));
 
     return ERR_NONE;
 }
@@ -187,12 +188,11 @@ static enum err choose_client_option(const struct adapter_file *file,
 /* Leaves *out_us unchanged if the metadata has no such key. */
 static enum err read_duration(const struct adapter_file *file, const char *key, int64_t *out_us,
                               struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, key);
-    if (value.data[0] == '\0' || text_parse_duration(value.data, strlen(value.data), out_us))
+    const char *value = adapter_file_value(file, key);
+    if (value[0] == '\0' || text_parse_duration(value, strlen(value), out_us))
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: expected " DURATION_SYNTAX,
-                        adapter_file_value(file, "system").data, key, value.data);
+    return adapter_file_reject(file, key, "expected " DURATION_SYNTAX, info);
 }
 
 static enum err identify_client(const struct adapter_file *file, struct system_setup *setup,
@@ -201,9 +201,9 @@ static enum err identify_client(const struct adapter_file *file, struct system_s
     if (!setup->has_clients || setup->has_custom_client)
         return ERR_NONE;
 
-    const struct metadata_value name = adapter_file_value(file, "client");
-    text_copy(setup->driver, sizeof setup->driver, text_equal(name.data, "yes") ? "" : name.data);
-    setup->stores_nothing = text_equal(adapter_file_value(file, "stores-data").data, "no");
+    const char *name = adapter_file_value(file, "client");
+    text_copy(setup->driver, sizeof setup->driver, text_equal(name, "yes") ? "" : name);
+    setup->stores_nothing = text_equal(adapter_file_value(file, "stores-data"), "no");
     return read_duration(file, "client-timeout", &setup->driver_timeout_us, info);
 }
 
@@ -222,7 +222,7 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
 
     setup->compares_members = setup->has_clients && !setup->has_custom_client &&
                               !setup->stores_nothing &&
-                              text_equal(adapter_file_value(file, "replica").data, "yes");
+                              text_equal(adapter_file_value(file, "replica"), "yes");
     err = choose_client_option(file, settings, SETTING_EXTERNAL_CLIENT, &setup->has_external_client,
                                info);
     if (err == ERR_NONE)
@@ -345,34 +345,28 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
     return err;
 }
 
-static void read_detector(const struct adapter_file *file, struct failure_detector *out) {
-    text_copy(out->name, sizeof out->name, adapter_file_value(file, "detector").data);
-    text_copy(out->setting, sizeof out->setting, adapter_file_value(file, "detector-timeout").data);
-}
-
 /* Reads the election traits, which determine the applicable scenarios. */
 static enum err read_election(const struct adapter_file *file, struct system_setup *setup,
                               struct err_info *info) {
-    const struct metadata_value quorum = adapter_file_value(file, "quorum");
-    setup->preempts = text_equal(adapter_file_value(file, "preempts").data, "yes");
-    if (quorum.data[0] == '\0' || text_equal(quorum.data, "majority"))
+    const char *quorum = adapter_file_value(file, "quorum");
+    setup->preempts = text_equal(adapter_file_value(file, "preempts"), "yes");
+    if (quorum[0] == '\0' || text_equal(quorum, "majority"))
         setup->quorum = SYSTEM_QUORUM_MAJORITY;
-    else if (text_equal(quorum.data, "store"))
+    else if (text_equal(quorum, "store"))
         setup->quorum = SYSTEM_QUORUM_STORE;
-    else if (text_equal(quorum.data, "none"))
+    else if (text_equal(quorum, "none"))
         setup->quorum = SYSTEM_QUORUM_NONE;
     else
-        return err_describe(info, ERR_USAGE, "%s: `# quorum: %s`: expected majority, store or none",
-                            adapter_file_value(file, "system").data, quorum.data);
+        return adapter_file_reject(file, "quorum", "expected majority, store or none", info);
 
     return ERR_NONE;
 }
 
 static enum err read_cost(const struct adapter_file *file, struct resources *out,
                           struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, "cost");
+    const char *value = adapter_file_value(file, "cost");
     int64_t *const numbers[] = { &out->millicores, &out->memory_mib, &out->disk_mib };
-    const char *at = value.data;
+    const char *at = value;
     bool is_valid = true;
     if (*at == '\0')
         return ERR_NONE;
@@ -386,10 +380,11 @@ static enum err read_cost(const struct adapter_file *file, struct resources *out
 
     if (is_valid && *at == '\0')
         return ERR_NONE;
-    return err_describe(info, ERR_USAGE,
-                        "%s: `# cost: %s`: expected three numbers from 1 to %d: the millicores, "
-                        "MiB of memory and MiB of disk of one node",
-                        adapter_file_value(file, "system").data, value.data, COST_MAX);
+    return adapter_file_reject(
+        file, "cost",
+        "expected three numbers from 1 to " STRINGIFY(
+            COST_MAX) ": the millicores, MiB of memory and MiB of disk of one node",
+        info);
 }
 
 /* Chooses short or default timeouts, and reads the matching adapter defaults into *declared. */
@@ -399,7 +394,7 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
                                              SETTING_LEADERS };
 
     /* "# timeouts: default" means that the adapter has no short timeouts. */
-    const bool can_shorten = !text_equal(adapter_file_value(file, "timeouts").data, "default");
+    const bool can_shorten = !text_equal(adapter_file_value(file, "timeouts"), "default");
     const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
 
@@ -410,7 +405,11 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = adapter_file_apply_default(file, defaults[i], has_default_timeouts, declared, info);
 
-    read_detector(file, &setup->detector);
+    text_copy(setup->detector.name, sizeof setup->detector.name,
+              adapter_file_value(file, "detector"));
+    if (err == ERR_NONE)
+        err = adapter_file_copy_value(file, "detector-timeout", setup->detector.setting,
+                                      sizeof setup->detector.setting, info);
     setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
                                !setup_has_server_config(setup) &&
                                system_setup(declared)->failover_us > SLOW_FAILOVER_US;
@@ -477,8 +476,7 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
         return err;
 
     adapter_file_warn_misspelled_keys(&file);
-    programs->has_nonmonotonic_terms =
-        text_equal(adapter_file_value(&file, "durable-terms").data, "no");
+    programs->has_nonmonotonic_terms = text_equal(adapter_file_value(&file, "durable-terms"), "no");
     err = adapter_verbs_read(&file, programs, info);
     if (err == ERR_NONE)
         err = read_election(&file, system_setup(settings), info);
@@ -500,7 +498,7 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
     struct system_setup *setup = programs_setup(programs);
     const bool is_declared = programs_are_service(programs)
                                  ? setup->lease_us > 0
-                                 : adapter_file_value(&file, "failover").data[0] != '\0';
+                                 : adapter_file_value(&file, "failover")[0] != '\0';
     setup->is_failover_assumed = setup->failover_us == 0 && !is_declared;
     apply_defaults(programs, declared.programs);
     return ERR_NONE;
@@ -532,18 +530,19 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
     enum err err =
         load_adapter(&header->programs, set_first(header_system_nodes(header)), &file, info);
     *are_checked =
-        err == ERR_NONE && text_equal(adapter_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
+        err == ERR_NONE && text_equal(adapter_file_value(&file, VERB_CHECK_OPTIONS), "yes");
     if (!*are_checked)
         return err;
 
     struct system_config config = { .needs_root = adapter_verbs_need_root(&file) };
-    struct text path = text_init(config.path, sizeof config.path);
-    adapter_file_append_path(&file, &path);
-    text_copy(config.options, sizeof config.options, file.options);
-    text_copy(config.config_files, sizeof config.config_files, file.config_files);
+    ENSURE(text_copy_exact(config.options, sizeof config.options, file.options));
+    memcpy(config.config_files, file.config_files, CONFIG_FILES_BYTES);
     config.assigns_config_files = file.is_class;
-    err = adapter_file_format_command(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
 
+    err = adapter_file_format_path(&file, config.path, info);
+    if (err == ERR_NONE)
+        err =
+            adapter_file_format_command(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
     for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++) {
         if (set_has(header_system_nodes(header), node))
             err = check_on_node(header, &config, node, info);
@@ -564,7 +563,6 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     const struct program_config *programs = &header->programs;
     const struct system_setup *setup = programs_setup(programs);
     struct system_config config = { .ports = "" };
-    struct text path = text_init(config.path, sizeof config.path);
     struct adapter_file file;
 
     enum err err = load_adapter(programs, set_first(header_system_nodes(header)), &file, info);
@@ -582,12 +580,14 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                                             setup->client_command,
                                             "" };
 
-    adapter_file_append_path(&file, &path);
-    err = system_access_configure(&file, header, &config, info);
+    err = adapter_file_format_path(&file, config.path, info);
+    if (err == ERR_NONE)
+        err = system_access_configure(&file, header, &config, info);
     text_copy(config.name, sizeof config.name, file.builtin != NULL ? file.builtin->name : "");
 
     /* The line "# ports: 6379=redis 7000=gossip" gives each port a label for its packets. */
-    text_copy(config.ports, sizeof config.ports, adapter_file_value(&file, "ports").data);
+    if (err == ERR_NONE)
+        err = adapter_file_copy_value(&file, "ports", config.ports, sizeof config.ports, info);
 
     /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The user's
      * client handles several jobs, and gets the verb as an argument. */
@@ -601,8 +601,8 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
         if (!config.is_user_command[i])
             err = adapter_file_format_command(&file, verbs[i], config.command[i], info);
         else
-            snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", user_command[i],
-                     i >= JOB_WRITE ? verbs[i] : "");
+            ENSURE(text_format_exact(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s",
+                                     user_command[i], i >= JOB_WRITE ? verbs[i] : ""));
     }
 
     return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;

@@ -24,8 +24,8 @@ static const char *find_locked(const char *key) {
     return entry != NULL ? entry->text : NULL;
 }
 
-static const char *add_locked(const char *key, const char *text) {
-    const size_t key_bytes = strlen(key) + 1, text_bytes = strlen(text) + 1;
+static const char *add_locked(const char *key, const char *text, size_t text_bytes) {
+    const size_t key_bytes = strlen(key) + 1;
     struct cached_text *entry = malloc(sizeof *entry + key_bytes + text_bytes);
     if (entry == NULL)
         return NULL;
@@ -44,11 +44,11 @@ const char *text_cache_find(const char *key) {
     return cached;
 }
 
-const char *text_cache_append(const char *key, const char *text) {
+const char *text_cache_append(const char *key, const char *text, size_t bytes) {
     ENSURE(pthread_mutex_lock(&lock) == 0);
     const char *cached = find_locked(key);
     if (cached == NULL)
-        cached = add_locked(key, text);
+        cached = add_locked(key, text, bytes);
     ENSURE(pthread_mutex_unlock(&lock) == 0);
     return cached;
 }

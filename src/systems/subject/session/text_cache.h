@@ -1,8 +1,10 @@
 /* A thread-safe string cache whose entries live until the process exits. */
 #pragma once
 
+#include <stddef.h>
+
 /* Returns the text cached under `key`, or NULL. */
 const char *text_cache_find(const char *key);
-/* Stores a copy of `text` unless `key` already exists, and returns the cached text.  Returns NULL
- * if out of memory. */
-const char *text_cache_append(const char *key, const char *text);
+/* Stores a copy of text[0, bytes), which ends with a NUL, unless `key` already exists.  Returns the
+ * cached text, or NULL if out of memory. */
+const char *text_cache_append(const char *key, const char *text, size_t bytes);

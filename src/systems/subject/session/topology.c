@@ -27,12 +27,12 @@
 /* Parses "# kinds:".  Sets supported[] for each listed kind, and the defaults in *declared. */
 static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_COUNT],
                            struct settings *declared, struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, "kinds");
-    struct text defaults = text_local(sizeof value.data + 1);
+    const char *value = adapter_file_value(file, "kinds");
+    struct text defaults = text_local_exact(PROGRAM_BYTES);
     struct statement_error error;
     bool is_valid = true;
 
-    for (const char *at = value.data + strspn(value.data, " ,"); *at != '\0' && is_valid;) {
+    for (const char *at = value + strspn(value, " ,"); *at != '\0' && is_valid;) {
         const size_t length = strcspn(at, " ,");
         const size_t name = length > 2 && at[1] == '=' ? 2 : 0;
         const enum kind kind = kind_by_name(at + name, length - name);
@@ -47,12 +47,13 @@ static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_
         at += length + strspn(at + length, " ,");
     }
 
+    if (defaults.truncated)
+        return adapter_file_reject(file, "kinds", "too many assignments", info);
     if (is_valid &&
         (defaults.length == 0 || settings_set(declared, SETTING_KINDS, defaults.data, &error)))
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "%s: `# kinds: %s`: %s",
-                        adapter_file_value(file, "system").data, value.data, error.message);
+    return adapter_file_reject(file, "kinds", error.message, info);
 }
 
 static enum err check_supported(const struct adapter_file *file, const bool supported[KIND_COUNT],
@@ -66,8 +67,8 @@ static enum err check_supported(const struct adapter_file *file, const bool supp
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         if (!set_is_empty(kinds->declared[kind]) && !supported[kind])
             return err_describe(info, ERR_USAGE, "kinds: the adapter of %s cannot run a%s %s: %s%s",
-                                adapter_file_value(file, "system").data,
-                                kind == KIND_ARBITER ? "n" : "", kind_names[kind],
+                                adapter_file_value(file, "system"), kind == KIND_ARBITER ? "n" : "",
+                                kind_names[kind],
                                 known.length > 0 ? "its line `# kinds:` has only "
                                                  : "it has no line `# kinds:`",
                                 known.data);
@@ -87,19 +88,18 @@ static bool may_grow(const struct settings *settings) {
 /* The minimum is "# minimum-nodes:", or else "# nodes:". */
 static enum err check_minimum(const struct adapter_file *file, const struct settings *declared,
                               uint8_t nodes, bool is_listed, struct err_info *info) {
-    const struct metadata_value title = adapter_file_value(file, "system"),
-                                minimum = adapter_file_value(file, "minimum-nodes");
+    const char *title = adapter_file_value(file, "system"),
+               *minimum = adapter_file_value(file, "minimum-nodes");
     struct settings required = { .nodes =
                                      settings_have(declared, SETTING_NODES) ? declared->nodes : 0 };
     struct statement_error error;
-    if (minimum.data[0] != '\0' && !settings_set(&required, SETTING_NODES, minimum.data, &error))
-        return err_describe(info, ERR_USAGE, "%s: `# minimum-nodes: %s`: %s", title.data,
-                            minimum.data, error.message);
+    if (minimum[0] != '\0' && !settings_set(&required, SETTING_NODES, minimum, &error))
+        return adapter_file_reject(file, "minimum-nodes", error.message, info);
     if (nodes < required.nodes)
         return err_describe(
             info, ERR_USAGE, "%s%s needs at least %d nodes to fail over: -n %d",
             is_listed ? text_temp("--config lists %d member%s, and ", nodes, plural(nodes)) : "",
-            title.data, required.nodes, required.nodes);
+            title, required.nodes, required.nodes);
 
     return ERR_NONE;
 }
@@ -114,12 +114,11 @@ static bool has_chosen_count(const struct settings *settings) {
 /* Leaves *out unchanged if the metadata has no such key. */
 static enum err read_number(const struct adapter_file *file, const char *key, int64_t *out,
                             struct err_info *info) {
-    const struct metadata_value value = adapter_file_value(file, key);
-    if (value.data[0] == '\0' || (text_parse_int(value.data, strlen(value.data), out) && *out >= 0))
+    const char *value = adapter_file_value(file, key);
+    if (value[0] == '\0' || (text_parse_int(value, strlen(value), out) && *out >= 0))
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: expected a number",
-                        adapter_file_value(file, "system").data, key, value.data);
+    return adapter_file_reject(file, key, "expected a number", info);
 }
 
 enum err topology_read_config_counts(const struct adapter_file *file, struct system_setup *setup,
@@ -135,16 +134,15 @@ enum err topology_read_config_counts(const struct adapter_file *file, struct sys
     out->node_count = (uint8_t)time_min(nodes, UINT8_MAX);
     out->proxy_port = (uint16_t)time_min(port, UINT16_MAX);
     out->proxy_server_count = (uint8_t)time_min(servers, UINT8_MAX);
-    out->is_only_proxy = port != 0 && adapter_file_value(file, "assigned").data[0] == '\0';
+    out->is_only_proxy = port != 0 && adapter_file_value(file, "assigned")[0] == '\0';
     return err;
 }
 
 /* Parses the next metadata line "# KEY: LETTERS\tTEXT", and intersects its nodes with `nodes`. */
 static bool next_node_line(const char **at, const char *key, struct node_set nodes,
                            struct node_line *out) {
-    struct text value = text_local(sizeof out->text);
-    const char *line = value.data;
-    if (!adapter_file_next_value(at, key, &value) || !node_lines_next(&line, out))
+    const char *line = adapter_file_next_value(at, key);
+    if (line == NULL || !node_lines_next(&line, out))
         return false;
 
     out->nodes = set_intersect(out->nodes, nodes);
@@ -172,7 +170,7 @@ static enum err add_proxy_nodes(const struct adapter_file *file, struct settings
     const struct config_assignment *assignment = &system_setup(settings)->assignment;
     struct declared_kinds *kinds = &settings->programs.kinds;
     const bool is_count_flexible =
-        !has_chosen_count(settings) && adapter_file_value(file, "listed").data[0] == '\0';
+        !has_chosen_count(settings) && adapter_file_value(file, "listed")[0] == '\0';
     const bool has_proxy = !set_is_empty(kinds->declared[KIND_PROXY]);
     uint8_t count = settings->nodes;
 
@@ -282,6 +280,8 @@ enum err topology_apply_defaults(const struct adapter_file *file, struct setting
 
 /* ---- the files of --config ---- */
 
+#define TOO_MANY_FILES "--config: the files are too many, or their names too long, to be recorded"
+
 static enum err check_scopes(const char *arguments, struct node_set nodes, struct err_info *info) {
     for (const char *end = arguments + strlen(arguments); arguments < end;) {
         size_t length;
@@ -313,7 +313,8 @@ static enum err assign_proxy_files(const struct adapter_file *file, struct setti
     for (const char *at = file->metadata; next_node_line(&at, "proxy-file", proxies, &line);) {
         const struct node_set nodes =
             set_is_empty(line.nodes) ? set_minus(proxies, named) : line.nodes;
-        (void)node_lines_add(out->files, sizeof out->files, nodes, line.text);
+        if (!node_lines_add(out->files, sizeof out->files, nodes, line.text))
+            return err_describe(info, ERR_USAGE, TOO_MANY_FILES);
         without_file = set_minus(without_file, nodes);
     }
 
@@ -324,16 +325,16 @@ static enum err assign_proxy_files(const struct adapter_file *file, struct setti
         has_chosen_count(settings) || out->listed_kinds[0] != '\0')
         return ERR_NONE;
 
-    const struct metadata_value supported = adapter_file_value(file, "kinds");
-    const char *other_kind = text_temp(
-        ", or declare a node that holds no data, as in --set kinds=%s=%.*s",
-        node_name(out->proxy_server_count), (int)strcspn(supported.data, " "), supported.data);
+    const char *supported = adapter_file_value(file, "kinds");
+    const char *other_kind =
+        text_temp(", or declare a node that holds no data, as in --set kinds=%s=%.*s",
+                  node_name(out->proxy_server_count), (int)strcspn(supported, " "), supported);
     return err_describe(info, ERR_USAGE,
                         "--config: the haproxy.cfg has %d server%s, but %d members would run, and "
                         "any of them can become the leader. Choose their number with -n%s",
                         out->proxy_server_count, plural(out->proxy_server_count),
                         set_count(members),
-                        text_starts_with(supported.data, kind_names[KIND_PROXY]) ? "" : other_kind);
+                        text_starts_with(supported, kind_names[KIND_PROXY]) ? "" : other_kind);
 }
 
 enum err topology_assign_files(const struct adapter_file *file, const struct trace_header *header,
@@ -344,17 +345,21 @@ enum err topology_assign_files(const struct adapter_file *file, const struct tra
                               set_minus(header_system_nodes(header), kinds->declared[KIND_PROXY]),
                           members = set_minus(nodes, kinds_non_members(kinds));
     struct node_line line;
+    bool fits = true;
 
     out->files[0] = out->same_identity[0] = out->listed_kinds[0] = '\0';
     for (const char *at = file->metadata; next_node_line(&at, "listed", set_all(NODES_MAX), &line);)
-        (void)node_lines_add(out->listed_kinds, sizeof out->listed_kinds, line.nodes, line.text);
+        fits &= node_lines_add(out->listed_kinds, sizeof out->listed_kinds, line.nodes, line.text);
     for (const char *at = file->metadata; next_node_line(&at, "assigned", nodes, &line);)
-        (void)node_lines_add(out->files, sizeof out->files, line.nodes, line.text);
+        fits &= node_lines_add(out->files, sizeof out->files, line.nodes, line.text);
     for (const char *at = file->metadata; next_node_line(&at, "same-identity", nodes, &line);) {
         if (set_count(line.nodes) > 1)
-            (void)node_lines_add(out->same_identity, sizeof out->same_identity, line.nodes,
-                                 line.text);
+            fits &= node_lines_add(out->same_identity, sizeof out->same_identity, line.nodes,
+                                   line.text);
     }
+
+    if (!fits)
+        return err_describe(info, ERR_USAGE, TOO_MANY_FILES);
 
     for (const char *at = file->metadata; next_node_line(&at, "without-file", members, &line);) {
         if (!set_is_empty(line.nodes) && !has_chosen_count(settings))
