@@ -261,6 +261,17 @@ TEST(an_exit_is_always_shown_and_takes_the_place_of_a_line) {
                                   "B 2.0 s: stuck0\n");
 }
 
+TEST(an_exit_whose_error_was_shortened_is_not_quoted_twice) {
+    struct event event = line_of(C, MATCH_CAUSE, "Wrong RDB checksum. Aborting now.");
+    start_and_be_ready();
+    fold(&event);
+    exits(C, "Wrong RDB checksum. Abor...");
+    check(false);
+
+    assert_true(text_starts_with(quoted(), "C 2.0 s: exited with status 2: "));
+    assert_null(strstr(quoted(), "C 1.0 s"));
+}
+
 TEST(an_exit_gets_the_advice_for_its_error_and_is_not_quoted_twice) {
     struct event event = line_of(C, MATCH_CAUSE, "Wrong RDB checksum. Aborting now.");
     text_copy(event.custom_name, sizeof event.custom_name, "redis");

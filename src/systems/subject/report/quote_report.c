@@ -30,10 +30,12 @@ struct shown_lines {
 };
 
 static bool ends_like(const char *text, const char *other) {
-    const size_t length = strlen(other);
-    return length > 0 &&
-           strstr(text, other + (length > MATCH_SUFFIX_BYTES ? length - MATCH_SUFFIX_BYTES : 0)) !=
-               NULL;
+    size_t length = strlen(other);
+    while (length > 0 && other[length - 1] == '.') /* such as the mark of a shortened line */
+        length--;
+
+    const size_t bytes = length > MATCH_SUFFIX_BYTES ? MATCH_SUFFIX_BYTES : length;
+    return length > 0 && memmem(text, strlen(text), other + length - bytes, bytes) != NULL;
 }
 
 /* Returns the exit line that has the same error as `quote`, or else appends a new line. */
