@@ -232,6 +232,7 @@ class RedisBase(System):
             "socket_connect_timeout": timeout_s,
             "retry": redis.retry.Retry(redis.backoff.NoBackoff(), 0),
             "decode_responses": True,
+            "encoding_errors": "replace",  # a setting may be a path in any encoding
             **({"username": USER, "password": "-"} if self.is_restricted else {}),
         }
 
