@@ -44,6 +44,7 @@
 #include "systems/node/log_scanner.h"
 #include "systems/node/members.h"
 #include "systems/node/query.h"
+#include "systems/node/sandbox_io.h"
 #include "systems/node/settings_query.h"
 #include "systems/node/startup.h"
 #include "systems/node/state_line.h"
@@ -192,7 +193,7 @@ static bool receive(struct system *self, uint8_t id) {
         return true;
 
     for (int i = 0;; i++) {
-        struct text text = text_local(300);
+        struct text text = text_local(SANDBOX_LINE_BYTES);
         const char *line;
         size_t length;
         if (i == LINE_BATCH_MAX || !has_event_space(self) || !service_has_space(&self->service))
@@ -232,7 +233,7 @@ static bool receive_external(struct system *self, uint8_t id) {
         has_frames = virtual_network_forward_external(&self->network, id);
 
     for (int i = 0; i < LINE_BATCH_MAX && has_event_space(self); i++) {
-        struct text text = text_local(300);
+        struct text text = text_local(SANDBOX_LINE_BYTES);
         struct err_info info;
         const char *line;
         size_t length;

@@ -16,6 +16,7 @@
 #if CAN_TRACE
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ptrace.h>
@@ -186,24 +187,29 @@ static struct timespec deadline_at(int64_t ns) {
 
 /* ---- timers ----------------------------------------------------------------------------- */
 
-/* Searches a /proc file for `after`, then for `label`, and returns the number that follows.
- * Returns -1 if there is none. */
+/* Searches a /proc file for a line that starts with `after`, then for one that starts with `label`,
+ * and returns the number that follows.  Returns -1 if there is none. */
 static long read_field(const struct clock_calls *self, const char *path, const char *after,
                        const char *label) {
-    char text[1 << 16]; /* some hundred timers */
-    size_t length = 0;
-    const int fd = openat(self->proc_fd, path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
+    int fd = openat(self->proc_fd, path, O_RDONLY | O_CLOEXEC);
+    FILE *file = fd >= 0 ? fdopen(fd, "r") : NULL;
+    if (file == NULL) {
+        sys_close(&fd);
         return -1;
+    }
 
-    for (ssize_t got; (got = read(fd, text + length, sizeof text - 1 - length)) > 0;)
-        length += (size_t)got;
-    close(fd);
-    text[length] = '\0';
+    char line[256];
+    long number = -1;
+    for (bool is_after = false; fgets(line, sizeof line, file) != NULL;) {
+        is_after |= text_starts_with(line, after);
+        if (is_after && text_starts_with(line, label)) {
+            number = strtol(line + strlen(label), NULL, 0);
+            break;
+        }
+    }
 
-    const char *found = strstr(text, after);
-    found = found != NULL ? strstr(found, label) : NULL;
-    return found != NULL ? strtol(found + strlen(label), NULL, 0) : -1;
+    fclose(file);
+    return number;
 }
 
 static bool is_wall_clock(long clock) {

@@ -6,6 +6,7 @@
 #include "systems/disk/disk.h"
 
 #include "core/base/macros.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "systems/disk/full.h"
@@ -101,7 +102,8 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
     if (self->delay_us != TIME_NEVER)
         return false;
 
-    snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]);
+    ENSURE(
+        text_format_exact(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]));
     return full_disk_contains(self->dir, link);
 }
 

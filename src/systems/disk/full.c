@@ -7,6 +7,8 @@
 #include "systems/disk/full.h"
 
 #include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "runtime/threads/sys.h"
 
 #ifdef __linux__
@@ -140,7 +142,7 @@ static bool locate(struct intercepted_call *self, char out[static PATH_MAX]) {
     const unsigned pid = self->call->pid;
     char path[PATH_MAX] = "";
     if (entry->path == 0)
-        return snprintf(out, PATH_MAX, "/proc/%u/fd/%d", pid, fd) > 0;
+        return text_format_exact(out, PATH_MAX, "/proc/%u/fd/%d", pid, fd);
 
     const struct iovec local = { path, sizeof path - 1 };
     if (copy_memory(self, SYS_process_vm_readv, local, argument(self, entry->path)) <= 0 ||
@@ -148,9 +150,9 @@ static bool locate(struct intercepted_call *self, char out[static PATH_MAX]) {
         return false;
 
     if (path[0] == '/' || fd == AT_FDCWD)
-        return snprintf(out, PATH_MAX, "/proc/%u/%s/%s", pid, path[0] == '/' ? "root" : "cwd",
-                        path) < PATH_MAX;
-    return snprintf(out, PATH_MAX, "/proc/%u/fd/%d/%s", pid, fd, path) < PATH_MAX;
+        return text_format_exact(out, PATH_MAX, "/proc/%u/%s/%s", pid,
+                                 path[0] == '/' ? "root" : "cwd", path);
+    return text_format_exact(out, PATH_MAX, "/proc/%u/fd/%d/%s", pid, fd, path);
 }
 
 bool full_disk_contains(const char *dir, const char *link) {
@@ -168,7 +170,7 @@ static bool is_on_volume(const struct intercepted_call *self, const char *link) 
     if (length < (ssize_t)strlen(self->dir))
         return false;
 
-    snprintf(path + length, sizeof path - (size_t)length, "/%s", self->new_name);
+    ENSURE(text_format_exact(path + length, sizeof path - (size_t)length, "/%s", self->new_name));
     return strstr(path + strlen(self->dir), self->volume) != NULL;
 }
 
@@ -180,7 +182,7 @@ static bool is_on_disk(struct intercepted_call *self, const char *path) {
         return false;
     }
 
-    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    ENSURE(text_format_exact(link, sizeof link, "/proc/self/fd/%d", fd));
     const bool is_contained = full_disk_contains(self->dir, link) && is_on_volume(self, link);
     close(fd);
     return is_contained;
@@ -188,8 +190,8 @@ static bool is_on_disk(struct intercepted_call *self, const char *path) {
 
 static bool read_descriptor(const struct intercepted_call *self, uint64_t *position, long *flags) {
     char path[64], text[128];
-    snprintf(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
-             (int)argument(self, self->syscall->fd));
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
+                             (int)argument(self, self->syscall->fd)));
     if (!sys_read_file(path, text, sizeof text))
         return false;
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "core/base/macros.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/procfs.h"
@@ -97,8 +98,9 @@ static bool is_known(const char *name) {
  * machine. */
 static bool is_in_sandbox(const struct procfs_process *process) {
     struct stat self_ns, other;
-    return stat("/proc/self/ns/net", &self_ns) == 0 &&
-           stat(text_temp("/proc/%ld/ns/net", (long)process->pid), &other) == 0 &&
+    char path[64];
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/ns/net", (long)process->pid));
+    return stat("/proc/self/ns/net", &self_ns) == 0 && stat(path, &other) == 0 &&
            self_ns.st_ino == other.st_ino;
 }
 
@@ -110,7 +112,9 @@ static bool is_intermediary(const struct procfs_process *process, const struct s
         return false;
 
     bool reaches_node = false, accepts = false;
-    DIR *descriptors = opendir(text_temp("/proc/%ld/fd", (long)process->pid));
+    char path[64];
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/fd", (long)process->pid));
+    DIR *descriptors = opendir(path);
     if (descriptors == NULL)
         return false;
 

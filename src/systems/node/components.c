@@ -15,12 +15,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/program/procfs.h"
+#include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/component.h"
 
-enum { PIDS_MAX = 4096, COMMAND_LINE_BYTES = 8192 };
+enum { PIDS_MAX = 4096 };
 #define KILL_WAIT_NS NS_PER_S
 
 /* The processes of a component that were sent SIGSTOP.  The supervisor may be frozen at any point,
@@ -48,38 +50,44 @@ struct components *components_open(const char *manager, const char *server) {
 
 /* ---- finding processes ---- */
 
-/* Reads the command line of a process, with blanks between the arguments.  Returns false if it is
- * empty, as it is after the process has exited. */
-static bool read_command_line(pid_t pid, char line[static COMMAND_LINE_BYTES]) {
-    const int fd = open(text_temp("/proc/%ld/cmdline", (long)pid), O_RDONLY | O_CLOEXEC);
-    const ssize_t length = fd >= 0 ? read(fd, line, COMMAND_LINE_BYTES - 1) : -1;
-    if (fd >= 0)
-        close(fd);
-    if (length <= 0)
+/* Reads the command line of a process into an empty buffer, as a string with blanks between the
+ * arguments.  Returns false if it is empty, as it is after the process has exited. */
+static bool read_command_line(pid_t pid, struct buffer *line) {
+    enum { READ_BYTES = 8192 };
+    char path[64];
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/cmdline", (long)pid));
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    for (ssize_t count = 1; fd >= 0 && count > 0 && buffer_reserve(line, READ_BYTES + 1);) {
+        count = read(fd, line->data + line->end, READ_BYTES);
+        line->end += count > 0 ? (size_t)count : 0;
+    }
+
+    sys_close(&fd);
+    if (line->end == 0)
         return false;
 
-    line[length] = '\0';
-    for (ssize_t i = 0; i < length; i++)
-        line[i] = (char)(line[i] == '\0' ? ' ' : line[i]);
+    line->data[line->end] = '\0';
+    for (size_t i = 0; i < line->end; i++)
+        line->data[i] = (char)(line->data[i] == '\0' ? ' ' : line->data[i]);
     return true;
 }
 
 static bool is_alive(pid_t pid) {
-    char line[COMMAND_LINE_BYTES];
-    return read_command_line(pid, line);
+    struct buffer line = { 0 };
+    const bool has_line = read_command_line(pid, &line);
+    free(line.data);
+    return has_line;
 }
 
 /* Returns the first component whose text a process has in its command line, or COMPONENT_COUNT. */
 static enum component component_of(const struct components *self, pid_t pid) {
-    char line[COMMAND_LINE_BYTES];
-    if (!read_command_line(pid, line))
-        return COMPONENT_COUNT;
-
-    enum component component = 0;
+    struct buffer line = { 0 };
+    enum component component = read_command_line(pid, &line) ? 0 : COMPONENT_COUNT;
     while (component < COMPONENT_COUNT &&
            (self->command_substring[component][0] == '\0' ||
-            strstr(line, self->command_substring[component]) == NULL))
+            strstr(line.data, self->command_substring[component]) == NULL))
         component++;
+    free(line.data);
     return component;
 }
 

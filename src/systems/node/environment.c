@@ -48,10 +48,8 @@ static void append_hosts(struct text *out, const char *name, const struct trace_
 /* Adds a variable with a shell command and further options, unless there is no such command. */
 static void append_command(struct text *out, const char *name, const char *command,
                            const char *options) {
-    struct text whole = text_local(PROGRAM_COMMAND_BYTES + PROGRAM_BYTES);
-    text_append(&whole, command);
-    text_append(&whole, command[0] != '\0' ? options : "");
-    environment_append(out, name, whole.data);
+    if (command[0] != '\0')
+        text_appendf(out, "%s=%s%s%c", name, command, options, '\0');
 }
 
 /* Adds the addresses of `nodes`, separated by commas, each followed by `port`. */

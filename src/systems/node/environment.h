@@ -9,10 +9,11 @@
 #include "runtime/program/redact.h"
 #include "systems/node/config.h"
 
-/* Large enough for all variables. */
+/* Large enough for all variables, unless an adapter uses very many placeholders. */
 enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + REDACT_LIST_BYTES + 16384 };
 
-/* Appends "NAME=value" and a NUL to a list of variables, unless the value is empty. */
+/* Appends "NAME=value" and a NUL to a list of variables, unless the value is empty.  Here and
+ * below, `out` must be an exact text. */
 void environment_append(struct text *out, const char *name, const char *value);
 
 /* Appends the variables of `node`.  `shared_dir` is the value of $SHARED_DIR. */

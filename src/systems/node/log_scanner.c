@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/network/network.h"
@@ -50,15 +51,19 @@ void log_scanner_find_files(struct log_scanner *self) {
         if (self->node[node].count > 0)
             continue;
 
-        struct text output = text_local(LOG_PATH_BYTES);
+        struct text output = text_local_exact(LOG_PATH_BYTES);
         process_append_log_path(&self->host->node[node].process, &output);
+        self->node[node].is_incomplete |= output.truncated;
         add_log(&self->node[node], output.data);
     }
 
     const char *dir = system_setup(header)->log_dir;
     DIR *entries = dir[0] != '\0' ? opendir(dir) : NULL;
-    if (entries == NULL)
+    if (entries == NULL) {
+        for (uint8_t node = 0; dir[0] != '\0' && node < header->elect.nodes; node++)
+            self->node[node].is_incomplete = true;
         return;
+    }
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
         for (uint8_t node = 0; node < header->elect.nodes; node++) {
@@ -67,7 +72,7 @@ void log_scanner_find_files(struct log_scanner *self) {
                 continue;
 
             char path[LOG_PATH_BYTES];
-            snprintf(path, sizeof path, "%s/%s", dir, entry->d_name);
+            ENSURE(text_format_exact(path, sizeof path, "%s/%s", dir, entry->d_name));
             add_log(&self->node[node], path);
         }
     }

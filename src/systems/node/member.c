@@ -31,6 +31,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -107,7 +108,7 @@ struct member_process {
     struct fence_socket fencing;
     int64_t now_us;
     int64_t state_expires_us;
-    char state[200]; /* the newest state, until it is reported */
+    char state[SANDBOX_LINE_BYTES]; /* the newest state, until it is reported */
     int64_t next_state_report_us;
     bool is_paused, is_stopping, is_write_pending;
     bool is_lookup_pending;
@@ -210,12 +211,11 @@ static void start_job(struct member_process *self, enum member_job kind) {
 }
 
 static void log_error_line(struct job *job, const char *line, size_t length) {
-    struct text whole = text_local(16384);
-    text_append_n(&whole, line, length);
-    whole.data[whole.length] = '\n';
-    (void)!write(STDERR_FILENO, whole.data, whole.length + 1);
+    struct text redacted = text_local(16384);
+    char end = '\n';
+    (void)!writev(STDERR_FILENO,
+                  (struct iovec[]){ { (void *)(uintptr_t)line, length }, { &end, 1 } }, 2);
 
-    struct text redacted = text_init(whole.data, whole.capacity);
     redact_append(&redacted, line, length);
     stderr_tail_add(&job->stderr_tail, redacted.data, redacted.length);
 }
@@ -237,7 +237,7 @@ static void drain_stderr(struct job *job) {
     const char *line;
     size_t length;
     for (int i = 0; i < LINE_BATCH_MAX; i++) {
-        if (process_read_line(&job->errors, &line, &length) != PROCESS_LINE)
+        if (sandbox_io_next_line(&job->errors, &line, &length) != PROCESS_LINE)
             return;
         log_error_line(job, line, length);
     }
@@ -254,11 +254,10 @@ static void drain_final_stderr(struct job *job) {
 /* Reports a job's failure and its stderr tail to ringleader, in a line that starts with
  * `prefix`. */
 static void report_failure(const char *prefix, struct job *client, const char *description) {
-    char message[300];
     drain_stderr(client);
-    snprintf(message, sizeof message, "%.50s%s%.200s", description,
-             last_error(client).text[0] != '\0' ? ": " : "", last_error(client).text);
-    sandbox_io_report(prefix, message);
+    const struct job_error error = last_error(client);
+    sandbox_io_report(
+        prefix, text_temp("%s%s%s", description, error.text[0] != '\0' ? ": " : "", error.text));
 }
 
 static void report_write_result(struct member_process *self, const char *result) {

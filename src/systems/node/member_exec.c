@@ -11,6 +11,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/program/procfs.h"
 #include "systems/clock/member_clock.h"
@@ -29,7 +30,7 @@
 static void read_variable(pid_t pid, const char *name, struct text *out) {
     char path[64], *entry = NULL;
     size_t capacity = 0;
-    snprintf(path, sizeof path, "/proc/%ld/environ", (long)pid);
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/environ", (long)pid));
     FILE *file = fopen(path, "re");
 
     while (file != NULL && getdelim(&entry, &capacity, '\0', file) > 0) {

@@ -14,6 +14,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/network/network.h"
@@ -45,7 +46,8 @@ void members_init(struct members *self, struct host *host, const struct trace_he
                   const struct system_config *config, struct launcher *launcher) {
     /* The host runs this in a shell, where /proc/self would be the shell. */
     char command[64];
-    snprintf(command, sizeof command, "exec /proc/%ld/exe " MEMBER_ARGUMENT, (long)getpid());
+    ENSURE(text_format_exact(command, sizeof command, "exec /proc/%ld/exe " MEMBER_ARGUMENT,
+                             (long)getpid()));
     host_init(host, header, command, launcher);
 
     self->host = host;
@@ -69,8 +71,8 @@ enum err members_create_shared_dir(struct members *self, struct err_info *info) 
 
     /* dir_count grows with each process that the launcher starts, so each run gets its own
      * directory. */
-    snprintf(self->shared_dir, sizeof self->shared_dir, "%s/shared-%u", launcher->dir,
-             atomic_load(&launcher->dir_count));
+    ENSURE(text_format_exact(self->shared_dir, sizeof self->shared_dir, "%s/shared-%u",
+                             launcher->dir, atomic_load(&launcher->dir_count)));
     if (mkdir(self->shared_dir, 0700) != 0)
         return err_describe(info, ERR_WRITE, "cannot create %s: %s", self->shared_dir,
                             strerror(errno));
@@ -87,7 +89,8 @@ enum err members_save_logs(struct members *self, struct err_info *info) {
             continue;
 
         char path[sizeof self->setup->log_dir + 16];
-        snprintf(path, sizeof path, "%s/%s.log", logs, is_app ? APP_NAME : node_name(id));
+        ENSURE(text_format_exact(path, sizeof path, "%s/%s.log", logs,
+                                 is_app ? APP_NAME : node_name(id)));
         FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
         if (file == NULL || fclose(file) != 0 ||
             !process_set_persistent_log(members_process(self, id), self->host->launcher, path))
@@ -111,7 +114,7 @@ void members_send(struct members *self, uint8_t id, const char *line) {
 
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info) {
     struct process *process = members_process(self, id);
-    struct text variables = text_local(ENVIRONMENT_BYTES);
+    struct text variables = text_local_exact(ENVIRONMENT_BYTES);
     struct text reason = text_init(info->text, sizeof info->text);
     if (id == CLIENT_EXTERNAL)
         environment_append_for_external_client(&self->host->header, &self->config, self->shared_dir,
@@ -124,13 +127,19 @@ enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct 
                                     &variables);
     environment_append(&variables, "RINGLEADER_DIR", self->host->launcher->dir);
     environment_append(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_dir);
-    environment_append(&variables, MEMBER_EXEC_PIPE_VARIABLE,
-                       text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
+    text_appendf(&variables, MEMBER_EXEC_PIPE_VARIABLE "=/proc/%ld/fd/%d%c", (long)getpid(),
+                 self->exec_pipe[1], '\0');
 
     environment_append(&variables, MEMBER_CLOCK_VARIABLE,
                        self->setup->movable_clocks && id < self->node_count
                            ? text_temp("%" PRId64, self->host->sim.network.node[id].clock_offset_us)
                            : "");
+
+    if (variables.truncated)
+        return err_describe(
+            info, ERR_USAGE,
+            "the variables of a node are too long: at most %d bytes after expanding placeholders",
+            ENVIRONMENT_BYTES - 1);
 
     /* Its stdin is a socket, so that it can pass a descriptor back to us. */
     process->stdin_is_socket = true;
@@ -203,7 +212,7 @@ static void redact_logs(const char *dir) {
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
         char path[LOG_DIR_BYTES + sizeof entry->d_name];
-        snprintf(path, sizeof path, "%s/%s", dir, entry->d_name);
+        ENSURE(text_format_exact(path, sizeof path, "%s/%s", dir, entry->d_name));
         if (!redact_file(path))
             (void)unlink(path);
     }
@@ -308,9 +317,10 @@ void members_set_paused(struct members *self, uint8_t id, bool is_paused) {
 }
 
 void members_send_disk_fault(struct members *self, uint8_t id) {
-    members_send(self, id,
-                 text_temp("disk %" PRId64 " %s", self->requested[id].disk_delay_us,
-                           self->requested[id].full_volume));
+    char line[32 + SEARCH_TEXT_BYTES];
+    ENSURE(text_format_exact(line, sizeof line, "disk %" PRId64 " %s",
+                             self->requested[id].disk_delay_us, self->requested[id].full_volume));
+    members_send(self, id, line);
 }
 
 /* Sends a member its current clock offset.  A member that is down gets it when it starts. */

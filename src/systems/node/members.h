@@ -65,8 +65,8 @@ struct process *members_process(struct members *self, uint8_t id);
 void members_send(struct members *self, uint8_t id, const char *line);
 
 /* Starts a sandbox and waits for its packet socket, which the caller then owns.  Needs no lock,
- * because the cluster's thread does not touch a node that is down.  Fails with ERR_UNSUPPORTED or
- * an error of process_start(). */
+ * because the cluster's thread does not touch a node that is down.  Fails with ERR_UNSUPPORTED,
+ * ERR_USAGE (its variables are too long) or an error of process_start(). */
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info);
 
 void members_handle_node_down(struct members *self, uint8_t id);

@@ -22,7 +22,9 @@
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
+#include "runtime/threads/buffer.h"
 #include "systems/node/sandbox.h"
 
 #ifndef SYS_mount_setattr
@@ -76,7 +78,7 @@ static void make_dir_writable(const char *path) {
 static void make_parents(const char *path) {
     char parent[PATH_MAX];
     for (const char *end = path; (end = strchr(end + 1, '/')) != NULL;) {
-        snprintf(parent, sizeof parent, "%.*s", (int)(end - path), path);
+        ENSURE(text_format_exact(parent, sizeof parent, "%.*s", (int)(end - path), path));
         (void)mkdir(parent, 0755);
     }
 }
@@ -88,7 +90,7 @@ static bool restore(int dir, const char *name, const char *path) {
     if (access(path, F_OK) == 0)
         return true;
 
-    snprintf(source, sizeof source, "/proc/self/fd/%d/%s", dir, name);
+    ENSURE(text_format_exact(source, sizeof source, "/proc/self/fd/%d/%s", dir, name));
     if (lstat(source, &status) != 0)
         return false;
 
@@ -107,28 +109,30 @@ static bool restore(int dir, const char *name, const char *path) {
 /* Mounts /proc and /sys.  Containers may forbid this, and most programs work without them.  The
  * machine-wide parts of /proc become separate mounts, so that they can stay read-only. */
 static void mount_kernel_files(void) {
-    static const char *const global[] = { "sys", "sysrq-trigger", "acpi", "bus", "driver",
-                                          "fs",  "irq",           "mtrr", "scsi" };
+    static const char *const global[] = { "/proc/sys", "/proc/sysrq-trigger", "/proc/acpi",
+                                          "/proc/bus", "/proc/driver",        "/proc/fs",
+                                          "/proc/irq", "/proc/mtrr",          "/proc/scsi" };
     (void)mount("proc", "/proc", "proc", PLAIN_FILES | MS_NOEXEC, NULL);
     (void)mount("sysfs", "/sys", "sysfs", PLAIN_FILES | MS_NOEXEC, NULL);
 
     for (size_t i = 0; i < COUNT_OF(global); i++) {
-        const char *path = text_temp("/proc/%s", global[i]);
-        (void)bind_mount(path, path);
+        (void)bind_mount(global[i], global[i]);
     }
 }
 
 /* Covers /dev with one that has only harmless devices. */
 static bool mount_devices(void) {
-    static const char *const preserved[] = { "null", "zero",  "full",   "random", "urandom", "tty",
-                                             "fd",   "stdin", "stdout", "stderr", "shm" };
+    static const char *const preserved[] = { "/dev/null",   "/dev/zero",    "/dev/full",
+                                             "/dev/random", "/dev/urandom", "/dev/tty",
+                                             "/dev/fd",     "/dev/stdin",   "/dev/stdout",
+                                             "/dev/stderr", "/dev/shm" };
     const int host_dir = open("/dev", O_PATH | O_CLOEXEC);
     if (host_dir < 0)
         return false;
 
     const bool is_covered = mount("tmpfs", "/dev", "tmpfs", PLAIN_FILES, "mode=755") == 0;
     for (size_t i = 0; is_covered && i < COUNT_OF(preserved); i++)
-        (void)restore(host_dir, preserved[i], text_temp("/dev/%s", preserved[i]));
+        (void)restore(host_dir, preserved[i] + strlen("/dev/"), preserved[i]);
     close(host_dir);
 
     if (!is_covered || mkdir("/dev/pts", 0755) != 0 || symlink("pts/ptmx", "/dev/ptmx") != 0)
@@ -150,32 +154,38 @@ static bool mentions_path(const char *text, const char *path) {
     return false;
 }
 
-/* Reads the environment with which we were started, which still has the commands of the jobs. */
-static void read_environment(struct text *out) {
+/* Appends the environment with which we were started, which still has the commands of the jobs. */
+static bool read_environment(struct buffer *out) {
     FILE *file = fopen("/proc/self/environ", "re");
     if (file == NULL)
-        return;
+        return true;
 
-    for (int byte; (byte = getc(file)) != EOF;)
-        text_append_char(out, (char)(byte == '\0' ? '\n' : byte));
+    bool ok = true;
+    for (int byte; ok && (byte = getc(file)) != EOF;)
+        ok = buffer_add(out, &(char){ (char)(byte == '\0' ? '\n' : byte) }, 1);
     fclose(file);
+    return ok;
 }
 
 /* Restores the entries of a covered directory that are needed: all, if it is the current directory.
  */
-static void restore_needed(DIR *host_dir, const char *dir) {
-    struct text needed = text_local(256 * 1024);
-    text_appendf(&needed, "%s\n", current.path);
-    read_environment(&needed);
+static bool restore_needed(DIR *host_dir, const char *dir) {
+    struct buffer needed = { 0 };
+    const bool ok = buffer_add_line(&needed, current.path, strlen(current.path)) &&
+                    read_environment(&needed) && buffer_add(&needed, "", 1);
 
-    for (const struct dirent *entry; (entry = readdir(host_dir)) != NULL;) {
-        char path[PATH_MAX];
-        snprintf(path, sizeof path, "%s/%s", dir, entry->d_name);
+    for (const struct dirent *entry; ok && (entry = readdir(host_dir)) != NULL;) {
+        char path[PATH_MAX], relative[PATH_MAX];
+        ENSURE(text_format_exact(path, sizeof path, "%s/%s", dir, entry->d_name));
+        ENSURE(text_format_exact(relative, sizeof relative, "../%s", entry->d_name));
         if (entry->d_type != DT_SOCK &&
             (text_equal(current.path, dir) || mentions_path(needed.data, path) ||
-             mentions_path(needed.data, text_temp("../%s", entry->d_name))))
+             mentions_path(needed.data, relative)))
             (void)restore(dirfd(host_dir), entry->d_name, path);
     }
+
+    free(needed.data);
+    return ok;
 }
 
 static bool cover_dir(int index, const struct mounts_plan *plan) {
@@ -192,9 +202,8 @@ static bool cover_dir(int index, const struct mounts_plan *plan) {
 
     /* Paths in /run always refer to the node's own.  The machine's /run holds its resolver, for
      * example. */
-    const bool is_covered = mount("tmpfs", dir, "tmpfs", PLAIN_FILES, NULL) == 0;
-    if (is_covered && index != COVER_RUN)
-        restore_needed(host_dir, dir);
+    const bool is_covered = mount("tmpfs", dir, "tmpfs", PLAIN_FILES, NULL) == 0 &&
+                            (index == COVER_RUN || restore_needed(host_dir, dir));
 
     const size_t length = strlen(dir);
     for (size_t i = 0; is_covered && i < COUNT_OF(preserved); i++) {

@@ -15,6 +15,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/node_names.h"
 #include "runtime/threads/sys.h"
@@ -125,8 +126,8 @@ static bool make_namespaces(bool as_root) {
         return unshare(namespaces) == 0;
 
     /* Each map is "id inside, id outside, number of ids". */
-    snprintf(user, sizeof user, "%u %u 1", as_root ? 0 : geteuid(), geteuid());
-    snprintf(group, sizeof group, "%u %u 1", as_root ? 0 : getegid(), getegid());
+    ENSURE(text_format_exact(user, sizeof user, "%u %u 1", as_root ? 0 : geteuid(), geteuid()));
+    ENSURE(text_format_exact(group, sizeof group, "%u %u 1", as_root ? 0 : getegid(), getegid()));
     if (unshare(CLONE_NEWUSER | namespaces) != 0)
         return false;
 
@@ -144,7 +145,8 @@ bool sandbox_enter(pid_t opener) {
     const bool has_dir = getcwd(dir, sizeof dir) != NULL;
 
     for (size_t i = 0; i < COUNT_OF(namespaces); i++) {
-        snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, namespaces[i]);
+        ENSURE(
+            text_format_exact(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, namespaces[i]));
         const int fd = open(path, O_RDONLY | O_CLOEXEC);
         if (fd < 0)
             return false;

@@ -12,10 +12,24 @@
 
 #include "core/base/error.h"
 
+enum process_read_result sandbox_io_next_line(struct process *io, const char **line,
+                                              size_t *length) {
+    static bool has_warned;
+    const enum process_read_result result = process_read_line(io, line, length);
+    if (result == PROCESS_LINE_TOO_LONG && !has_warned) {
+        has_warned = true;
+        sandbox_io_report("warning ",
+                          text_temp("printed a line of more than %d bytes; such lines are ignored",
+                                    PROGRAM_LINE_BYTES));
+    }
+
+    return result;
+}
+
 bool sandbox_io_read_line(struct process *io, struct text *out) {
     const char *line;
     size_t length;
-    if (process_read_line(io, &line, &length) != PROCESS_LINE)
+    if (sandbox_io_next_line(io, &line, &length) != PROCESS_LINE)
         return false;
 
     *out = text_init(out->data, out->capacity);
@@ -24,8 +38,11 @@ bool sandbox_io_read_line(struct process *io, struct text *out) {
 }
 
 void sandbox_io_write_line(int fd, const char *prefix, const char *rest) {
-    char line[600];
-    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%.90s%.500s\n", prefix, rest));
+    struct text line = text_local(SANDBOX_LINE_BYTES);
+    text_append(&line, prefix);
+    text_append(&line, rest);
+    line.data[line.length] = '\n';
+    (void)!write(fd, line.data, line.length + 1);
 }
 
 void sandbox_io_report(const char *prefix, const char *rest) {

@@ -11,10 +11,16 @@
 #include "runtime/program/process.h"
 #include "systems/subject/trace/impact.h"
 
+/* The size of a line to or from a sandbox.  Its last field may be free text, which is shortened. */
+enum { SANDBOX_LINE_BYTES = 1024 };
+
+/* Like process_read_line(), but warns ringleader once that overlong lines are dropped. */
+enum process_read_result sandbox_io_next_line(struct process *io, const char **line,
+                                              size_t *length);
 /* Replaces *out with the next line from a pipe.  Returns false if no complete line is available. */
 bool sandbox_io_read_line(struct process *io, struct text *out);
 
-/* Writes `prefix` and at most 500 bytes of `rest` as one line.  Uses a single write(), so that
+/* Writes `prefix` and `rest` as one line, shortened if necessary.  Uses one write(), so that
  * lines of different processes do not interleave. */
 void sandbox_io_write_line(int fd, const char *prefix, const char *rest);
 

@@ -7,6 +7,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/trace/header.h"
 
 /* One word of the options.  The pointers are in ascending order. */
 struct word {
@@ -142,12 +143,13 @@ static bool scopes_collide(const struct word *one, const struct word *other) {
 }
 
 enum err scoped_options_check_duplicates(const char *options, struct err_info *info) {
-    struct text name = text_local(200), later_name = text_local(200);
+    struct text name = text_local(PROGRAM_BYTES), later_name = text_local(PROGRAM_BYTES);
     for (struct word word = { .end = options }; next_option(&word, &name);) {
         for (struct word later = word; next_option(&later, &later_name);) {
             if (text_equal(name.data, later_name.data) && scopes_collide(&word, &later))
                 return err_describe(info, ERR_USAGE,
-                                    "the option %s takes one value, but is given twice", name.data);
+                                    "the option %s takes one value, but is given twice",
+                                    text_excerpt(name.data, 200));
         }
     }
 

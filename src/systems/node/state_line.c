@@ -76,14 +76,21 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
         return true;
 
     const bool is_starting = text_equal(host->node[id].reported.role, ROLE_NAME_STARTING);
-    char line[300], term[24] = "", leader[24] = "";
-    text_copy(line, sizeof line, whole_line);
+    char line[sizeof " " + STATE_LINE_BYTES_MAX]; /* it begins with a blank */
+    char role[sizeof line], term[sizeof line] = "", leader[sizeof line] = "";
+    if (!text_copy_exact(line, sizeof line, whole_line)) {
+        host_report_protocol_error(host, id, PROTOCOL_ERROR_LINE,
+                                   "'s state is too long: at most %d bytes", STATE_LINE_BYTES_MAX);
+        return false;
+    }
+
     *out = (struct state_line){ .term = TERM_NONE, .voters = strip_voters(host, id, line) };
 
-    const int word_count = sscanf(line, "%63s %23s %23s", out->role, term, leader);
-    if (word_count < 1 || (is_starting && text_equal(out->role, ROLE_NAME_UNKNOWN)))
+    const int word_count = sscanf(line, "%1001s %1001s %1001s", role, term, leader);
+    if (word_count < 1 || (is_starting && text_equal(role, ROLE_NAME_UNKNOWN)))
         return false;
 
+    text_copy(out->role, sizeof out->role, role);
     out->is_leader = strcasecmp(out->role, "leader") == 0 || strcasecmp(out->role, "master") == 0 ||
                      strcasecmp(out->role, "primary") == 0;
     out->has_leader = word_count == 3;

@@ -9,6 +9,9 @@
 #include "core/trace/event.h"
 #include "runtime/program/host.h"
 
+/* Less than SANDBOX_LINE_BYTES, so that a line that was shortened on its way is rejected, too. */
+enum { STATE_LINE_BYTES_MAX = 1000 };
+
 struct state_line {
     char role[64];
     bool is_leader;         /* the role is "leader", "master" or "primary" */
@@ -28,8 +31,9 @@ static inline const char *state_line_role(const struct state_line *self) {
     return self->is_leader ? "leader" : self->role;
 }
 
-/* Parses a line from node `id`, and reports an unknown voter as an error.  Returns false if the
- * line is blank, or if the node is starting and reports `unknown`. */
+/* Parses a line from node `id`, and reports an unknown voter or an overlong line as an error.
+ * Returns false if the line is blank or overlong, or if the node is starting and reports `unknown`.
+ */
 bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
                       struct state_line *out);
 

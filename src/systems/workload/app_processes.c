@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "systems/node/sandbox_io.h"
@@ -24,7 +25,7 @@
 
 static enum err open_log(const char *dir, int index, int *fd, struct err_info *info) {
     char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/" APP_NAME "-%d.log", dir, index + 1);
+    ENSURE(text_format_exact(path, sizeof path, "%s/" APP_NAME "-%d.log", dir, index + 1));
     *fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
     if (*fd < 0)
         return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));

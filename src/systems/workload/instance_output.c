@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/stderr_tail.h"
@@ -69,9 +70,9 @@ static void report(const struct instance_output *self, const char *word, const c
 static void report_work(const struct instance_output *self, const struct pending_line *pending) {
     const struct pattern_match *match = &pending->match;
     char rest[sizeof *match + 100];
-    snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s", (int)match->kind,
-             pending->printed_us, pending->count - 1, match->lock, match->line.job,
-             match->line.token, match->line.text);
+    ENSURE(text_format_exact(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s",
+                             (int)match->kind, pending->printed_us, pending->count - 1, match->lock,
+                             match->line.job, match->line.token, match->line.text));
     report(self, "work ", rest);
 }
 
@@ -159,7 +160,8 @@ static void reset_stderr_tail(struct instance_output *self) {
 }
 
 static void on_line(struct instance_output *self, const char *bytes, size_t length) {
-    struct text line = text_local(PATTERN_LINE_BYTES);
+    char plain[PATTERN_LINE_BYTES];
+    struct text line = text_init(plain, sizeof plain);
     char end = '\n';
     struct pattern_match match;
     append_plain(bytes, length, &line);
@@ -183,7 +185,7 @@ static bool read_stream(struct instance_output *self, struct process *stream) {
     for (int count = 0; count < LINE_BATCH_MAX; count++) {
         const char *line;
         size_t length;
-        const enum process_read_result result = process_read_line(stream, &line, &length);
+        const enum process_read_result result = sandbox_io_next_line(stream, &line, &length);
         if (result == PROCESS_LINE)
             on_line(self, line, length);
         else if (result != PROCESS_LINE_TOO_LONG)

@@ -106,7 +106,9 @@ static void copy_group(pcre2_match_data *match, const char *name, char *out, siz
 
     const struct short_text hex = short_format("%016" PRIx64, hash);
     const size_t digits = bytes / 4;
-    const size_t prefix_length = strlen(text_format(out, bytes - digits - 1, "%s", value));
+    size_t prefix_length = strnlen(out, bytes - digits - 2);
+    while (text_is_continuation(out[prefix_length]))
+        prefix_length--;
     text_format(out + prefix_length, bytes - prefix_length, "~%s",
                 hex.data + strlen(hex.data) - digits);
 }

@@ -11,10 +11,11 @@
 
 #include "core/base/error.h"
 #include "core/trace/event.h"
+#include "runtime/program/process.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 
-enum { PATTERN_KINDS = WORK_ENDS + 1, PATTERN_LINE_BYTES = 8192 };
+enum { PATTERN_KINDS = WORK_ENDS + 1, PATTERN_LINE_BYTES = PROGRAM_LINE_BYTES + 2 };
 
 struct patterns;
 

@@ -43,5 +43,6 @@ TEST(long_values_that_differ_only_at_their_end_stay_different) {
     assert_true(patterns_match(patterns, text_temp("%040d%040d", 0, 2), &other));
     assert_string_not_equal(one.line.job, other.line.job);
     assert_string_not_equal(one.lock, other.lock);
+    assert_true(text_starts_with(one.lock, "0000000000000000~"));
     patterns_close(patterns);
 }

@@ -55,8 +55,9 @@ bool node_lines_add(char *lines, size_t bytes, struct node_set nodes, const char
                           short_letters(set_minus(nodes, line.nodes)).data);
     }
 
-    return insert(lines, bytes, strlen(lines),
-                  text_temp("%s\t%s\n", short_letters(nodes).data, text));
+    struct text added = text_local(ESCAPED_CHAR_BYTES * sizeof line.text);
+    text_appendf(&added, "%s\t%s\n", short_letters(nodes).data, text);
+    return !added.truncated && insert(lines, bytes, strlen(lines), added.data);
 }
 
 /* ---- scopes ---- */

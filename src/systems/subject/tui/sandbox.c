@@ -110,7 +110,7 @@ static void close_exec(void *job) {
 
 /* Starts a shell command inside a node, with /dev/null as its input. */
 static void *start_exec(uint8_t node, const char *command, struct err_info *info) {
-    struct text line = text_local(PROGRAM_COMMAND_BYTES);
+    struct text line = text_local_exact(PROGRAM_COMMAND_BYTES);
 
     /* --run selects the cluster of this process. */
     text_appendf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
