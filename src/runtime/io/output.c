@@ -61,10 +61,12 @@ enum err output_check_overwrite(struct overwrite_policy policy, const char *path
     /* The first bytes identify the kind; `head` is longer than any kinds[].magic. */
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
-    const bool same_kind = file >= 0 && read(file, head, sizeof head - 1) > 0 &&
-                           text_starts_with(head, kinds[kind].magic);
-    if (file >= 0)
-        close(file);
+    if (file < 0)
+        return output_error(path, ERR_WRITE, strerror(errno), info);
+
+    const bool same_kind =
+        read(file, head, sizeof head - 1) > 0 && text_starts_with(head, kinds[kind].magic);
+    close(file);
     if (same_kind)
         return ERR_NONE;
 

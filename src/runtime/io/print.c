@@ -11,10 +11,8 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/trace/summary.h"
+#include "runtime/io/output.h"
 #include "runtime/threads/waiting.h"
-
-/* Enough for the longest path, even if all its characters are escaped. */
-enum { PRINTED_BYTES_MAX = 1 << 15 };
 
 static void put(FILE *out, const char *string) {
     if (out == stdout || out == stderr)
@@ -30,12 +28,28 @@ void print(FILE *out, const char *format, ...) {
 }
 
 void print_va_list(FILE *out, const char *format, va_list arguments) {
-    char buffer[PRINTED_BYTES_MAX];
+    char buffer[1 << 15], *larger = NULL;
     struct text text = text_init(buffer, sizeof buffer);
-    text_vappendf(&text, format, arguments);
-    put(out, buffer);
-    if (text.truncated)
-        fputc('\n', out);
+    for (;;) {
+        va_list copy;
+        va_copy(copy, arguments);
+        text_vappendf(&text, format, copy);
+        va_end(copy);
+        if (!text.truncated)
+            break;
+
+        char *grown = realloc(larger, 4 * text.capacity);
+        if (grown == NULL) {
+            output_record_out_of_memory();
+            break;
+        }
+
+        larger = grown;
+        text = text_init(larger, 4 * text.capacity);
+    }
+
+    put(out, text.data);
+    free(larger);
 }
 
 size_t print_character(FILE *out, const char *string) {
@@ -77,8 +91,8 @@ struct line_text did_you_mean(const char *word, const char *const *words, int co
     const size_t dashes = strspn(word, "-");
     const char *nearest = text_closest_match(word + dashes, words, (size_t)count);
     if (nearest != NULL)
-        snprintf(hint.data, sizeof hint.data, "; did you mean `%.*s%s`?", (int)dashes, word,
-                 nearest);
+        text_format(hint.data, sizeof hint.data, "; did you mean `%.*s%s`?", (int)dashes, word,
+                    nearest);
     return hint;
 }
 
