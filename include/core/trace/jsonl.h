@@ -9,7 +9,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 
-/* Writes the header's line without its newline.  No line is longer than TRACE_LINE_BYTES. */
+/* Writes the header's line without its newline.  No other line is longer than TRACE_LINE_BYTES. */
 void jsonl_write_header(const struct trace_header *header, struct text *out);
 /* Writes an event's line without its newline.  The header's subject selects the fields. */
 void jsonl_write_event(const struct event *event, const struct trace_header *header,

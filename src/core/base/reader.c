@@ -418,7 +418,7 @@ bool reader_file_name(struct reader *self, char *out, size_t bytes) {
     if (word[0] == '.')
         return reader_failf(self, "a name cannot begin with a dot");
     if (length >= bytes)
-        return reader_failf(self, "the name is too long");
+        return reader_failf(self, "the name is longer than %zu bytes", bytes - 1);
 
     memcpy(out, word, length);
     out[length] = '\0';

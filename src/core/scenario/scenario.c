@@ -227,7 +227,7 @@ static bool read_loop_body(struct source *source, uint8_t node, struct scenario 
         substitute_loop_variable(text, size, node, &filled);
         reader_init(&in, filled.data, filled.length, NODES_MAX);
         if (filled.truncated)
-            (void)reader_fail_with(&in, "the line is too long");
+            (void)reader_failf(&in, "the line is longer than %zu bytes", filled.capacity - 1);
 
         const bool is_last = consume_word(&in, "done");
         const bool is_good = is_last ? reader_end(&in)

@@ -319,8 +319,7 @@ static bool set_command(struct settings *self, enum setting setting, struct text
     if (setting == SETTING_PROGRAM && text_equal(text.data, "none"))
         text.data[0] = '\0';
     if (text.truncated)
-        return statement_fail(error, 1, "the program's command is longer than %d bytes",
-                              PROGRAM_BYTES - 1);
+        return statement_fail(error, 1, "the command is longer than %d bytes", PROGRAM_BYTES - 1);
 
     if (length == 0 && setting_info_of(setting)->expected != NULL)
         return statement_fail(error, 1, "expected %s", setting_info_of(setting)->expected);
@@ -367,15 +366,15 @@ static bool add_pattern(struct settings *self, enum setting setting, const char 
                               "refer to the previous group as \\g{-1}");
 
     /* The parentheses confine an option such as (?i) to its own pattern. */
-    struct text joined = text_local(PROGRAM_BYTES);
+    struct text joined = text_local_exact(PROGRAM_BYTES);
     if (stored[0] != '\0')
         text_appendf(&joined, "(?:%s)|", stored);
     text_append(&joined, pattern);
-    if (joined.length >= info->bytes)
+    if (joined.truncated || joined.length >= info->bytes)
         return statement_fail(error, 1, "the combined patterns exceed %d bytes",
                               (int)info->bytes - 1);
 
-    text_copy(stored, info->bytes, joined.data);
+    memcpy(stored, joined.data, joined.length + 1);
     self->specified_mask |= UINT64_C(1) << setting;
     return true;
 }
@@ -429,7 +428,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     if (memchr(copy.data, '#', copy.length) != NULL)
         (void)reader_fail_with(&in, "`#` is not allowed here");
     if (copy.truncated)
-        (void)reader_fail_with(&in, "the value is too long");
+        (void)reader_failf(&in, "the value is longer than %d bytes", LINE_BYTES - 1);
 
     if (in.failed || !read_value(&in, setting, self)) {
         *error = in.error;
@@ -455,7 +454,7 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
     text_append(&copy, line);
     settings_init(self);
     if (copy.truncated)
-        return statement_fail(error, 1, "the line is too long");
+        return statement_fail(error, 1, "the line is longer than %d bytes", LINE_BYTES - 1);
 
     for (size_t at = 0, end; at < copy.length; at = end + 1) {
         const char *word = copy.data + at + strspn(copy.data + at, " ");
@@ -675,8 +674,9 @@ static void append_items(const struct settings *self, enum setting setting, cons
 /* Appends a blank or `=`, and the value as one shell word; lists are written as A+C+B. */
 static void append_option_value(const struct settings *self, enum setting setting,
                                 struct text *out) {
-    struct text value = text_local(2 * PROGRAM_BYTES);
+    struct text value = text_local_exact(2 * PROGRAM_BYTES);
     append_value(self, setting, &value);
+    ENSURE(!value.truncated);
     if (value.length == 0)
         return;
 

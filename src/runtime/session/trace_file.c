@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/require.h"
@@ -30,9 +31,18 @@ void trace_file_begin(struct trace_file *self, const struct trace_header *header
     if (file == NULL)
         return;
 
-    struct text line = text_local(TRACE_LINE_BYTES);
+    /* The header contains the user's commands, each byte of which may be escaped as \u0009. */
+    const size_t bytes = TRACE_LINE_BYTES + 6 * sizeof *header;
+    char *buffer = malloc(bytes);
+    if (buffer == NULL) {
+        *self = (struct trace_file){ .header = header, .write_errno = ENOMEM };
+        return;
+    }
+
+    struct text line = text_init(buffer, bytes);
     jsonl_write_header(header, &line);
     write_line(self, &line);
+    free(buffer);
 }
 
 void trace_file_write_event(struct trace_file *self, const struct event *event) {
