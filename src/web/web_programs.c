@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/error.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
@@ -51,7 +52,7 @@ enum err programs_check_command(const char *command, struct err_info *info) {
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
-    text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
+    ENSURE(text_copy_exact(command, PROGRAM_COMMAND_BYTES, header->programs.command));
     return programs_check_command(command, info);
 }
 

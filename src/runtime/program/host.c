@@ -874,7 +874,7 @@ void host_init(struct host *self, const struct trace_header *header, const char 
     self->sim.network.kind = &program_nodes;
     self->sim.network.transport = transmit;
     self->header = *header;
-    text_copy(self->command, sizeof self->command, command);
+    ENSURE(text_copy_exact(self->command, sizeof self->command, command));
     self->launcher = launcher;
 
     for (uint8_t i = 0; i < header->elect.nodes; i++) {

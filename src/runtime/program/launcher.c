@@ -5,13 +5,13 @@
 #include <errno.h>
 #include <signal.h>
 #include <spawn.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/program/process.h"
 #include "runtime/program/procfs.h"
@@ -44,8 +44,13 @@ static char guard_script[] =
     "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
 
 enum err launcher_open(struct launcher *self, const char *parent, struct err_info *info) {
-    const int length = snprintf(self->dir, sizeof self->dir, "%s/ringleader-XXXXXX", parent);
-    if ((size_t)length >= sizeof self->dir || mkdtemp(self->dir) == NULL) {
+    static const char name[] = "/ringleader-XXXXXX";
+    if (!text_format_exact(self->dir, sizeof self->dir, "%s%s", parent, name))
+        return err_describe(info, ERR_WRITE,
+                            "cannot create a directory for the nodes: TMPDIR is longer than %zu "
+                            "bytes",
+                            sizeof self->dir - sizeof name);
+    if (mkdtemp(self->dir) == NULL) {
         self->dir[0] = '\0';
         return err_describe(info, ERR_WRITE, "cannot create a directory for the nodes in %s: %s",
                             parent, strerror(errno));
@@ -120,10 +125,10 @@ bool launcher_close(struct launcher *self) {
         return true;
 
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
-    char children[32] = "";
+    char path[64], children[32] = "";
+    ENSURE(text_format_exact(path, sizeof path, "/proc/self/task/%d/children", getpid()));
     if (self->guard_start_ticks > 0)
-        (void)sys_read_file(text_temp("/proc/self/task/%d/children", getpid()), children,
-                            sizeof children);
+        (void)sys_read_file(path, children, sizeof children);
 
     /* The file lists each child's pid followed by a blank.  The line "." makes the guard skip its
      * search. */

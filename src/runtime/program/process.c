@@ -116,13 +116,13 @@ struct path {
 
 static struct path path_of(const struct process *self, const char *suffix) {
     struct path path;
-    snprintf(path.data, sizeof path.data, "%s/%u%s", self->launcher->dir, self->node_dir_id,
-             suffix);
+    ENSURE(text_format_exact(path.data, sizeof path.data, "%s/%u%s", self->launcher->dir,
+                             self->node_dir_id, suffix));
     return path;
 }
 
 void process_append_log_path(const struct process *self, struct text *path) {
-    text_appendf(path, "%s", path_of(self, ".log").data);
+    text_append(path, path_of(self, ".log").data);
 }
 
 static int64_t log_size(const struct process *self) {
@@ -204,10 +204,14 @@ static void notify_guard(const struct process *self, char change) {
 
 static int spawn_program(struct process *self, const char *command, int in, int out) {
     const struct path dir = path_of(self, "");
-    char line[4096], node_dir[sizeof dir + sizeof "NODE_DIR="];
-    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
-    text_copy(line, sizeof line, command);
-    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.data);
+    char node_dir[sizeof dir + sizeof "NODE_DIR="];
+    /* posix_spawn() does not modify its arguments, although they are not const. */
+    const union {
+        const char *given;
+        char *argument;
+    } line = { command };
+    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line.argument, NULL };
+    ENSURE(text_format_exact(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.data));
     if (mkdir(dir.data, 0700) != 0 && errno != EEXIST)
         return errno;
 
@@ -472,12 +476,14 @@ void process_append_last_stderr_line(const struct process *self, struct text *ou
         return;
 
     char tail[TAIL_BYTES];
-    size_t end = read_log(self, time_max(log_size(self) - TAIL_BYTES, 0), tail);
+    const int64_t from_byte = time_max(log_size(self) - TAIL_BYTES, 0);
+    size_t end = read_log(self, from_byte, tail);
     while (end > 0 && isspace((unsigned char)tail[end - 1]))
         end--;
 
     const char *newline = memrchr(tail, '\n', end);
     const char *line = newline != NULL ? newline + 1 : tail;
+    text_append(out, newline == NULL && from_byte > 0 ? "..." : "");
     text_append_n(out, line, strnlen(line, (size_t)(tail + end - line)));
 }
 

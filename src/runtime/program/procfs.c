@@ -2,17 +2,18 @@
 #include "runtime/program/procfs.h"
 
 #include <dirent.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "runtime/threads/sys.h"
 
 bool procfs_read(long pid, struct procfs_process *out) {
     /* fields of /proc/PID/stat, counted after the name */
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, START_TIME = 19 };
     char path[64], line[400];
-    snprintf(path, sizeof path, "/proc/%ld/stat", pid);
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/stat", pid));
     if (pid <= 0 || !sys_read_file(path, line, sizeof line))
         return false;
 
@@ -23,7 +24,9 @@ bool procfs_read(long pid, struct procfs_process *out) {
     const char *name = line + strcspn(line, "(") + 1;
     /* The state letter follows the name. */
     *out = (struct procfs_process){ .pid = (pid_t)pid, .is_active = at[2] == 'R' || at[2] == 'D' };
-    snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
+    /* Only a kernel thread's name may not fit. */
+    struct text text = text_init(out->name, sizeof out->name);
+    text_append_n(&text, name, (size_t)(at - name));
 
     for (int i = 0; i <= START_TIME && (at = strchr(at, ' ')) != NULL; i++) {
         const unsigned long value = strtoul(++at, NULL, 10);

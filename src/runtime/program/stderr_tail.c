@@ -52,19 +52,6 @@ static bool is_trailer(const char *line) {
 
 /* ---- processing lines ---- */
 
-static void append_shortened(const char *line, size_t bytes_max, struct text *out) {
-    size_t length = strlen(line);
-    if (length <= bytes_max || bytes_max < strlen("...")) {
-        text_append(out, line);
-        return;
-    }
-
-    for (length = bytes_max - strlen("..."); length > 0 && text_is_continuation(line[length]);)
-        length--;
-    text_append_n(out, line, length);
-    text_append(out, "...");
-}
-
 /* Records the location of a frame such as `  File "/home/me/raft.py", line 12, in step`, unless it
  * is in a library or has no file, like <string>. */
 static void record_location(struct stderr_tail *self, const char *line) {
@@ -121,7 +108,7 @@ static void add_line(struct stderr_tail *self, const char *line) {
         text_append(&text, self->error.text);
         text_append_char(&text, ' ');
     }
-    append_shortened(line, text.capacity - text.length - 1, &text);
+    text_append(&text, line);
 
     if (is_indented)
         add_indented(self, line);
@@ -155,7 +142,11 @@ void stderr_tail_describe(const struct stderr_tail *self, struct text *out) {
     if (self->ends_in_stack_trace && self->error.text[0] != '\0')
         line = &self->error;
 
-    const size_t space = out->capacity - out->length - 1, location_bytes = strlen(line->location);
-    append_shortened(line->text, space > location_bytes ? space - location_bytes : 0, out);
+    /* Shorten the text rather than the location. */
+    char text[sizeof line->text];
+    const size_t space = out->capacity - out->length, location_bytes = strlen(line->location);
+    const bool is_tight = space > location_bytes && space - location_bytes < sizeof text;
+    text_copy(text, is_tight ? space - location_bytes : sizeof text, line->text);
+    text_append(out, text);
     text_append(out, line->location);
 }

@@ -39,7 +39,8 @@ void diagnostics_init(struct diagnostics *self, const char *source) {
 
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message) {
-    const char *location = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
+    const char *location =
+        line > 0 ? text_temp("%s:%u:%u: ", text_excerpt(self->source, 300), line, column) : "";
     const size_t length = strlen(self->lines);
     (void)text_format(self->lines + length, sizeof self->lines - length, "%s%s%s\n",
                       line > 0 ? location : "ringleader: ", exit == EXIT_PASS ? "warning: " : "",

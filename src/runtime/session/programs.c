@@ -5,6 +5,7 @@
  */
 #include "runtime/session/programs.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
@@ -52,11 +53,11 @@ bool programs_is_on_path(const char *word) {
     if (dir == NULL)
         return true; /* the shell has a default */
     while (*dir != '\0') {
-        char path[2 * PATH_MAX];
+        char path[PATH_MAX];
         const int length = (int)strcspn(dir, ":");
-        const int written =
-            snprintf(path, sizeof path, "%.*s/%s", length, length > 0 ? dir : ".", word);
-        if (written < (int)sizeof path && is_executable(path))
+        if (text_format_exact(path, sizeof path, "%.*s%s%s", length, dir, length > 0 ? "/" : "",
+                              word) &&
+            is_executable(path))
             return true;
 
         dir += length + (dir[length] == ':');
@@ -94,12 +95,20 @@ static bool is_python(const char *path) {
     return path[0] != '-' && suffix != NULL && text_equal(suffix, ".py");
 }
 
+/* Describes errno after a failed look at `path`, and returns ERR_USAGE. */
+static enum err file_error(const char *path, struct err_info *info) {
+    if (errno == ENOENT)
+        return err_describe(info, ERR_USAGE, "file `%s` does not exist", text_excerpt(path, 300));
+    return err_describe(info, ERR_USAGE, "cannot access `%s`: %s", text_excerpt(path, 300),
+                        strerror(errno));
+}
+
 /* Checks that a shell can run the file at `path`.  If not, returns ERR_USAGE with advice in
  * *info. */
 static enum err check_file(const char *path, struct err_info *info) {
     struct stat status;
     if (stat(path, &status) != 0)
-        return err_describe(info, ERR_USAGE, "file `%s` does not exist", path);
+        return file_error(path, info);
     if (S_ISDIR(status.st_mode))
         return err_describe(info, ERR_USAGE, "`%s` is a directory, not a program", path);
     if (!is_executable(path))
@@ -183,7 +192,7 @@ enum err programs_check_command(const char *command, struct err_info *info) {
         const bool python = text_starts_with(word, "python") && parse_program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
-        return err_describe(info, ERR_USAGE, "file `%s` does not exist", word);
+        return file_error(word, info);
     }
 
     if (access(word, F_OK) == 0)
@@ -204,11 +213,11 @@ enum err programs_check_command(const char *command, struct err_info *info) {
 /* ---- commands from traces --------------------------------------------------------------- */
 
 void programs_set_trusted(const char *command) {
-    text_copy(trusted_command, sizeof trusted_command, command);
+    ENSURE(text_copy_exact(trusted_command, sizeof trusted_command, command));
 }
 
 void programs_set_untrusted(const char *command) {
-    text_copy(untrusted_command, sizeof untrusted_command, command);
+    ENSURE(text_copy_exact(untrusted_command, sizeof untrusted_command, command));
 }
 
 enum err programs_reject_untrusted(const char *command, struct err_info *info) {
@@ -252,7 +261,12 @@ void programs_close(void) {
 enum err programs_extract_file(const struct builtin *file, const char *suffix, struct text *path,
                                struct err_info *info) {
     text_append(path, programs_launcher.dir);
-    text_appendf(path, "/%s%s", file->name, suffix);
+    text_append(path, "/");
+    text_append(path, file->name);
+    text_append(path, suffix);
+    if (path->truncated)
+        return output_error(file->name, ERR_WRITE, strerror(ENAMETOOLONG), info);
+
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
     if (!written)
@@ -260,12 +274,17 @@ enum err programs_extract_file(const struct builtin *file, const char *suffix, s
     const int fd = written ? -1 : open(path->data, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
 
     if (fd >= 0) {
+        errno = ENOSPC; /* reported for a short write */
         written = write(fd, file->contents, file->length) == (ssize_t)file->length;
         written &= close(fd) == 0;
     }
 
+    const enum err err =
+        written ? ERR_NONE : output_error(path->data, ERR_WRITE, strerror(errno), info);
+    if (!written)
+        (void)unlink(path->data); /* or the next call would accept a partial file */
     ENSURE(pthread_mutex_unlock(&lock) == 0);
-    return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
+    return err;
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
@@ -286,27 +305,34 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
         char word[PATH_MAX];
         const bool simple =
             parse_program_name(effective, word) && strpbrk(effective, ";&|<>()`$\n") == NULL;
-        snprintf(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "", effective);
+        ENSURE(text_format_exact(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "",
+                                 effective));
         return ERR_NONE;
     }
 
-    const char *dir = programs_launcher.dir, *name = program->name;
-    /* The command starts with the example's name.  In the shell commands below, each compiler
-     * writes to a file named after its shell's pid ($$), so that no node runs a half-written
-     * program.  -S skips Python's import of `site`. */
-    const char *arguments = effective + strlen(name);
+    /* In the shell commands below, each compiler writes to a file named after its shell's pid ($$),
+     * so that no node runs a half-written program.  -S skips Python's import of `site`. */
+    const char *name = program->name;
+    struct text line = text_init_exact(command, PROGRAM_COMMAND_BYTES);
+    text_append(&line, is_c(program) ? "cd " : "p=");
+    text_append_posix_quoted(&line, programs_launcher.dir);
     if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
-        snprintf(command, PROGRAM_COMMAND_BYTES,
-                 "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
-                 "&& exec './%s'%s",
-                 dir, name, name, name, name, arguments);
+        text_appendf(&line,
+                     " && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
+                     "&& exec './%s'",
+                     name, name, name, name);
     } else { /* `python3` may be a slow wrapper, as with pyenv, so the first node resolves it */
-        snprintf(command, PROGRAM_COMMAND_BYTES,
-                 "p='%s/python3'; test -x \"$p\" || ln -s \"$(python3 -Sc 'import sys; "
-                 "print(sys.executable)')\" \"$p\" 2> /dev/null; test -x \"$p\" || p=python3; "
-                 "exec \"$p\" -S '%s/%s.py'%s",
-                 dir, dir, name, arguments);
+        text_appendf(&line,
+                     "; set -- \"$p/%s.py\"; p=$p/python3; test -x \"$p\" || ln -s \"$(python3 -Sc "
+                     "'import sys; print(sys.executable)')\" \"$p\" 2> /dev/null; "
+                     "test -x \"$p\" || p=python3; exec \"$p\" -S \"$1\"",
+                     name);
     }
+
+    text_append(&line, effective + strlen(name)); /* the arguments follow the example's name */
+    if (line.truncated)
+        return err_describe(info, ERR_USAGE, "with TMPDIR, the command is longer than %d bytes",
+                            PROGRAM_COMMAND_BYTES - 1);
 
     struct text path = text_local(300);
     return programs_extract_file(program, is_c(program) ? ".c" : ".py", &path, info);

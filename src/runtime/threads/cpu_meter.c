@@ -22,6 +22,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/threads/buffer.h"
@@ -148,9 +149,9 @@ static void find_quota(struct cpu_meter *self, const char *list, const char *key
         if (group[length] != '/' && group[length] != '\n')
             continue;
 
-        text_format(path, sizeof path, "%s%.*s/cpu.stat", root, length, group);
-        if (sys_read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
-            text_copy(self->cgroup_stat_path, sizeof self->cgroup_stat_path, path);
+        if (text_format_exact(path, sizeof path, "%s%.*s/cpu.stat", root, length, group) &&
+            sys_read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
+            memcpy(self->cgroup_stat_path, path, sizeof path);
             return;
         }
     }
@@ -248,7 +249,7 @@ static void read_thread(struct cpu_meter *self, struct metered_thread *before, i
 static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns,
                              struct process_reading *out) {
     char path[40];
-    snprintf(path, sizeof path, "/proc/%ld/task", out->process);
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/task", out->process));
     DIR *dir = opendir(path);
     if (dir == NULL)
         return;

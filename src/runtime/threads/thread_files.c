@@ -2,10 +2,11 @@
 #include "runtime/threads/thread_files.h"
 
 #include <fcntl.h>
-#include <stdio.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "runtime/threads/sys.h"
 
 enum { RESERVED_FDS = 512 }; /* left free for other uses */
@@ -26,10 +27,10 @@ static int open_file(const struct thread_files *self, enum thread_file which) {
     static const char *const names[] = { "schedstat", "stat", "children" };
     char path[80];
     if (which == THREAD_PROCESS_STAT)
-        snprintf(path, sizeof path, "/proc/%ld/stat", self->process);
+        ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/stat", self->process));
     else
-        snprintf(path, sizeof path, "/proc/%ld/task/%ld/%s", self->process, self->thread,
-                 names[which]);
+        ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/task/%ld/%s", self->process,
+                                 self->thread, names[which]));
 
     return open(path, O_RDONLY | O_CLOEXEC);
 }

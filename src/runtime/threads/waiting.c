@@ -89,6 +89,13 @@ static struct terminal_extent terminal_size(void) {
     return (struct terminal_extent){ DEFAULT_ROWS, DEFAULT_COLUMNS };
 }
 
+/* Appends a row of at most `columns` columns, which ends with "..." if it had to be cut. */
+static void append_row(const char *row, int columns, struct text *out) {
+    const bool is_cut = text_columns(row) > columns && columns >= 3;
+    text_append_n(out, row, text_fitting_length(row, is_cut ? columns - 3 : columns));
+    text_append(out, is_cut ? "..." : "");
+}
+
 /* Appends a line truncated to the width, and returns the number of extra rows.  So as not to lose
  * an error at its end, an overlong line may continue on a second row after a "; ". */
 static int append_fitted(const char *line, int columns, bool may_continue, struct text *out) {
@@ -97,13 +104,12 @@ static int append_fitted(const char *line, int columns, bool may_continue, struc
     for (const char *next; rest != NULL && (next = strstr(rest + 1, "; ")) != NULL && next <= end;)
         rest = next;
 
-    text_append_n(out, line, (size_t)((rest != NULL && rest < end ? rest : end) - line));
+    append_row(rest != NULL ? text_temp("%.*s", (int)(rest - line), line) : line, columns - 1, out);
     if (rest == NULL)
         return 0;
 
-    const char *row = text_temp("   %s", rest + 1);
     text_append(out, ERASE_RIGHT "\r\n");
-    text_append_n(out, row, text_fitting_length(row, columns - 1));
+    append_row(text_temp("   %s", rest + 1), columns - 1, out);
     return 1;
 }
 

@@ -61,6 +61,13 @@ TEST(an_exit_is_described_by_its_status_and_the_last_line_of_this_incarnation) {
                      "$ sh -c 'kill -KILL $$'; exit $? => signal 9 (Killed)[...]\n");
 }
 
+TEST(a_long_command_is_executed_whole) {
+    struct text step = text_local(20000), out = text_local(100);
+    text_appendf(&step, "$ echo first %10000s last", "");
+    interact(step.data, &out);
+    assert_string_equal(out.data, "`first last`");
+}
+
 static void ignore_signal(int number) {}
 
 /* A new program is briefly in the test's process group, so a Ctrl-Z can reach it. */
