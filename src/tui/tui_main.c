@@ -1,6 +1,7 @@
 /* Opens the dashboard's sessions and outputs, and shows one run after another. */
 #include "tui/tui_main.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -238,7 +239,9 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     char warning[STATUS_MESSAGE_BYTES] = "";
     if (keys == NULL)
         config_read(&with_config, warning); /* scripts ignore the config, to be reproducible */
-    progress_read(&with_config);
+    if (!progress_read(&with_config))
+        text_format(warning, sizeof warning, "the progress file's path is longer than %d bytes",
+                    PATH_MAX - 1);
 
     if (code == EXIT_PASS)
         code = next_run_prepare_first(&next, &with_config);

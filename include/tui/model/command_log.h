@@ -41,7 +41,7 @@ struct command_log {
         enum property property;
         struct command command;
         struct roles roles; /* the roles that command.nodes had */
-        char text[120];
+        char text[EVENT_TEXT_BYTES];
     } rows[COMMAND_LOG_ROWS_MAX];
 };
 

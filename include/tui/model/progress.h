@@ -13,8 +13,9 @@
 struct dashboard;
 
 /* Finds and reads the file.  Call it before the other functions.  With scripted key presses
- * (--keys), the default file is ignored, so that the output is the same for every user. */
-void progress_read(const struct tui_options *options);
+ * (--keys), the default file is ignored, so that the output is the same for every user.  Returns
+ * false if its path is too long; then no file is used. */
+bool progress_read(const struct tui_options *options);
 bool progress_is_finished(const struct builtin *scenario);
 /* Returns the index in `builtins` of the first unfinished lesson, or -1. */
 int progress_next_lesson(void);

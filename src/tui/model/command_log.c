@@ -29,6 +29,7 @@
 #include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
+#include "report/command_line.h"
 #include "runtime/io/print.h"
 #include "tui/subject_tui.h"
 #include "report/reproduce.h"
@@ -439,7 +440,7 @@ void command_log_write_scenario(const struct command_log *self, const struct sta
     if (header->scenario[0] != '\0')
         print(out, ", which ran %s", header->scenario);
 
-    struct text command = text_local(8 * PROGRAM_BYTES);
+    struct text command = text_local(COMMAND_LINE_BYTES);
     reproduce_format_file_command(header, "FILE", 0, &command);
     print(out, ".\n# Run it again: %s\n", command.data);
     if (has_overlap)

@@ -1,6 +1,7 @@
 /* Reads the user's configuration file. */
 #include "tui/model/config.h"
 
+#include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -69,7 +70,8 @@ void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]
     struct xdg_file file;
     struct text message = text_init(warning, STATUS_MESSAGE_BYTES);
     struct user_config config = { .theme = THEME_NEUTRAL };
-    xdg_file_set_path(&file, "XDG_CONFIG_HOME", "/.config", "config");
+    if (!xdg_file_set_path(&file, "XDG_CONFIG_HOME", "/.config", "config"))
+        text_appendf(&message, "the configuration's path is longer than %d bytes", PATH_MAX - 1);
     const char *read_error = xdg_file_read(&file), *at = file.bytes;
     if (read_error != NULL)
         text_appendf(&message, "cannot read %s: %s", file.path, read_error);

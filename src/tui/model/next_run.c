@@ -1,6 +1,7 @@
 /* Prepares the dashboard's first run, and each one that replaces it. */
 #include "tui/model/next_run.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/quorum.h"
@@ -177,7 +179,7 @@ static bool prepare(struct next_run *self) {
 }
 
 static void choose_name(struct next_run *self, const char *name) {
-    text_copy(self->scenario_name, sizeof self->scenario_name, name);
+    ENSURE(text_copy_exact(self->scenario_name, sizeof self->scenario_name, name));
     /* `sources` is an array of pointers, and `operand` serves as its one element. */
     self->operand = self->scenario_name;
     self->options.sources = &self->operand;
@@ -238,15 +240,16 @@ int next_run_prepare_first(struct next_run *self, const struct tui_options *comm
 
 /* ---- replacing the run ------------------------------------------------------------------ */
 
-/* Writes `name` with the run's number appended (NAME-2) to `path`, and returns it.  Returns NULL if
- * `name` is NULL. */
-static const char *numbered_output_path(const struct next_run *self, const char *name,
-                                        struct text path) {
+/* Appends the run's number to the --trace path, if there is one: NAME-2. */
+static enum err number_trace_path(struct next_run *self, struct err_info *info) {
+    const char *name = self->command_line->trace_path;
     if (name == NULL)
-        return NULL;
+        return ERR_NONE;
 
-    text_appendf(&path, "%s-%d", name, self->number);
-    return path.data;
+    self->options.trace_path = self->trace_path;
+    if (!text_format_exact(self->trace_path, sizeof self->trace_path, "%s-%d", name, self->number))
+        return output_error(name, ERR_WRITE, strerror(errno), info);
+    return ERR_NONE;
 }
 
 /* Performs every step that can fail, and only then ends the current run.  On failure, restores
@@ -255,11 +258,10 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next_run;
     struct err_info error;
     next->number++;
-    next->options.trace_path = numbered_output_path(
-        next, next->command_line->trace_path, text_init(next->trace_path, sizeof next->trace_path));
 
     bool is_ok = prepare(next);
     error = next->diagnostics.first_error;
+    is_ok = is_ok && number_trace_path(next, &error) == ERR_NONE;
     if (is_ok && subject_session_of(next->header.subject)->open_logs != NULL)
         is_ok = open_log_dir(next, &error) == ERR_NONE;
     /* Open and close the trace file now to check that it is writable. */

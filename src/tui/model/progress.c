@@ -48,15 +48,17 @@ static const char *read_progress(struct text *others) {
     return error;
 }
 
-void progress_read(const struct tui_options *options) {
+bool progress_read(const struct tui_options *options) {
     const char *path = options->progress_path;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
 
+    bool fits = true;
     if (path != NULL)
-        text_copy(progress.path, sizeof progress.path, path);
+        fits = text_copy_exact(progress.path, sizeof progress.path, path);
     else if (options->key_script == NULL)
-        xdg_file_set_path(&progress, "XDG_STATE_HOME", "/.local/state", "done");
+        fits = xdg_file_set_path(&progress, "XDG_STATE_HOME", "/.local/state", "done");
     read_progress(NULL);
+    return fits;
 }
 
 bool progress_is_finished(const struct builtin *scenario) {
@@ -119,8 +121,8 @@ void progress_reset(struct dashboard *d) {
     if (progress.bytes + kept.length < progress.end) {
         /* The temporary name is the path, a dot and the time in seconds. */
         char temp_path[PATH_MAX + 24];
-        (void)snprintf(temp_path, sizeof temp_path, "%s.%lld", progress.path,
-                       (long long)time(NULL));
+        ENSURE(text_format_exact(temp_path, sizeof temp_path, "%s.%lld", progress.path,
+                                 (long long)time(NULL)));
         error = write_progress(temp_path, O_EXCL, &kept);
         if (error == NULL && rename(temp_path, progress.path) != 0)
             error = strerror(errno);

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/scenario/scenario.h"
 #include "runtime/io/builtin.h"
@@ -39,7 +40,7 @@ bool scenario_control_start(struct dashboard *d, const char *name) {
 
     free(d->started.scenario);
     d->started.scenario = scenario;
-    text_copy(d->started.name, sizeof d->started.name, name);
+    ENSURE(text_copy_exact(d->started.name, sizeof d->started.name, name));
     status_message_info(d, "%s started; Esc stops it", scenario->settings.name);
     d->status_is_echo = true;
     ingest_events(d); /* reach the first page before the next key */

@@ -10,21 +10,18 @@
 
 #include "core/base/text.h"
 
-void xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
+bool xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
                        const char *name) {
     const char *dir = getenv(variable);
-    struct text path = text_init(self->path, sizeof self->path);
+    self->path[0] = '\0';
     if (dir != NULL && *dir == '/') /* XDG says to ignore a relative path */
         fallback = "";
     else
         dir = getenv("HOME");
-    if (dir == NULL || *dir != '/')
-        return;
 
-    text_append(&path, dir);
-    text_appendf(&path, "%s/ringleader/%s", fallback, name);
-    if (path.truncated)
-        self->path[0] = '\0';
+    return dir == NULL || *dir != '/' ||
+           text_format_exact(self->path, sizeof self->path, "%s%s/ringleader/%s", dir, fallback,
+                             name);
 }
 
 const char *xdg_file_read(struct xdg_file *self) {

@@ -1,7 +1,8 @@
 /* Reads a small file from one of the user's XDG directories. */
-#include <limits.h>
-
 #pragma once
+
+#include <limits.h>
+#include <stdbool.h>
 
 enum { XDG_FILE_BYTES_MAX = 1 << 16 };
 
@@ -13,8 +14,8 @@ struct xdg_file {
 
 /* Sets self->path to DIR/ringleader/`name`.  DIR is the value of the environment variable
  * `variable` if that is an absolute path, and otherwise $HOME followed by `fallback`.  The path is
- * "" if $HOME is needed but not absolute, or if the result is too long. */
-void xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
+ * "" if $HOME is needed but not absolute.  If it is too long, it is "" and the result is false. */
+bool xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
                        const char *name);
 /* Reads the whole file.  Returns NULL or an error message.  A missing file counts as empty, and a
  * pipe does not block. */

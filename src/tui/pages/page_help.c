@@ -50,10 +50,10 @@ const char *help_find_section(const struct dashboard *d, const char *name) {
 /* Copies the text from *at up to one of the characters `ends` to `out`, without trailing blanks.
  * Moves *at past that character, unless it is the newline. */
 static void read_until(const char **at, const char *ends, char out[HELP_TEXT_BYTES]) {
-    /* The text must fit into `out`: *at moves on only by what was copied. */
+    const size_t length = strcspn(*at, ends);
     struct text text = text_init(out, HELP_TEXT_BYTES);
-    text_append_n(&text, *at, strcspn(*at, ends));
-    *at += text.length + ((*at)[text.length] != '\n');
+    text_append_n(&text, *at, length);
+    *at += length + ((*at)[length] != '\n');
     while (text.length > 0 && out[text.length - 1] == ' ')
         out[--text.length] = '\0';
 }

@@ -65,6 +65,9 @@ static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
     size_t length = fread(tail, 1, TAIL_BYTES, file);
     fclose(file);
     redact_in_place(tail, length);
+    /* A NUL would hide the rest, so show it like a byte that is not UTF-8. */
+    for (char *nul = tail; (nul = memchr(nul, '\0', length - (size_t)(nul - tail))) != NULL;)
+        *nul = '\xff';
     while (length > 0 && tail[length - 1] == '\n')
         length--;
 

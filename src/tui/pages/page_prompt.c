@@ -470,6 +470,10 @@ static bool run_line(struct dashboard *d) {
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
+    /* A full line may have lost what was typed or pasted after it. */
+    if (prompt.line.length == PROMPT_LINE_BYTES - 1)
+        return status_message_error(d, "the line is longer than %d characters",
+                                    PROMPT_LINE_BYTES - 2);
 
     if (find_command(d, text, &command)) {
         const char *rest = text + strlen(command.word) + strspn(text + strlen(command.word), " ");

@@ -12,6 +12,7 @@
 #include "campaign/results.h"
 #include "campaign/run_entry.h"
 #include "core/base/error.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -42,9 +43,9 @@ static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
     if (localtime_r(&now, &local) != NULL)
         (void)strftime(stem, sizeof stem, "ringleader-%Y%m%d-%H%M%S", &local);
 
-    text_format(out, SAVE_PATH_BYTES, "%s%s", stem, extension);
+    ENSURE(text_format_exact(out, SAVE_PATH_BYTES, "%s%s", stem, extension));
     for (int number = 2; number <= TRIES_MAX && access(out, F_OK) == 0; number++)
-        text_format(out, SAVE_PATH_BYTES, "%s-%d%s", stem, number, extension);
+        ENSURE(text_format_exact(out, SAVE_PATH_BYTES, "%s-%d%s", stem, number, extension));
 }
 
 static void build_file_name(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
@@ -54,9 +55,8 @@ static void build_file_name(const char *path, const char *extension, char out[SA
     }
 
     const char *slash = strrchr(path, '/');
-    text_copy(out, SAVE_PATH_BYTES, path);
-    if (strchr(slash == NULL ? path : slash, '.') == NULL)
-        text_copy(out + strlen(out), SAVE_PATH_BYTES - strlen(out), extension);
+    const bool has_extension = strchr(slash == NULL ? path : slash, '.') != NULL;
+    ENSURE(text_format_exact(out, SAVE_PATH_BYTES, "%s%s", path, has_extension ? "" : extension));
 }
 
 bool save_scenario(struct dashboard *d, const char *path) {
@@ -212,7 +212,8 @@ bool save_report(struct dashboard *d, const char *path) {
     if (!document_format_of(file, &format))
         return status_message_error(d, "expected the name of a file that ends in .html or .md");
     if (path[0] == '\0')
-        text_format(second, sizeof second, "%.*s.md", (int)(strlen(file) - strlen(".html")), file);
+        ENSURE(text_format_exact(second, sizeof second, "%.*s.md",
+                                 (int)(strlen(file) - strlen(".html")), file));
 
     return write_files(d, file, second);
 }

@@ -32,11 +32,8 @@
 
 static SCREEN *screen;
 
-static struct text expansion; /* global, because the tputs() callback has no context argument */
-
-static int add_to_expansion(int byte) {
-    if (byte != '\0')
-        text_append_char(&expansion, (char)byte); /* NULs are padding */
+static int queue_byte(int byte) {
+    output_queue_append((char[]){ (char)byte, '\0' }); /* nothing for a NUL, which is padding */
     return byte;
 }
 
@@ -45,11 +42,8 @@ static void queue_capability(const char *capability) {
     if (capability == NULL)
         return;
 
-    static char bytes[256];
-    expansion = text_init(bytes, sizeof bytes);
     /* The 1 is the number of lines affected, which only scales the delays. */
-    tputs(capability, 1, add_to_expansion);
-    output_queue_append(bytes);
+    tputs(capability, 1, queue_byte);
 }
 
 /* Enters and leaves the full-screen mode once, capturing curses' output for each so that a signal

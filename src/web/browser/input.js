@@ -84,7 +84,7 @@ line.oninput = ({ inputType, isComposing }) => {
 document.addEventListener('paste', event => {
   if (!shown.typing || !isOurs(event.target)) return;
   event.preventDefault();
-  type(toAscii(event.clipboardData.getData('text').trim().slice(0, 200)));
+  type(toAscii(event.clipboardData.getData('text').trim()).slice(0, 200));
   resetInput();
 });
 

@@ -57,7 +57,9 @@ function read(words, problems) {
     }
   }
   if (ignored.length > 0) {
-    problems.push(`${ignored.join(' ').slice(0, QUOTED_MAX)} is left out, because a link may ` +
+    const all = ignored.join(' ');
+    const quoted = all.length > QUOTED_MAX ? `${all.slice(0, QUOTED_MAX - 3)}...` : all;
+    problems.push(`${quoted} is left out, because a link may ` +
       'not use it, or it is from a newer version');
   }
   return { names, options, program: words };

@@ -113,6 +113,15 @@ TEST(the_outcome_of_each_command_is_expected_again) {
     EXPECT_TEXT(written(), "[...]+0s expect write refused within [...]");
 }
 
+TEST(a_long_expectation_is_saved_whole) {
+    struct event event = { .kind = EVENT_EXPECT, .met = true, .node = NODE_NONE };
+    open_ring("nodes 10");
+    text_format(event.statement, sizeof event.statement,
+                "expect log A B C D E F G H I J \"%079d\" within 90s", 0);
+    command_log_handle_event(d.command_log, &event, dashboard_present(&d));
+    assert_non_null(strstr(written(), text_temp("\n0s %s\n", event.statement)));
+}
+
 static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     static struct session again;
     static struct event event;
