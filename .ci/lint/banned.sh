@@ -8,7 +8,8 @@ export LC_ALL=C
 export CALLS='
 (fork|vfork|system|popen|daemon) | src/systems/(node/(member|member_exec|supervisor)|clock/member_clock|workload/(requests|app_processes))[.]c|src/harness/worker_pool/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
-(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | core/base/text.h, snprintf
+(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | core/base/text.h
+v?snprintf | src/core/base/(text|require)[.]c | it truncates silently: text_format() or text_format_exact()
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | core/base/rng.h is the only source of random numbers
 alloca | - | everything is bounded: an array with a _MAX
 signal | - | sigaction
@@ -61,7 +62,6 @@ awk '
     /\t/ { report("tab; use four spaces") }
     /[ \t\r]$/ { report("trailing whitespace") }
     /[Ii]n sync with/ { report("make both from one table, or assert that they agree") }
-    /^ .*snprintf[(].*info(->|[.])text/ { report("err_info_set() of core/base/error.h") }
     FILENAME ~ /^(src|include).core.election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
         report("the election must not refer to other subjects: see core/trace/subject.h")
     }
