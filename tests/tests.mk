@@ -2,9 +2,11 @@
 #
 # New tests are found by directory.  Marker comments in a test select the targets that run it.
 
-# KINDS selects test directories; ONLY selects tests by substrings of their paths.
-KINDS ?= systems tty oracles tools unit stress cli
+# KINDS selects test directories; ONLY selects tests by substrings of their paths.  Of the system tests, plain
+# `make test` runs only `failover`.
 ONLY ?=
+QUICK_KINDS := failover tty oracles tools unit stress cli
+KINDS ?= $(if $(ONLY)$(MARKED)$(ALL),systems) $(QUICK_KINDS)
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
 export ALL ?=
 # The adapters that the conformance suite runs.
@@ -35,7 +37,8 @@ TESTS_cli := $(call find_tests,cli/*/*.txt) $(wildcard assets/scenarios/*.ring)
 TESTS_tty := $(call find_tests,tty/*.c tty/*.sh)
 TESTS_oracles := $(call find_tests,oracles/*/*.txt oracles/model_checker/*.c oracles/model_checker/tables oracles/model_checker/agree_programs.py)
 TESTS_stress := $(call find_tests,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
-TESTS_systems := $(call find_tests,systems/test_*.py) $(call find_tests,systems/*.txt)
+TESTS_failover := tests/systems/test_failover.py
+TESTS_systems := $(filter-out $(TESTS_failover),$(call find_tests,systems/test_*.py)) $(call find_tests,systems/*.txt)
 TESTS_tools := $(call find_tests,tools/*.txt)
 TESTS_web := $(call find_tests,web/*.js)
 TESTS_docs := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
@@ -74,25 +77,29 @@ $(FUZZERS): TEST_LDFLAGS = -fsanitize=fuzzer
 $(FUZZERS): EXCLUDED_HELPERS = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
-.PHONY: test-programs test test-slow test-docs lint test-tsan model-check golden fuzz
+.PHONY: test-programs test test-slow test-systems test-docs lint test-asan test-tsan model-check golden fuzz
 MAKE_TEST = +@$(MAKE) --no-print-directory test
 test-programs: all $(call programs,$(TESTS))
 # Use exec, because make forwards signals only to its direct child.
 test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
-test-slow: ## the tests marked `slow:`, and those marked `deep:` with ALL=1
-	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' ONLY='$(shell grep -l 'mark[.]slow' $(TESTS_systems))'
+test-slow: ## the tests marked `slow:`, and those marked `deep:` with ALL=1, but no system tests
+	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' KINDS='$(QUICK_KINDS)'
+test-systems: ## the tests in tests/systems, slow or not; SYSTEMS='patroni redis' for the conformance suite
+	$(MAKE_TEST) ALL=1 KINDS=systems
 test-docs: ## the examples and links of the README and the manual
 	$(MAKE_TEST) KINDS=docs
 lint: ## lint the sources
 	@! command -v micromamba > /dev/null || .ci/conda linters
 	$(MAKE_TEST) KINDS=lint
+test-asan: ## `make test` and the system tests that are not slow, under AddressSanitizer and UBSan
+	$(MAKE_TEST) SAN=asan KINDS='systems $(QUICK_KINDS)'
 test-tsan: ## the scenarios and the tests marked `threads:`, under ThreadSanitizer
 	$(MAKE_TEST) SAN=tsan MARKED=threads ONLY=.ring
 model-check: ## every row of the model checker's tables
 	$(MAKE_TEST) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/model_checker/
 golden: ## update the expected output in transcripts and docs (review the diff); ONLY=part-of-path
-	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs)'
+	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs $(if $(filter file,$(origin KINDS)),systems))'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
 	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
 .PHONY: fuzz-search $(FUZZERS:%=%.search)
@@ -121,13 +128,18 @@ soak bench pictures mutate systems: all
 
 # ---- style --------------------------------------------------------------------
 .PHONY: tidy
-SYSTEM_STEMS = $(SYSTEM_OBJECTS:%.o=%)
-PURE_SOURCES = $(foreach s,$(SOURCES),$(if $(filter $(SYSTEM_STEMS),$(s:src/%.c=%)),,$(s)))
-tidy: ## clang-tidy on src/
+SYSTEM_SOURCES = $(addprefix src/,$(SYSTEM_OBJECTS))
+# A changed header is checked with the source of the same name.
+CHANGED_SOURCES = $(patsubst include/%,src/%,$(addsuffix .c,$(basename \
+    $(shell git diff --name-only '$(BASE)' -- '*.[ch]'; git ls-files --others --exclude-standard -- '*.[ch]'))))
+TIDY_SOURCES = $(filter $(if $(BASE),$(CHANGED_SOURCES),%),$(SOURCES) $(wildcard src/web/*.c))
+tidy: ## clang-tidy on src/; BASE=origin/main checks only what has changed since
+	@$(if $(BASE),git rev-parse --verify '$(BASE)^{commit}' > /dev/null)
+	@$(if $(filter src/web/%,$(TIDY_SOURCES)),.ci/deps web)
 	@status=0; export CLANG_TIDY='$(CLANG_TIDY)'; \
-	.ci/tidy $(STD_CFLAGS) $(HEADERS) -- $(PURE_SOURCES) || status=1; \
-	.ci/tidy $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(FULL_CFLAGS) $(VERSION_CFLAGS) -- $(filter-out $(PURE_SOURCES),$(SOURCES)) || status=1; \
-	.ci/deps web && .ci/tidy $(WEB_CFLAGS) $(VERSION_CFLAGS) -- $(wildcard src/web/*.c) || status=1; \
+	.ci/tidy $(STD_CFLAGS) $(HEADERS) -- $(filter-out $(SYSTEM_SOURCES) src/web/%,$(TIDY_SOURCES)) || status=1; \
+	.ci/tidy $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(FULL_CFLAGS) $(VERSION_CFLAGS) -- $(filter $(SYSTEM_SOURCES),$(TIDY_SOURCES)) || status=1; \
+	.ci/tidy $(WEB_CFLAGS) $(VERSION_CFLAGS) -- $(filter src/web/%,$(TIDY_SOURCES)) || status=1; \
 	exit $$status
 
 .PHONY: format format-check
