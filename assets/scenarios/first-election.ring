@@ -2,17 +2,20 @@
 nodes 3
 quorum majority
 hop 20ms
+hide term, lease, heartbeat, ♥, pre-vote, candidate, pre-candidate, quorum
+hide failover, downtime, split brain, partition, isolate
+hide safe, seed, sim, threads, ×
 
 say Each box is a node: a computer that learns about the others only through
-say messages. The three nodes have just started, and need exactly one leader to
-say make decisions for all. Watch them elect one (press Enter).
+say messages. These three need one leader to make decisions for all; the others
+say are its followers. Watch them vote for one in slow motion (press Enter).
 stop-clock
 wait key
 +0s  expect agreement within 20P
 
 say The node with the star leads. It needed a majority: the votes of more than
 say half of the nodes. A node votes for nobody else until its vote expires. The
-say bar next to "vote: A" shows how long that vote is still valid.
+say bar next to "vote" shows how long that vote is still valid.
 
 say While these votes are valid, A knows that no other node can lead. That time
 say is called its lease. To renew it, A regularly sends a message round the ring
@@ -26,7 +29,8 @@ stop-clock
 wait key .
 wait key
 
-say A is about to die. How will B and C find out?
+say Each leader has a number, called its term. A leads term 1, but is about to
+say die. How will B and C find out?
 choice A sends a last message
 choice a monitor tells them
 choice the heartbeats stop
@@ -46,7 +50,7 @@ say it got two of three votes.
 
 say That was a failover: a new leader took over. You can experiment at any time,
 say and return to the lesson afterwards (press Enter).
-say Next: the number after "term", which has gone from 1 to 2.
+say Next: why the term has gone from 1 to 2.
 demands that the two nodes that are left agree on a leader.
 +0s  expect agreement within 20P
 

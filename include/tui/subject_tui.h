@@ -101,10 +101,10 @@ struct subject_tui {
      * "hello"). */
     void (*add_panel_lines)(struct panel *panel);
     /* Appends newline-terminated lines above the standard headline in the middle of the ring.
-     * Returns the style of the first line. */
+     * They must not repeat the status line.  Returns the style of the first line. */
     enum style (*append_headline)(const struct view *view, int64_t now_us, struct text *out);
     /* Adds items to the status line, after the standard ones.  For reference, the leader item has
-     * priority 20. */
+     * priority 20.  Compare mode shows only the items from priority 17 on. */
     void (*add_status)(const struct view *view, int64_t now_us, struct strip *strip);
     /* If true, the dashboard omits its standard panel lines, headline and status items, and
      * everything else about terms, votes and leadership claims. */

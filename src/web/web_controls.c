@@ -113,7 +113,8 @@ static struct shown_button button_for(const struct dashboard *d, int code, const
         return (struct shown_button){ code, "", false };
 
     for (int i = 0; i < count && !useful; i++) {
-        if (strcmp(keys[i]->label, key->label) != 0 || keymap_footer_code(d, keys[i]) == CODE_NONE)
+        if (strcmp(keys[i]->label, key->label) != 0 ||
+            keymap_footer_code(d, page_on_top(d), keys[i]) == CODE_NONE)
             continue;
         key = keys[i];
         useful = true;
@@ -121,6 +122,8 @@ static struct shown_button button_for(const struct dashboard *d, int code, const
 
     if (label == NULL)
         label = key->footer_text != NULL ? key->footer_text : "";
+    if (lesson_hides(d, label))
+        return (struct shown_button){ CODE_NONE, "", false };
     return (struct shown_button){ code, label, useful && should_show_button(d, code) };
 }
 
@@ -155,7 +158,7 @@ static struct shown_button button_for_request(const struct dashboard *d, const c
     const struct key_binding *keys[KEYS_MAX];
     const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
-        const int code = keymap_footer_code(d, keys[i]);
+        const int code = keymap_footer_code(d, page_on_top(d), keys[i]);
         if (code != CODE_NONE && keys[i]->footer_text != NULL &&
             text_starts_with(request, keys[i]->footer_text))
             return (struct shown_button){ code, keys[i]->footer_text, true };
@@ -238,7 +241,7 @@ static bool is_listed(const struct dashboard *d, const struct key_binding *key) 
     if (text_starts_with(key->label, "1-9") || key == &input_keys[0] || key == &input_keys[1])
         return false;
 
-    return keymap_footer_code(d, key) != CODE_NONE;
+    return keymap_footer_code(d, page_on_top(d), key) != CODE_NONE;
 }
 
 /* Returns true if `key` belongs to the top page, unless that is the main page.  A page's own keys

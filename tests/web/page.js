@@ -84,18 +84,18 @@ await runTests({
     await shows(page, 'explain why this happened');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Tab');
-    await shows(page, '▸2 B');
+    await shows(page, '▸B');
     await page.keyboard.press('Shift+Tab');
     assert.equal(await focused(page), 'more');
     await page.getByText('C', { exact: true }).click();
-    await shows(page, '▸3 C');
+    await shows(page, '▸C');
   },
 
   async 'a phone shows a ring that can be read, and touch input partitions it, goes back and opens the explanation'() {
     const page = await led(FAST, PHONE);
     const places = () => page.locator('#primary button').evaluateAll(
       buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
-    await shows(page, /╭ 5 E ● follower ─*╮ +╭ 2 B/);
+    await shows(page, /╭ E ● follower ─*╮ +╭ B/);
     const before = await places();
     assert.ok(before.length === 4 && before.every(box => box.width >= 44 && box.height >= 44));
     assert.ok(await page.$eval('#screen', it => parseFloat(getComputedStyle(it).fontSize)) > 12.5);
@@ -142,7 +142,7 @@ await runTests({
     await tap(page, 'kill leader');
     await shows(page, '★ B leads');
     await page.getByText('C', { exact: true }).tap();
-    await shows(page, '▸3 C');
+    await shows(page, '▸C');
     await shows(page, /^kill leader\s+partition\s+revive\s+why\?$/, '#primary');
     assert.doesNotMatch(await text(page), /\br revives/);
     await tap(page, 'more');

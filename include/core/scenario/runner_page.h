@@ -35,3 +35,6 @@ bool runner_page_get(const struct runner *self, int64_t now_us, struct runner_pa
 
 /* Returns true if a line of the current page waits for the key `name`. */
 bool runner_page_has_key(const struct runner *self, const char *name);
+/* Returns true if `text` contains a word of a `hide` statement, and no page up to the current one
+ * does.  Case is ignored. */
+bool runner_page_hides(const struct runner *self, const char *text);

@@ -31,6 +31,7 @@ enum statement_kind {
     STATEMENT_RIDDLE,
     STATEMENT_STOP_CLOCK,
     STATEMENT_SLOW,
+    STATEMENT_HIDE,
     STATEMENT_END,
     STATEMENT_KIND_COUNT
 };
@@ -41,7 +42,7 @@ struct statement {
     struct command command;           /* COMMAND, ASK */
     struct unresolved_args selectors; /* the parts of the command that are resolved at run time */
     struct condition condition;       /* EXPECT, WAIT, RIDDLE */
-    char text[NOTE_BYTES];            /* SAY, CHOICE: the text to show; KEY: the key's name */
+    char text[NOTE_BYTES];            /* SAY, CHOICE, HIDE: the text; KEY: the key's name */
     int correct_choice;               /* ANSWER: 1-based */
     int slow_factor;                  /* SLOW */
     uint16_t name_column[NODES_MAX];  /* 1-based column of each node's first mention, or 0 */

@@ -44,6 +44,9 @@ void lesson_update(struct dashboard *d);
 void lesson_check_commands(struct dashboard *d, const struct command *commands, int count);
 /* Returns true if the lesson is interrupted, waits on a paused clock, or expects another view. */
 bool lesson_is_off_track(const struct dashboard *d);
+/* Returns true if `text` must not be shown, because it has a word that the lesson has not explained
+ * yet (see `hide`).  Nothing is hidden during an experiment. */
+bool lesson_hides(const struct dashboard *d, const char *text);
 
 /* Like lesson_is_off_track(), and also appends the reason and what Enter does. */
 bool lesson_describe_off_track(const struct dashboard *d, struct text *out);

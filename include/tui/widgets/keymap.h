@@ -24,10 +24,11 @@ int keymap_list_keys(const struct page_set *set, const struct page *page,
  * listed only once, for the first page. */
 int keymap_list_manual_keys(const struct page_set *set, const struct page *page,
                             const struct key_binding *out[KEYS_MAX]);
-/* Returns a code that triggers `key` on the top page, or CODE_NONE if the footer should hide `key`.
+/* Returns a code that triggers `key` on `page`, or CODE_NONE if the footer should hide `key`.
  * It is hidden if a condition is false, if it would be rejected, or if other bindings shadow all
  * its codes. */
-int keymap_footer_code(const struct dashboard *d, const struct key_binding *key);
+int keymap_footer_code(const struct dashboard *d, const struct page *page,
+                       const struct key_binding *key);
 /* Returns true if the help of `page` lists `key`.  That requires that `key` works in this run, and
  * that the page's own bindings do not document all its codes. */
 bool keymap_is_in_help(const struct dashboard *d, const struct page *page,

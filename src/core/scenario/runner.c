@@ -625,6 +625,7 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
     case STATEMENT_SLOW:
         self->this_page.slow_factor = statement->slow_factor;
         break;
+    case STATEMENT_HIDE:
     case STATEMENT_END:
     case STATEMENT_KIND_COUNT:
         break;
@@ -652,7 +653,7 @@ bool runner_awaits_page_turn(const struct runner *self) {
     /* Lines that are shown below the page may begin while it is still being read. */
     const enum statement_kind kind = runner_statement(self)->kind;
     const bool shown_below =
-        kind == STATEMENT_STOP_CLOCK || kind == STATEMENT_SLOW ||
+        kind == STATEMENT_STOP_CLOCK || kind == STATEMENT_SLOW || kind == STATEMENT_HIDE ||
         (kind != STATEMENT_COMMAND && is_immediate(&self->lines[self->line_index]));
     return !self->is_page_read && !shown_below;
 }

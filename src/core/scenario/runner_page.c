@@ -1,6 +1,8 @@
 /* Derives the current page from the state of a runner. */
 #include "core/scenario/runner_page.h"
 
+#include <string.h>
+
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/condition.h"
@@ -84,6 +86,37 @@ bool runner_page_has_key(const struct runner *self, const char *name) {
             break;
         if (statement->kind == STATEMENT_KEY && text_equal(statement->text, name))
             return true;
+    }
+
+    return false;
+}
+
+static bool contains(const char *text, const char *word) {
+    return text_find(text, strlen(text), word) >= 0;
+}
+
+static bool has_said(const struct runner *self, const char *word) {
+    for (int i = 0; i < self->page + self->page_lines; i++) {
+        const struct statement *statement = &self->lines[i].statement;
+        if (statement->kind == STATEMENT_SAY && contains(statement->text, word))
+            return true;
+    }
+
+    return false;
+}
+
+bool runner_page_hides(const struct runner *self, const char *text) {
+    for (int i = 0; i < self->line_count; i++) {
+        if (self->lines[i].statement.kind != STATEMENT_HIDE)
+            continue;
+
+        for (const char *at = self->lines[i].statement.text; *(at += strspn(at, ", ")) != '\0';) {
+            struct text word = text_local(NOTE_BYTES);
+            text_append_n(&word, at, strcspn(at, ","));
+            at += strcspn(at, ",");
+            if (contains(text, word.data) && !has_said(self, word.data))
+                return true;
+        }
     }
 
     return false;

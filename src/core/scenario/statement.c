@@ -37,6 +37,7 @@ static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_RIDDLE] = "riddle",
     [STATEMENT_STOP_CLOCK] = "stop-clock",
     [STATEMENT_SLOW] = "slow",
+    [STATEMENT_HIDE] = "hide",
     [STATEMENT_END] = "end",
 };
 
@@ -61,6 +62,8 @@ const char *const statement_help[][2] = {
       "condition" },
     { "stop-clock", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
+    { "hide WORD, ...",
+      "the main page leaves out whatever has one of these words, until a `say` has used it" },
     { "end", "stop here, without waiting for the effect of the last fault" },
     { NULL },
 };
@@ -138,6 +141,7 @@ static bool read_arguments(struct reader *in, struct statement *out) {
         text_copy(text, NOTE_BYTES, "Enter");
         return true;
     case STATEMENT_CHOICE:
+    case STATEMENT_HIDE:
         return reader_rest_of_line(in, text, NOTE_BYTES);
     case STATEMENT_RIDDLE:
         return condition_read(in, CONDITION_IN_WAIT, &out->condition);

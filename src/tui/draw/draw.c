@@ -16,24 +16,26 @@ void draw_erase(struct cells *cells, struct rect rect) {
 
 struct rect draw_border(struct cells *cells, struct rect rect, enum border_shape shape,
                         enum style style, const char *title, const char *right_title) {
-    const bool boxed = shape == BORDER_BOX;
+    enum { HORIZONTAL, VERTICAL, TOP_LEFT, TOP_RIGHT, BOTTOM_LEFT, BOTTOM_RIGHT };
+    const uint32_t *const runes = shape == BORDER_HEAVY_BOX ? U"━┃┏┓┗┛" : U"─│╭╮╰╯";
+    const bool boxed = shape != BORDER_TOP_LINE;
     const int bottom = rect.rows - 1, last = rect.cols - 1;
     for (int col = 0; col <= last; col++) {
-        cells_put(cells, rect, 0, col, U'─', style);
+        cells_put(cells, rect, 0, col, runes[HORIZONTAL], style);
         if (boxed)
-            cells_put(cells, rect, bottom, col, U'─', style);
+            cells_put(cells, rect, bottom, col, runes[HORIZONTAL], style);
     }
 
     if (boxed) {
         for (int row = 1; row < bottom; row++) {
-            cells_put(cells, rect, row, 0, U'│', style);
-            cells_put(cells, rect, row, last, U'│', style);
+            cells_put(cells, rect, row, 0, runes[VERTICAL], style);
+            cells_put(cells, rect, row, last, runes[VERTICAL], style);
         }
 
-        cells_put(cells, rect, bottom, 0, U'╰', style);
-        cells_put(cells, rect, bottom, last, U'╯', style);
-        cells_put(cells, rect, 0, 0, U'╭', style);
-        cells_put(cells, rect, 0, last, U'╮', style);
+        cells_put(cells, rect, bottom, 0, runes[BOTTOM_LEFT], style);
+        cells_put(cells, rect, bottom, last, runes[BOTTOM_RIGHT], style);
+        cells_put(cells, rect, 0, 0, runes[TOP_LEFT], style);
+        cells_put(cells, rect, 0, last, runes[TOP_RIGHT], style);
     }
 
     const int used = 2 + cells_put_text(cells, rect, 0, 2, STYLE_TITLE,

@@ -8,7 +8,7 @@
 #include "tui/draw/style.h"
 
 void draw_erase(struct cells *cells, struct rect rect);
-enum border_shape { BORDER_TOP_LINE, BORDER_BOX };
+enum border_shape { BORDER_TOP_LINE, BORDER_BOX, BORDER_HEAVY_BOX };
 
 /* Draws a border with `title` on the left of its top line and right_title on the right.  Either may
  * be "".  Returns the interior. */

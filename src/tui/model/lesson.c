@@ -90,6 +90,11 @@ bool lesson_is_off_track(const struct dashboard *d) {
     return lesson_describe_off_track(d, &ignored);
 }
 
+bool lesson_hides(const struct dashboard *d, const char *text) {
+    const struct runner *runner = &d->session->runner;
+    return !runner->is_interrupted && runner_page_hides(runner, text) && dashboard_shows_lesson(d);
+}
+
 static void restore_view(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     if (d->playhead->is_past && !lesson->view.is_past)

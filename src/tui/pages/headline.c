@@ -1,21 +1,23 @@
 /* Formats the headline in the middle of the ring. */
 #include "tui/pages/headline.h"
 
+#include <string.h>
 #include <sys/stat.h>
 
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/describe/situation.h"
 #include "core/describe/compact.h"
-#include "core/trace/leaders.h"
 #include "core/trace/state.h"
-#include "core/trace/subject.h"
-#include "core/trace/summary.h"
 #include "core/trace/term.h"
 #include "tui/draw/appearance.h"
+#include "tui/draw/strip.h"
 #include "tui/draw/style.h"
+#include "tui/model/lesson.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/scene.h"
+#include "tui/pages/status.h"
+#include "tui/subject_tui.h"
 
 /* Appends the lines that list the candidates among node programs.  Returns their style, or
  * STYLE_WARN if there are none. */
@@ -39,7 +41,7 @@ static enum style describe_candidates(const struct scene *self, struct text *out
     return STYLE_CANDIDATE;
 }
 
-/* Appends two lines about the built-in election's leading candidate or pre-candidate, among those
+/* Appends the lines about the built-in election's leading candidate or pre-candidate, among those
  * that can reach a quorum.  Returns their style, or STYLE_WARN if there is none. */
 static enum style describe_best_candidate(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
@@ -64,7 +66,7 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     if (self->status[best] == STATUS_PRE_CANDIDATE)
         text_appendf(out, "◇ %s starts a pre-vote\nno votes yet\n", node_name(best));
     else if (self->votes_needed == 0)
-        text_appendf(out, "◆ %s announces itself\n\n", node_name(best));
+        text_appendf(out, "◆ %s announces itself\n", node_name(best));
     else
         text_appendf(out, "◆ %s requests votes\n%s, %u needed\n", node_name(best),
                      panel_format_votes(state, state_votes_for(state, best)).data,
@@ -84,9 +86,10 @@ static void describe_no_candidate(const struct scene *self, struct text *out) {
             first = node;
     }
 
-    if (state_quorum_is_pending(self->state)) {
-        text_append(out, "membership is changing\n");
-    } else if (!state_is_quorum(self->state, side)) {
+    if (state_quorum_is_pending(self->state))
+        return; /* the status line says that the membership is changing */
+
+    if (!state_is_quorum(self->state, side)) {
         text_appendf(out, "no quorum: %s\n", panel_format_votes(self->state, side).data);
     } else if (first == NULL || first->vote_until_us <= self->now_us) {
         text_append(out, "an election begins soon\n");
@@ -100,86 +103,61 @@ static void describe_no_candidate(const struct scene *self, struct text *out) {
     }
 }
 
-/* Returns the time since which all of `leaders` have been leaders. */
-static int64_t leading_since_us(const struct state *state, struct node_set leaders) {
-    int64_t since_us = 0;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(leaders, node))
-            since_us = time_max(since_us, state->node[node].leading_since_us);
-    }
-
-    return since_us;
-}
-
-enum style headline_describe(const struct scene *self, struct text *out) {
+/* Appends how an election stands, or that the leader is about to lose its lease.  Returns the style
+ * of the first line. */
+static enum style describe_election(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     const struct node_set leaders = situation_leaders(state, self->now_us);
     if (set_is_empty(leaders)) {
         const enum style style =
             (self->runs_programs ? describe_candidates : describe_best_candidate)(self, out);
-        text_appendf(out, "no leader for %s\n",
-                     panel_format_outage(self->now_us - self->availability.since_us).data);
         if (!situation_any_node_started(state))
             text_append(out, "the nodes are starting\n");
-        else if (set_is_empty(state_live(state)))
-            text_append(out, "all nodes are down\n");
         /* STYLE_WARN means that no candidate was found. */
-        else if (style == STYLE_WARN && !self->runs_programs)
+        else if (style == STYLE_WARN && !self->runs_programs && !set_is_empty(state_live(state)))
             describe_no_candidate(self, out);
 
         return style;
     }
 
     const uint8_t leader = set_first(leaders);
-    const struct state_node *node = &state->node[leader];
-    const struct node_set split = summary_split_brain_at(state, self->now_us);
-    if (!set_is_empty(split)) {
-        /* The metrics row shows the duration. */
-        text_appendf(out, "SPLIT BRAIN\n%s %s lead\n", compact_node_names(split).data,
-                     set_count(split) == 2 ? "both" : "all");
-        return STYLE_BAD;
+    if (set_count(leaders) == 1 && !self->runs_programs && self->votes_needed > 0 &&
+        !state_reaches_quorum(state, leader))
+        text_appendf(out, "%s's lease ends in %s\n", node_name(leader),
+                     panel_format_time(state->node[leader].lease_until_us - self->now_us).data);
+    return STYLE_WARN;
+}
+
+/* Adds an item for each line of `text`, which is split in place.  `style` is that of the first. */
+static void add_lines(char *text, enum style style, struct strip *out) {
+    for (const char *line; (line = strsep(&text, "\n")) != NULL && line[0] != '\0';) {
+        strip_add(out, 0, style, "%s", line);
+        style = STYLE_PLAIN;
+    }
+}
+
+void headline_describe(const struct scene *self, struct strip *out) {
+    enum { ALARM_PRIORITY = 17 }; /* of the leader, an outage and the like */
+    /* Compare mode has no status line, so the headline begins with its most important items. */
+    struct strip status = { 0 };
+    if (self->d->comparison != NULL)
+        status_add_cluster(self->d, self->view, self->now_us, &status);
+    for (const struct strip_item *item = status.item; item < status.item + status.count; item++) {
+        if (item->priority >= ALARM_PRIORITY)
+            strip_add(out, 0, item->style, "%s", item->text);
     }
 
-    const struct short_text since =
-        panel_format_time(self->now_us - leading_since_us(state, leaders));
+    if (!state_is_ready(self->state))
+        return;
 
-    if (state->is_multi_primary) {
-        const bool are_apart = state_leaders_conflict(state, leaders);
-        text_appendf(out, "★ %s\n%s\n", compact_node_names(leaders).data,
-                     are_apart                ? "are not all connected"
-                     : set_count(leaders) > 1 ? "are primaries"
-                                              : "is the only primary");
-        return are_apart ? STYLE_WARN : STYLE_LEADER;
-    }
+    struct text subject = text_local(STRIP_TEXT_BYTES), election = text_local(STRIP_TEXT_BYTES);
+    if (self->tui->append_headline != NULL)
+        add_lines(subject.data, self->tui->append_headline(self->view, self->now_us, &subject),
+                  out);
+    if (self->tui->hides_election)
+        return;
 
-    /* An old leader that has not yet seen the newer term is not a violation. */
-    if (leaders_are_several(leaders) && state->subject->reports_roles &&
-        situation_has_only_stale_leaders(state, leaders)) {
-        text_appendf(out, "★ %s lead\nin different terms\nfor %s\n",
-                     compact_node_names(leaders).data, since.data);
-        return STYLE_WARN;
-    }
-
-    if (leaders_are_several(leaders)) {
-        text_appendf(out, "★ %s\nclaim to lead\nfor %s\n", compact_node_names(leaders).data,
-                     since.data);
-        return STYLE_WARN;
-    }
-
-    if (!self->runs_programs && self->votes_needed > 0 && !state_reaches_quorum(state, leader)) {
-        text_appendf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n",
-                     node_name(leader), panel_format_time(node->lease_until_us - self->now_us).data,
-                     panel_format_votes(state, state_component(state, leader)).data,
-                     self->votes_needed);
-        return STYLE_WARN;
-    }
-
-    /* A single healthy leader.  For the built-in election, show the term of its lease. */
-    const uint32_t term = self->runs_programs ? node->term : node->lease_term;
-    text_appendf(out, "★ %s leads\n", node_name(leader));
-    if (!self->runs_programs || term != TERM_NONE)
-        text_appendf(out, "term %s\n", compact_term(term).data);
-
-    text_appendf(out, "for %s\n", since.data);
-    return STYLE_LEADER;
+    const enum style style = describe_election(self, &election);
+    if (!lesson_hides(self->d, election.data))
+        add_lines(election.data, style, out);
 }

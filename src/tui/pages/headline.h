@@ -1,15 +1,9 @@
-/* The headline in the middle of the ring: the current leader, or the reason why there is none. */
-#include <stdbool.h>
-#include <stdint.h>
-#include <sys/stat.h>
-
-#include "core/base/node.h"
-#include "core/base/text.h"
-#include "core/trace/state.h"
-#include "tui/draw/style.h"
-#include "tui/pages/scene.h"
-
+/* The headline in the middle of the ring.  It adds to the status line, and does not repeat it:
+ * while a healthy leader works, it is empty. */
 #pragma once
 
-/* Appends the headline's lines, each with a newline.  Returns the style of the first line. */
-enum style headline_describe(const struct scene *self, struct text *out);
+#include "tui/draw/strip.h"
+#include "tui/pages/scene.h"
+
+/* Adds an item for each line of the headline, the most important first. */
+void headline_describe(const struct scene *self, struct strip *out);

@@ -42,7 +42,7 @@ const struct key_binding key_bindings_full[] = {
     { "i", key_isolate, "isolate", "isolate the node, or undo", .rank = 3, KEY_CHANGES_CLUSTER },
     { "f", fault_menu_open, "more faults", "list more faults", .rank = 2, KEY_CHANGES_CLUSTER },
     { "o", key_toggle_page, "log", .rank = 2, .footer_condition = IF_LOGS },
-    { ",", key_jump, "back", .rank = 2, .footer_condition = IF_PRESENT },
+    { ",", key_jump, "back", .rank = 5, .footer_condition = IF_PRESENT },
     { "L", menu_open_examples, "examples", "lessons and scenarios", "P", .rank = 3,
       .footer_condition = IF_PRESENT, .availability = IF_CAN_RESTART },
     { "Space", key_pause, "stop clock", "stop or start the clock", .rank = 4,
@@ -70,7 +70,7 @@ const struct key_binding key_bindings_full[] = {
 const struct key_binding key_bindings_global[] = {
     { "E", save_report_by_key, .help = "export a report", .rank = 8, KEY_WRITES_FILE },
     { "Esc", key_close, "close", "close (also q)", "^G", .rank = 9, KEY_PINNED },
-    { "?", key_toggle_page, "help", .aliases = "F1", .rank = 9, KEY_PINNED },
+    { "?", key_toggle_page, "help", "show this help", .aliases = "F1", .rank = 9, KEY_PINNED },
     { "q", key_close, .rank = 9 },
     { "F10", key_quit, .flags = KEY_NEEDS_SHELL },
     { "^L", key_redraw, .aliases = "Resize", .rank = 9 },

@@ -111,7 +111,7 @@ static struct short_text label_of_key(const struct dashboard *d, int code) {
     const struct key_binding *keys[KEYS_MAX];
     const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
-        if (keys[i]->footer_text != NULL && keymap_footer_code(d, keys[i]) == code)
+        if (keys[i]->footer_text != NULL && keymap_footer_code(d, page_on_top(d), keys[i]) == code)
             return short_format("%s", keys[i]->footer_text);
     }
 

@@ -11,6 +11,7 @@
 #include "tui/draw/style.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/lesson.h"
 #include "tui/pages/scene.h"
 
 #define SEPARATOR " · "
@@ -35,7 +36,10 @@ static bool has_just_begun(const struct summary *summary, enum summary_metric me
 /* Returns true if the metrics should be shown.  After a fault, even "no downtime" is
  * informative. */
 static bool should_show_metrics(const struct scene *self, const struct summary *summary) {
-    if (summary->leadership == LEADERSHIP_NEVER)
+    struct text text = text_local(120);
+    for (enum summary_metric metric = 0; metric < SUMMARY_TIME_METRIC_COUNT; metric++)
+        summary_describe_metric(summary, metric, &text);
+    if (summary->leadership == LEADERSHIP_NEVER || lesson_hides(self->d, text.data))
         return false;
 
     for (enum summary_metric metric = 0; metric < SUMMARY_METRIC_COUNT; metric++) {

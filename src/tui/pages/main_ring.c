@@ -22,6 +22,7 @@
 #include "tui/draw/ring_layout.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/lesson.h"
 #include "tui/model/speed.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/scene.h"
@@ -116,8 +117,8 @@ static void choose_route(const struct scene *self, const struct state_message *f
                          struct ring_layout_route *out) {
     const struct ring_layout *layout = &self->layout;
     const int from = scene_place(self, flight->from), to = scene_place(self, flight->to);
-    /* For programs, treat every link as cut, so that place_message() knows where to stop a blocked
-     * message. */
+    /* For programs, treat every link as cut, so that place_message() knows where a blocked message
+     * meets the symbol. */
     if (self->runs_programs) {
         const unsigned all_links = ~0u;
         const bool clockwise = (from + 1) % layout->nodes == to;
@@ -160,6 +161,26 @@ static bool is_behind_another(const struct state *state, const struct state_mess
     return false;
 }
 
+/* Returns true if the cell lies on a link of the ring that loses messages in both directions. */
+static bool is_on_cut_link(const struct scene *self, struct ring_layout_cell at) {
+    const struct ring_layout *layout = &self->layout;
+    for (uint8_t node = 0; node < layout->nodes; node++) {
+        const uint8_t next = self->view->header.elect.next[node];
+        const int place = scene_place(self, node);
+        const struct ring_layout_cell symbol = layout->path[layout->cut_index[place]];
+        if (state_reaches(self->state, node, next) || state_reaches(self->state, next, node) ||
+            cells_get_rune(self->cells, self->rect, symbol.row, symbol.col) != U'✂')
+            continue;
+
+        for (int i = layout->link_start[place]; i < layout->link_start[place + 1]; i++) {
+            if (layout->path[i].row == at.row && layout->path[i].col == at.col)
+                return true;
+        }
+    }
+
+    return false;
+}
+
 /* Computes a message's position, dropped state and style.  `reason` is the drop reason, or
  * DROP_COUNT if it was not dropped.  out->is_routine must be set.  Returns false if the message is
  * not shown. */
@@ -186,23 +207,26 @@ static bool place_message(const struct scene *self, const struct state_message *
     if (out->is_routine && too_fast)
         return false;
 
-    /* The message stops at the receiver, before a cut, or halfway. */
     const struct ring_layout_route *route = &out->route;
     choose_route(self, flight, &out->route);
     const int end = route->cell_count - 1;
-    /* Dropped at a cut, or still travelling towards one. */
+    /* Dropped at a cut, or still travelling towards one.  On a held link it only waits. */
     const bool is_blocked =
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
-    /* A route across the middle has no cut symbol, so the message stops halfway. */
+    const bool waits =
+        reason == DROP_COUNT && cuts_is_held(&self->state->cuts, flight->from, flight->to);
+    if (is_blocked && !waits && route->first_cut >= 0)
+        return false; /* the scissors already show that nothing passes */
+
+    /* The message stops at the receiver, before a held link's symbol, or halfway if its route has
+     * no such symbol. */
     int stop = reason == DROP_LOSS || (is_blocked && self->runs_programs) ? end / 2 : end;
     if (is_blocked && route->first_cut > 0)
         stop = route->first_cut - 1;
 
-    /* Show it as dropped if it stops short of the receiver, was dropped, or the receiver is paused.
-     * On a held link it only waits. */
-    const bool waits =
-        reason == DROP_COUNT && cuts_is_held(&self->state->cuts, flight->from, flight->to);
+    /* Show it as dropped if it stops short of the receiver, was dropped, or the receiver is
+     * paused. */
     const bool held = self->state->node[flight->to].paused && elapsed_us >= transit_us;
     out->at = (int)(time_min(elapsed_us, transit_us) * end / transit_us);
     if (waits && out->at >= stop) {
@@ -324,7 +348,8 @@ static void draw_message(const struct scene *self, const struct state_message *f
         self->runs_programs &&
         (flight->routine ||
          view_is_routine_message(self->view, flight->from, flight->type, flight->sent_us));
-    if (message.is_routine != routine || !place_message(self, flight, reason, &message))
+    if (message.is_routine != routine || !place_message(self, flight, reason, &message) ||
+        is_on_cut_link(self, message.route.cell[message.at]))
         return;
 
     const bool heartbeat = is_heartbeat(self, flight), is_notable = !routine && !message.is_dropped;
@@ -332,6 +357,8 @@ static void draw_message(const struct scene *self, const struct state_message *f
     const char *glyph = self->runs_programs ? "•" : appearance_of_message[flight->message].glyph;
     if (heartbeat)
         glyph = "♥";
+    if (lesson_hides(self->d, glyph))
+        return;
     if (message.is_dropped)
         glyph = message.is_discarded ? "∅" : "✗";
     if (is_notable)

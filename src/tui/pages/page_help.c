@@ -1,4 +1,4 @@
-/* The help page: one screen with the keys of the page below it.
+/* The help page: the keys of the page below it, beginning with those of its footer.
  *
  * The keys come from the key tables.  The text is in assets/dashboard-help.txt, compiled in as
  * `dashboard_help`.  A section there starts with "[name: kind of run]" and ends with an empty line;
@@ -20,6 +20,7 @@
 #include "tui/keys/key_time.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playback.h"
+#include "tui/pages/footer.h"
 #include "tui/pages/pages.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
@@ -109,38 +110,76 @@ static enum key_group group_of(const struct key_binding *key) {
     return GROUP_OTHER;
 }
 
+struct key_list {
+    int count;
+    const struct key_binding *key[KEYS_MAX];
+};
+
 static void add_key(struct sheet *sheet, const struct key_binding *key) {
-    sheet_add(sheet, STYLE_KEY, key->label, STYLE_PLAIN, key->help);
+    sheet_add(sheet, STYLE_KEY, key->label, STYLE_PLAIN,
+              key->help != NULL ? key->help : key->footer_text);
 }
 
-static void add_in_columns(struct sheet *sheet, const struct key_binding *const *keys, int count) {
-    const int rows = (count + 1) / 2;
+/* Adds a heading and its keys: the page's own first, one per row, then the shared keys, in two
+ * columns if there is space. */
+static void add_section(const struct page *page, const char *heading, const struct key_list *keys,
+                        struct sheet *sheet) {
+    const bool has_columns = page->kind == PAGE_FULL && sheet->outer.cols == HELP_COLS;
+    struct key_list shared = { 0 };
+    sheet_add_line(sheet, STYLE_TITLE, heading);
+    for (int i = 0; i < keys->count; i++) {
+        if (has_columns && group_of(keys->key[i]) != GROUP_PAGE_KEYS)
+            shared.key[shared.count++] = keys->key[i];
+        else
+            add_key(sheet, keys->key[i]);
+    }
+
     struct sheet right = *sheet;
     right.margin += COLUMN_COLS;
-    for (int i = 0; i < count; i++)
-        add_key(i < rows ? sheet : &right, keys[i]);
+    for (int i = 0; i < shared.count; i++)
+        add_key(i < (shared.count + 1) / 2 ? sheet : &right, shared.key[i]);
 }
 
-/* Adds the keys that work on `page`: its own first, one per row, then the shared keys, in two
- * columns if there is space. */
-static void add_keys(const struct dashboard *d, const struct page *page, struct sheet *sheet) {
-    const struct key_binding *keys[KEYS_MAX], *in_columns[KEYS_MAX];
-    const int count = keymap_list_keys(d->page_set, page, keys);
-    const bool has_columns = page->kind == PAGE_FULL && sheet->outer.cols == HELP_COLS;
-    int in_columns_count = 0;
+/* Removes the binding with the label of `key` from the list, and returns it.  Returns `key` if
+ * there is none.  A key has a binding for each text in the footer, and only one of them has its
+ * help. */
+static const struct key_binding *take_binding(struct key_list *list,
+                                              const struct key_binding *key) {
+    int kept = 0;
+    const struct key_binding *found = key;
+    for (int i = 0; i < list->count; i++) {
+        if (text_equal(list->key[i]->label, key->label))
+            found = list->key[i];
+        else
+            list->key[kept++] = list->key[i];
+    }
 
+    list->count = kept;
+    return key->help != NULL ? key : found;
+}
+
+/* Adds the keys that work on `page`: those of its footer, then the others by group. */
+static void add_keys(const struct dashboard *d, const struct page *page, struct sheet *sheet) {
+    struct key_list all, essential, others = { 0 };
+    all.count = keymap_list_keys(d->page_set, page, all.key);
     for (enum key_group group = 0; group < GROUPS; group++) {
-        for (int i = 0; i < count; i++) {
-            if (group_of(keys[i]) != group || !keymap_is_in_help(d, page, keys[i]))
-                continue;
-            if (has_columns && group != GROUP_PAGE_KEYS)
-                in_columns[in_columns_count++] = keys[i];
-            else
-                add_key(sheet, keys[i]);
+        for (int i = 0; i < all.count; i++) {
+            if (group_of(all.key[i]) == group && keymap_is_in_help(d, page, all.key[i]))
+                others.key[others.count++] = all.key[i];
         }
     }
 
-    add_in_columns(sheet, in_columns, in_columns_count);
+    struct footer_item items[FOOTER_KEYS_MAX];
+    essential.count = footer_list_items(d, page, items);
+    for (int i = 0; i < essential.count; i++)
+        essential.key[i] = take_binding(&others, items[i].key);
+
+    add_section(page, "Essential keys", &essential, sheet);
+    if (others.count == 0)
+        return;
+
+    sheet->row++;
+    add_section(page, "More keys", &others, sheet);
 }
 
 /* ---- the page ---- */
@@ -162,6 +201,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         return;
 
     sheet->row++;
+    sheet_add_line(sheet, STYLE_TITLE, "Symbols");
     add_legend(d, "symbols", sheet);
     add_legend(d, "common symbols", sheet);
 }

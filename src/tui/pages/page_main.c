@@ -1,8 +1,6 @@
 /* The main page: the ring, with a headline and the last incident in its middle.  In compare mode,
  * the comparison cluster is drawn next to the main one. */
 
-#include <string.h>
-
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -17,11 +15,13 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/ring_layout.h"
+#include "tui/draw/strip.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/model/status_message.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/lesson.h"
 #include "tui/model/scenario_control.h"
 #include "tui/model/playback.h"
 #include "tui/pages/bars.h"
@@ -79,14 +79,17 @@ static void draw_incident(const struct scene *self, struct rect rect) {
     /* The widest times extend into the left margin. */
     const struct rect times = { rect.row, rect.col - 1, rect.rows, GLYPH_COL };
 
-    for (int row = 0; row < shown.count; row++) {
-        const int at = index[row];
-        const struct incident_step *step = &shown.steps[row];
+    for (int i = 0, row = 0; i < shown.count; i++) {
+        const int at = index[i];
+        const struct incident_step *step = &shown.steps[i];
         const bool is_future = step->t_us > self->now_us;
         struct text text = text_local(INCIDENT_SENTENCE_BYTES);
 
         incident_step_describe(step, rect.cols < SENTENCE_COLS ? INCIDENT_BRIEF : INCIDENT_SHORT,
                                &text);
+        if (lesson_hides(self->d, text.data))
+            continue;
+
         cells_begin_clickable(self->cells, is_main ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         draw_text_right(self->cells, times, row, times.cols, STYLE_DIM,
                         format_offset(step->t_us - from_us).data);
@@ -107,6 +110,7 @@ static void draw_incident(const struct scene *self, struct rect rect) {
             cells_set_reverse(self->cells, rect, row, 0, rect.cols, true);
 
         cells_end_clickable(self->cells);
+        row++;
     }
 }
 
@@ -156,21 +160,12 @@ static int draw_suggested_keys(const struct scene *self) {
 /* ---- one ring ---- */
 
 /* Draws the scene as a list, for screens too small for the ring: the headline, a row per node, then
- * the incident summary.  `headline` is newline-separated and is split in place; `style` applies to
- * its first line. */
-static void draw_list(const struct scene *self, char *headline, enum style style) {
+ * the incident summary. */
+static void draw_list(const struct scene *self, struct strip *headline) {
     const struct rect rect = self->rect;
     const int spare = rect.rows - self->view->node_count;
-    /* Add lines while they fit, after a one-column margin and three-column separators.  Every line
-     * ends with a newline, so strsep() returns "" before it can return NULL. */
-    for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
-        const char *line = strsep(&headline, "\n");
-        if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols))
-            break;
-        if (i > 0)
-            col += cells_put_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
-        col += cells_put_text(self->cells, rect, 0, col, i == 0 ? style : STYLE_PLAIN, line);
-    }
+    if (spare > 0)
+        strip_draw(headline, self->cells, rect);
 
     int row = spare > 0 ? 1 : 0;
     for (uint8_t node = 0; node < self->view->node_count; node++)
@@ -181,51 +176,33 @@ static void draw_list(const struct scene *self, char *headline, enum style style
                       scene_to_screen(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
 
-/* Appends the subject's headline and the standard one.  Returns the style of the first line. */
-static enum style describe_headline(const struct scene *self, struct text *out) {
-    if (!state_is_ready(self->state)) {
-        text_appendf(out, "starting\nfor %s\n", panel_format_time(self->now_us).data);
-        return STYLE_WARN;
-    }
-
-    enum style subject_style = STYLE_PLAIN;
-    if (self->tui->append_headline != NULL)
-        subject_style = self->tui->append_headline(self->view, self->now_us, out);
-    if (self->tui->hides_election)
-        return subject_style;
-
-    const bool has_subject_headline = out->length > 0;
-    const enum style default_style = headline_describe(self, out);
-    return has_subject_headline ? subject_style : default_style;
-}
-
 static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
     const struct ring_layout *layout = &self->layout;
-    struct text headline = text_local(400);
-    const enum style style = describe_headline(self, &headline);
+    struct strip headline = { .separator = " · " };
+    headline_describe(self, &headline);
 
     main_metrics_draw(self, self->metrics_rect);
     bars_draw(self, self->bars_rect);
     if (!layout->fits) {
-        draw_list(self, headline.data, style);
+        draw_list(self, &headline);
         return;
     }
 
     main_ring_draw_links(self);
     const int lines_left = draw_suggested_keys(self);
     const int headline_lines = lines_left < 0 ? HEADLINE_LINES : lines_left;
-    for (int i = 0; i < headline_lines && headline.data != NULL; i++) {
-        const char *line = strsep(&headline.data, "\n");
+    for (int i = 0; i < headline_lines && i < headline.count; i++) {
+        const struct strip_item *line = &headline.item[i];
         const struct rect place =
-            draw_centred_rect(scene_to_screen(self, layout->headline), text_columns(line));
-        draw_text_truncated(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN,
-                            line);
+            draw_centred_rect(scene_to_screen(self, layout->headline), text_columns(line->text));
+        draw_text_truncated(self->cells, place, i, 0, place.cols, line->style, line->text);
     }
 
     if (lines_left < 0)
         draw_incident(self, scene_to_screen(self, layout->incident));
-    if (layout->events.rows > 0)
+    /* The events speak of quorums throughout. */
+    if (layout->events.rows > 0 && !lesson_hides(d, "quorum"))
         events_draw(d, self->view, scene_to_screen(self, layout->events), self->cells);
     if (!display_traits().reduces_motion || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);

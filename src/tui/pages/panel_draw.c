@@ -24,6 +24,7 @@
 #include "tui/draw/appearance.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/lesson.h"
 #include "tui/pages/bars.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/pages.h"
@@ -33,11 +34,13 @@
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 
 enum {
     BAR_COLS_MIN = 4,
-    LONG_HEAD_COLS = 23,     /* fits "1 A ◇ pre-candidate" between the corners */
-    HEAD_BORDER_COLS = 9,    /* width of "╭ 4 D ● standby╮" without the role */
+    KEY_COLS = 3,            /* width of "[4]" */
+    LONG_HEAD_COLS = 24,     /* width of "╭ A ◇ pre-candidate [1]╮" */
+    HEAD_BORDER_COLS = 10,   /* width of "╭ D ● standby[4]╮" without the role */
     EDGE_HEARTBEAT_COLS = 8, /* width of " ♥ 0.2 s " */
 };
 
@@ -58,12 +61,17 @@ static int draw_line(const struct panel *panel, int index, struct rect rect) {
 
     struct cells *cells = panel->scene->cells;
     const struct panel_line *line = &panel->lines[index];
+    /* A line takes no row if a lesson hides its bar's label, or all that it says. */
+    const struct dashboard *d = panel->scene->d;
+    const bool hides_text = lesson_hides(d, line->text);
+    const char *value = lesson_hides(d, line->value.data) ? "" : line->value.data;
+    if (hides_text && (line->bar_whole > 0 || value[0] == '\0'))
+        return 0;
     if (line->is_quote)
         return draw_quote(cells, line, rect);
 
     /* A bar has one blank on each side.  A narrow panel has no bar; on a display that cannot be
      * made wider, it has no value instead. */
-    const char *value = line->value.data;
     const int bar_col = text_columns(line->text) + 1;
     int bar_cols = rect.cols - bar_col - text_columns(value) - 1;
     if (line->bar_whole > 0 && bar_cols < BAR_COLS_MIN && display_traits().has_fixed_width) {
@@ -73,7 +81,7 @@ static int draw_line(const struct panel *panel, int index, struct rect rect) {
         bar_cols = 0;
     }
 
-    draw_text_truncated(cells, rect, 0, 0, rect.cols, line->style, line->text);
+    draw_text_truncated(cells, rect, 0, 0, rect.cols, line->style, hides_text ? "" : line->text);
     draw_bar(cells, rect, 0, bar_col, bar_cols, line->bar_style, line->bar_part, line->bar_whole);
     if (bar_col + text_columns(value) <= rect.cols)
         draw_text_right(cells, rect, 0, rect.cols, line->value_style, value);
@@ -93,7 +101,29 @@ static int single_line_index(const struct panel *panel) {
 
 /* ---- the border ---- */
 
-/* Draws the heading on the top edge of `outer`: "▸1 A ★ leader ", or "▸1 A n0 ★ leader " if the
+/* Returns true if the node is one of several leaders that must not coexist. */
+static bool is_in_conflict(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct node_set leaders = scene->tui->hides_election
+                                        ? summary_split_brain_at(scene->state, scene->now_us)
+                                        : scene->availability.leaders;
+    return state_leaders_conflict(scene->state, leaders) && set_has(leaders, panel->node) &&
+           state_is_ready(scene->state);
+}
+
+/* Draws the key that selects the node, such as "[4]", from column `col` of the first row.  A node
+ * that exists only in the comparison cluster has none, and a touch screen needs none. */
+static void draw_key(const struct panel *panel, struct rect rect, int col) {
+    const struct scene *scene = panel->scene;
+    const uint8_t partner = scene->main_node[panel->node];
+    if (partner >= scene->d->view->node_count || touch_is_enabled())
+        return;
+
+    cells_put_text(scene->cells, rect, 0, col, STYLE_DIM, "[ ]");
+    cells_put(scene->cells, rect, 0, col + 1, (uint32_t)key_for_node(partner), STYLE_KEY);
+}
+
+/* Draws the heading on the top edge of `outer`: "▸A ★ leader ", or "▸A n0 ★ leader " if the
  * programs have their own node names.  `border` is the style of the blanks between the words.
  * is_wide is true if the longest role fits.  Returns the column after the heading. */
 static int draw_heading(const struct panel *panel, struct rect outer, enum style border,
@@ -102,7 +132,7 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     struct cells *cells = scene->cells;
     const struct appearance appearance =
         subject_node_appearance(scene->state, panel->node, scene->now_us).appearance;
-    const enum style style = appearance.style;
+    const enum style style = is_in_conflict(panel) ? STYLE_BAD : appearance.style;
     const bool selected = scene->d->selected_node == scene->main_node[panel->node];
     const char *role = status_short_name(panel->status);
     /* A running program shows its own role name, or follower until it has reported one. */
@@ -118,7 +148,9 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     else if (panel->status == STATUS_CANDIDATE)
         role = "candidate";
     else if (panel->status == STATUS_PRE_CANDIDATE)
-        role = is_wide ? "pre-candidate" : "pre-vote";
+        role = is_wide && !lesson_hides(scene->d, "pre-candidate") ? "pre-candidate" : "pre-vote";
+    if (lesson_hides(scene->d, role))
+        role = "";
 
     struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
@@ -130,29 +162,31 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
         (int)(strlen(kind_names[kind]) + 1 + strlen(role)) + HEAD_BORDER_COLS <= outer.cols)
         name = short_format("%s", kind_names[kind]);
 
-    /* A node that exists only in the comparison cluster cannot be selected. */
-    const uint8_t partner = scene->main_node[panel->node];
-    const char *digit =
-        partner < scene->d->view->node_count ? text_temp("%c", key_for_node(partner)) : " ";
     /* A long role takes the place of its glyph. */
-    const char *glyph = text_columns(role) + HEAD_BORDER_COLS <= outer.cols ? appearance.glyph : "";
-    const char *const parts[] = { digit, node_name(panel->node), name.data, glyph, role };
-    const enum style styles[] = { STYLE_KEY, selected ? STYLE_SELECTED : style, STYLE_DIM, style,
-                                  style };
-    /* Column 0 is the corner, 1 the cursor's arrow, 2 the digit and 4 the letter. */
-    cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : border);
-    outer.cols--; /* keep the right corner */
+    const bool has_glyph = role[0] != '\0' && text_columns(role) + HEAD_BORDER_COLS <= outer.cols;
+    const char *glyph = has_glyph ? appearance.glyph : "";
+    const char *const parts[] = { node_name(panel->node), name.data, glyph, role };
+    /* The leader's heading is a badge, which also marks it in a list, where it has no frame. */
+    const bool is_badge = panel->status == STATUS_LEADER;
+    const enum style blank = is_badge ? style : border;
+    const enum style cursor = selected && !is_badge ? STYLE_KEY : style;
+    const enum style styles[] = { cursor, is_badge ? style : STYLE_DIM, style, style };
+    /* Column 0 is the corner, 1 the cursor's arrow and 2 the letter. */
+    cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? cursor : blank);
+    outer.cols -= touch_is_enabled() ? 1 : KEY_COLS + 1; /* keep the key and the right corner */
 
     int col = 2;
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
         if (parts[i][0] == '\0')
             continue;
         col += cells_put_text(cells, outer, 0, col, styles[i], parts[i]);
-        cells_put(cells, outer, 0, col++, ' ', border);
+        cells_put(cells, outer, 0, col++, ' ', blank);
     }
 
-    if (selected)
-        cells_set_reverse(cells, outer, 0, 4, 1, true);
+    if (is_badge)
+        cells_set_reverse(cells, outer, 0, 1, col - 1, true);
+    else if (selected)
+        cells_set_reverse(cells, outer, 0, 2, 1, true);
 
     return col;
 }
@@ -178,7 +212,8 @@ static struct short_text side_label(const struct scene *self, int side, int leng
 }
 
 /* Draws the label on the panel's bottom edge: the partition preview, the panel's warning, or the
- * node's side.  Tries to leave `spare_cols` free.  Returns the label's width, or 0. */
+ * node's side if it is the first voter there.  Tries to leave `spare_cols` free.  Returns the
+ * label's width, or 0. */
 static int draw_side_label(const struct panel *panel, struct rect outer, int side,
                            enum style border, int spare_cols) {
     const struct scene *scene = panel->scene;
@@ -195,10 +230,10 @@ static int draw_side_label(const struct panel *panel, struct rect outer, int sid
     }
 
     if (scene->tui->hides_election || scene->side_count == 1 ||
-        !set_has(voters_of(scene, side), panel->node))
+        set_first(voters_of(scene, side)) != panel->node)
         return 0;
 
-    /* All panels get the same length. */
+    /* All sides get the same length. */
     const int cols = outer.cols - 4 - spare_cols;
     int length = 2;
     for (int i = 0; i < scene->side_count; i++) {
@@ -211,19 +246,19 @@ static int draw_side_label(const struct panel *panel, struct rect outer, int sid
     return text_columns(label.data);
 }
 
-/* Draws the term on the top edge, to the right of the heading, which ends before head_col.  A
+/* Draws the term on the top edge, between the heading, which ends before head_col, and the key.  A
  * narrow panel has "t2" for "term 2". */
 static void draw_term_on_edge(const struct panel *panel, struct rect outer, int head_col) {
     if (panel->scene->runs_programs && panel->state->term == TERM_NONE)
         return;
 
     /* The heading ends with a blank, which the term's first blank may cover. */
-    const int cols = outer.cols - head_col;
+    const int end = outer.cols - 1 - KEY_COLS, cols = end - head_col + 1;
     const char *term = text_temp(" term %s ", compact_term(panel->state->term).data);
     if (text_columns(term) > cols)
         term = text_temp(" t%s ", compact_term(panel->state->term).data);
     if (text_columns(term) <= cols)
-        draw_text_right(panel->scene->cells, outer, 0, outer.cols - 1, STYLE_PLAIN, term);
+        draw_text_right(panel->scene->cells, outer, 0, end, STYLE_PLAIN, term);
 }
 
 /* Draws the age of the last heartbeat at the left of the bottom edge, if it fits beside the label
@@ -262,25 +297,20 @@ static bool draw_clock_on_edge(const struct panel *panel, struct rect outer, int
     return true;
 }
 
-/* Returns the border's style: red for a conflicting leader or a down node, amber for a node without
- * a leader, and the side's colour in a partition.  Otherwise it shows whether the node is
- * selected. */
+/* Returns the border's style: gold for a leader, red for a down node, the side's colour in a
+ * partition, and otherwise amber for a node without a leader. */
 static enum style border_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
-    const struct node_set leaders = scene->tui->hides_election
-                                        ? summary_split_brain_at(scene->state, scene->now_us)
-                                        : scene->availability.leaders;
-    if (state_leaders_conflict(scene->state, leaders) && set_has(leaders, panel->node) &&
-        state_is_ready(scene->state))
-        return STYLE_BAD;
+    if (panel->status == STATUS_LEADER)
+        return STYLE_LEADER_FRAME;
     if (panel->status == STATUS_DOWN)
         return STYLE_DOWN;
-    if (subject_node_appearance(scene->state, panel->node, scene->now_us).is_leaderless)
-        return STYLE_WARN;
     if (scene->side_count > 1)
         return (enum style)(STYLE_SIDE_1 + side % 4); /* there are four colours */
 
-    return scene->d->selected_node == scene->main_node[panel->node] ? STYLE_SELECTED : STYLE_LINK;
+    return subject_node_appearance(scene->state, panel->node, scene->now_us).is_leaderless
+               ? STYLE_WARN
+               : STYLE_LINK;
 }
 
 void panel_draw(const struct scene *self, uint8_t node) {
@@ -297,7 +327,8 @@ void panel_draw(const struct scene *self, uint8_t node) {
     const enum style border = border_style(&panel, side);
     cells_begin_clickable(self->cells, CLICK_NODE, self->main_node[node]);
     draw_erase(self->cells, outer);
-    draw_border(self->cells, outer, BORDER_BOX, border, "", "");
+    draw_border(self->cells, outer, panel.status == STATUS_LEADER ? BORDER_HEAVY_BOX : BORDER_BOX,
+                border, "", "");
 
     for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {
         cells_put(self->cells, outer, 0, col, U'╌', border);
@@ -307,15 +338,16 @@ void panel_draw(const struct scene *self, uint8_t node) {
     const int first_line = inner.rows > 1 ? 0 : single_line_index(&panel);
     const bool uses_edges = first_line > 0 && panel.state->started;
 
+    draw_key(&panel, outer, outer.cols - 1 - KEY_COLS);
     const int head_col =
         draw_heading(&panel, outer, border, outer.cols >= LONG_HEAD_COLS && !uses_edges);
     const int side_cols =
         draw_side_label(&panel, outer, side, border, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
     const bool shows_clock =
         !self->tui->hides_election && draw_clock_on_edge(&panel, outer, side_cols);
-    if (uses_edges)
+    if (uses_edges && !lesson_hides(self->d, "term"))
         draw_term_on_edge(&panel, outer, head_col);
-    if (uses_edges && !shows_clock)
+    if (uses_edges && !shows_clock && !lesson_hides(self->d, "heartbeat"))
         draw_heartbeat_on_edge(&panel, outer, side_cols);
 
     for (int index = first_line; index < panel.line_count && inner.rows > 0; index++) {
@@ -389,12 +421,15 @@ static void draw_row(const struct panel *panel, struct rect rest) {
 }
 
 void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
-    /* A row has no corners, so those of the heading lie outside it. */
-    const struct rect head = { rect.row, rect.col - 1, 1, rect.cols + 2 };
+    /* The key begins in the margin, and the heading follows it.  A row has no corners, so those of
+     * the heading take no space. */
+    const struct rect key = { rect.row, rect.col - 1, 1, KEY_COLS };
+    const struct rect head = { rect.row, key.col + KEY_COLS - 1, 1, rect.cols + 2 };
     const struct rect rest = { rect.row, rect.col + HEAD_COLS, 1, rect.cols - HEAD_COLS };
     const struct panel panel = panel_build(self, node, rest.cols);
 
     cells_begin_clickable(self->cells, CLICK_NODE, self->main_node[node]);
+    draw_key(&panel, key, 0);
     draw_heading(&panel, head, STYLE_PLAIN, false);
     if (self->tui->hides_election)
         draw_row_without_election(&panel, rest);

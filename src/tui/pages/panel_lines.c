@@ -172,6 +172,15 @@ static void add_revive(struct panel *panel) {
     panel_add_line(panel, STYLE_DIM, is_next ? "r revives it" : keys);
 }
 
+/* Returns true if the panel has a row for its quote, and that names `leader` as the leader. */
+static bool quote_names(const struct panel *panel, uint8_t leader) {
+    enum { ROWS_WITH_QUOTE = 5 }; /* the border, the term, the vote and the quote */
+    const struct scene *scene = panel->scene;
+    return scene->layout.fits && scene->layout.panel[0].rows >= ROWS_WITH_QUOTE &&
+           leader != NODE_NONE &&
+           state_named_leader(scene->state, panel->node, scene->now_us) == leader;
+}
+
 /* Adds the voting line: a leader's lease (as a warning in its last quarter), a follower's vote, a
  * candidate's votes, or a short status. */
 static void add_vote(struct panel *panel) {
@@ -202,8 +211,10 @@ static void add_vote(struct panel *panel) {
         add_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
     } else if (panel->status == STATUS_FOLLOWER && vote_until_us > 0) {
-        add_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
-                  STYLE_BAR, vote_until_us, timers->vote_timeout_us);
+        const struct short_text named =
+            short_format("vote: %s", voted == NODE_NONE ? "–" : node_name(voted));
+        add_timer(panel, quote_names(panel, voted) ? "vote" : named.data, STYLE_BAR, vote_until_us,
+                  timers->vote_timeout_us);
     } else if (panel->status == STATUS_CANDIDATE && scene->votes_needed > 0) {
         const struct node_set voters = state_votes_for(scene->state, panel->node);
         panel_add_pair(

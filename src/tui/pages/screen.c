@@ -1,9 +1,6 @@
 /* Draws the whole screen: the open pages, and the rows around them. */
 #include "tui/pages/screen.h"
 
-#include <string.h>
-
-#include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/subject.h"
@@ -14,101 +11,14 @@
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/footer.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/status.h"
 #include "tui/pages/timeline.h"
-#include "tui/terminal/keycodes.h"
 #include "tui/terminal/display.h"
-#include "tui/widgets/key.h"
-#include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
-
-/* The order in which keys get space in the footer. */
-enum footer_priority { FOOTER_ESSENTIAL, FOOTER_PINNED, FOOTER_OTHER, FOOTER_PRIORITIES };
-
-struct footer_item {
-    enum footer_priority priority;
-    int code;         /* pressed by a click; CODE_NONE hides the key */
-    enum style style; /* of the label */
-    struct short_text text;
-};
-
-/* Returns a key's footer item.  An essential key that has no effect now is dimmed. */
-static struct footer_item footer_item_of(const struct dashboard *d, const struct key_binding *key) {
-    enum { NODE_NAME_COLS_MIN = 50 }; /* on a narrower screen the name would displace a key */
-    struct footer_item item = { FOOTER_OTHER, CODE_NONE, STYLE_KEY, { "" } };
-    if (key->footer_text == NULL)
-        return item;
-
-    item.code = keymap_footer_code(d, key);
-    item.text = short_format("%s", key->footer_text);
-    if ((key->flags & KEY_NAMES_NODE) != 0 && item.code != CODE_NONE &&
-        d->cols >= NODE_NAME_COLS_MIN)
-        item.text = short_format("%s %s", key->footer_text, node_name(d->selected_node));
-    if ((key->flags & KEY_PINNED) != 0)
-        item.priority = FOOTER_PINNED;
-
-    if ((key->flags & KEY_ESSENTIAL) != 0 && page_on_top(d) == &main_page &&
-        dashboard_readonly_reason(d) == NULL) {
-        item.priority = FOOTER_ESSENTIAL;
-        item.style = item.code != CODE_NONE ? STYLE_KEY : STYLE_DIM;
-        item.code = key_code_by_name(key->label, strlen(key->label));
-    }
-    return item;
-}
-
-/* Draws a footer item from column `col`, and returns the next column.  A click presses the item's
- * key, or the clicked key of a label such as "Up Down". */
-static int draw_key(const struct key_binding *key, const struct footer_item *item, struct rect rect,
-                    int col, struct cells *cells) {
-    struct rect place = { rect.row, rect.col + col, 1, 0 };
-    cells_begin_clickable(cells, CLICK_KEY, (uint32_t)item->code);
-    col += cells_put_text(cells, rect, 0, col, item->style, key->label) + 1;
-    col += cells_put_text(cells, rect, 0, col, STYLE_DIM, item->text.data);
-    cells_end_clickable(cells);
-
-    /* `place` steps over the words of the label, each with the blank behind it. */
-    for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
-        const size_t length = strcspn(at, " ");
-        const int named = key_code_by_name(at, length);
-        place.cols = (int)length + (at[length] == ' ');
-        if (named != CODE_NONE)
-            cells_set_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
-    }
-
-    return col;
-}
-
-/* Draws the currently useful keys of the top page.  If they do not fit, the last ones of the lowest
- * priority are dropped first. */
-static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
-    enum { MARGIN = 1, GAP = 2 };
-    const struct key_binding *keys[KEYS_MAX];
-    struct footer_item items[KEYS_MAX];
-    const int count = keymap_list_keys(d->page_set, page_on_top(d), keys);
-    for (int i = 0; i < count; i++)
-        items[i] = footer_item_of(d, keys[i]);
-
-    int cols = MARGIN - GAP;
-    for (enum footer_priority priority = 0; priority < FOOTER_PRIORITIES; priority++) {
-        for (int i = 0; i < count; i++) {
-            if (items[i].priority != priority || items[i].code == CODE_NONE)
-                continue;
-
-            /* The 1 is the space after the label. */
-            cols += GAP + text_columns(keys[i]->label) + 1 + text_columns(items[i].text.data);
-            if (cols > rect.cols)
-                items[i].code = CODE_NONE;
-        }
-    }
-
-    for (int i = 0, col = MARGIN; i < count; i++) {
-        if (items[i].code != CODE_NONE)
-            col = draw_key(keys[i], &items[i], rect, col, cells) + GAP;
-    }
-}
 
 /* Converts the finished screen to ASCII, so that pages need not do it. */
 static void convert_to_ascii(struct cells *cells) {
@@ -156,7 +66,7 @@ void screen_draw(struct dashboard *d) {
         page_current_full(d)->draw(d, &layout, cells);
         timeline_draw(d, &layout, cells);
         if (!display_traits().has_buttons)
-            draw_footer(d, layout.footer, cells);
+            footer_draw(d, layout.footer, cells);
         for (int i = 0; i < d->overlay_count; i++) {
             const struct page *page = d->overlays[i];
             struct sheet default_sheet = { page->title, draw_centred_rect(layout.body, SHEET_COLS),

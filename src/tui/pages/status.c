@@ -18,6 +18,7 @@
 #include "core/describe/situation.h"
 #include "core/describe/view.h"
 #include "core/describe/compact.h"
+#include "core/trace/availability.h"
 #include "core/trace/header.h"
 #include "core/trace/leaders.h"
 #include "core/trace/property.h"
@@ -36,13 +37,23 @@
 #include "tui/draw/style.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/lesson.h"
 #include "tui/model/pending.h"
 #include "tui/model/speed.h"
 #include "tui/model/targets.h"
 #include "tui/pages/lesson_pane.h"
+#include "tui/pages/panel_format.h"
 #include "tui/pages/scene.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/touch.h"
+
+/* Removes the items that a lesson has not explained yet. */
+static void remove_hidden(const struct dashboard *d, struct strip *strip) {
+    for (struct strip_item *item = strip->item; item < strip->item + strip->count; item++) {
+        if (lesson_hides(d, item->text))
+            item->text[0] = '\0';
+    }
+}
 
 /* Formats a time to the millisecond, since a step can be that small: "12.345" (with " s" if `unit`
  * is set), or "1:02:03.456" from one hour on. */
@@ -157,6 +168,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
         strip_add(&strip, 7, style, "read-only");
 
     add_clock(d, style, &strip);
+    remove_hidden(d, &strip);
     strip_draw_bar(&strip, cells, rect, style);
     if (is_behind)
         cells_set_reverse(cells, rect, 0, 0, rect.cols, true);
@@ -164,15 +176,16 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
 /* ---- the status line ---- */
 
-static void add_leader(const struct dashboard *d, struct strip *strip) {
-    const struct state *state = d->view->state;
-    const struct node_set leaders = situation_leaders(state, d->now_us);
-    const struct node_set split = summary_split_brain_at(state, d->now_us);
+static void add_leader(const struct dashboard *d, const struct state *state, int64_t now_us,
+                       struct strip *strip) {
+    const struct node_set leaders = situation_leaders(state, now_us);
+    const struct node_set split = summary_split_brain_at(state, now_us);
     const struct short_text names = compact_node_names(leaders);
     if (!state_is_ready(state)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
-        strip_add(strip, 20, STYLE_WARN, "no leader");
+        strip_add(strip, 20, STYLE_WARN, "no leader for %s",
+                  panel_format_outage(now_us - state_availability(state, now_us).since_us).data);
     } else if (!set_is_empty(split)) {
         strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_node_names(split).data);
     } else if (state_leaders_conflict(state, leaders)) {
@@ -181,50 +194,72 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 20, STYLE_LEADER, "★ %s lead", names.data);
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;
-        strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
+        const bool has_term = term != TERM_NONE && !lesson_hides(d, "term");
+        strip_add(strip, 20, STYLE_LEADER, has_term ? "★ %s leads term %s" : "★ %s leads",
                   names.data, compact_term(term).data);
     }
 }
 
 /* Adds the quorum size to the status line, and names any nodes that are joining or leaving the
- * membership. */
-static void add_quorum(const struct state *state, struct strip *strip) {
+ * membership.  Returns true if the item also gives the number of live nodes. */
+static bool add_quorum(const struct state *state, struct strip *strip) {
     const struct node_set voters = state_voters(state), joining = situation_joining_nodes(state);
     if (state->elect.policy == QUORUM_NONE) {
         strip_add(strip, 10, STYLE_PLAIN, "no votes needed");
-        return;
+        return false;
     }
 
     /* Hide the count while the membership of the `active` quorum lags behind kills and revivals,
      * when it would be confusing. */
     if (state_quorum_is_pending(state) || set_is_empty(voters)) {
         strip_add(strip, 10, STYLE_PLAIN, "membership is changing");
-        return;
+        return false;
     }
 
     /* One item, so that the numbers are never shown without their explanation. */
     struct text text = strip_begin_item(strip, 10, STYLE_PLAIN);
     text_appendf(&text, "quorum %u of %u", state_quorum_size(state), set_count(voters));
-    if (!set_is_empty(joining))
+    const bool is_active = state->elect.policy == QUORUM_ACTIVE;
+    const bool counts_live = is_active && set_equal(voters, state_live(state));
+    if (counts_live)
+        text_appendf(&text, " live node%s", plural(set_count(voters)));
+    else if (!set_is_empty(joining))
         text_appendf(&text, ", not yet counting %s", short_letters(joining).data);
-    else if (state->elect.policy == QUORUM_ACTIVE && !set_is_empty(state->leaving))
+    else if (is_active && !set_is_empty(state->leaving))
         text_appendf(&text, ", still counting %s", short_letters(state->leaving).data);
+    else if (!is_active)
+        text_append(&text, " nodes");
+    return counts_live;
 }
 
-static void add_counts(const struct dashboard *d, struct strip *strip) {
-    const struct state *state = d->view->state;
+static void add_counts(const struct state *state, struct strip *strip) {
     const uint8_t live = set_count(state_live(state));
+    if (live == 0) {
+        if (situation_any_node_started(state))
+            strip_add(strip, 8, STYLE_PLAIN, "all nodes are down");
+        return;
+    }
 
     /* The quorum of programs is unknown. */
-    if (state->subject->has_known_rules && live > 0)
-        add_quorum(state, strip);
-    else if (set_count(state_voters(state)) < state->elect.nodes && live > 0)
+    bool shows_live = false;
+    if (state->subject->has_known_rules)
+        shows_live = add_quorum(state, strip);
+    else if (set_count(state_voters(state)) < state->elect.nodes)
         strip_add(strip, 10, STYLE_PLAIN, "voter%s %s", plural(set_count(state_voters(state))),
                   short_letters(state_voters(state)).data);
-    if (live > 0)
+    if (!shows_live)
         strip_add(strip, 8, STYLE_PLAIN, "%u live", live);
-    else if (situation_any_node_started(state))
-        strip_add(strip, 8, STYLE_PLAIN, "all nodes are down");
+}
+
+void status_add_cluster(const struct dashboard *d, const struct view *view, int64_t now_us,
+                        struct strip *strip) {
+    const struct subject_tui *tui = subject_tui_of(view->header.subject);
+    if (!tui->hides_election) {
+        add_leader(d, view->state, now_us, strip);
+        add_counts(view->state, strip);
+    }
+    if (tui->add_status != NULL)
+        tui->add_status(view, now_us, strip);
 }
 
 /* Adds the verdict for a run without violations: "safe ✓" if all safety properties were checked, or
@@ -461,15 +496,9 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
             strip_add(&strip, 19, STYLE_WARN, d->has_ended ? "over" : "‖ STOPPED");
     }
 
-    const struct subject_tui *tui = subject_tui_of(d->view->header.subject);
-    if (!tui->hides_election) {
-        add_leader(d, &strip);
-        add_counts(d, &strip);
-    }
-    if (tui->add_status != NULL)
-        tui->add_status(d->view, d->now_us, &strip);
-
+    status_add_cluster(d, d->view, d->now_us, &strip);
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);
+    remove_hidden(d, &strip);
     strip_draw(&strip, cells, layout->status);
 
     /* The status message replaces the sentence, but a command echo does not hide a warning. */

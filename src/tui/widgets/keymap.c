@@ -203,8 +203,8 @@ static bool is_met(const struct dashboard *d, enum key_condition when) {
     UNREACHABLE();
 }
 
-int keymap_footer_code(const struct dashboard *d, const struct key_binding *key) {
-    const struct page *page = page_on_top(d);
+int keymap_footer_code(const struct dashboard *d, const struct page *page,
+                       const struct key_binding *key) {
     int codes[KEY_CODES_MAX];
     if (!is_met(d, key->availability) || !is_met(d, key->footer_condition) ||
         (key->is_useful != NULL && !key->is_useful(d)))

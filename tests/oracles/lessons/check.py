@@ -22,7 +22,7 @@ SCENARIOS = Path(__file__).resolve().parents[3] / "assets" / "scenarios"
 SHOWN = {
     "The node with the star leads": ["★ A leads", "vote: A"],
     "Step forward a few times": ["♥ A"],
-    "it got two of three votes": ["★ B leads term 2", "2 of 3"],
+    "it got two of three votes": ["★ B leads term 2", "3 nodes", "2 live"],
     "starts in term 1": ["term 1", "★ B leads term 2"],
     "No term is used twice": ["★ A leads term 3"],
     "Two votes are too few": ["no leader", "3 of 4", "2 live"],
@@ -214,4 +214,5 @@ def main():
     print(f"{len(names)} lessons, {len(texts)} pages")
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -127,14 +127,18 @@ PRIMARIES = r"<nodes> (?:is the only primary|are primaries)"
 WRITES = r"<count> acknowledged(?:, <count> (?:lost|LOST))?"
 
 STATUS = Sentences(
-    (r"no leader", lambda now: not now.leaders()),
+    (r"no leader for <span>", lambda now, span: not now.leaders() and (
+        matches_duration(span, age_us(now, lambda m: not m.leaders())) or
+        matches_duration(span, age_us(now, lambda m: not m.acting())) or now.cluster.subject == "system")),
     (r"starting", is_starting),
     (r"★ <node> leads(?: term <term>)?", lambda now, name, term: shown_leaders(now) == {name} and has_term(now, name, term)),
     (r"★ <nodes> claim to lead", lambda now, names: names_exactly(names, shown_leaders(now)) and now.is_leader_conflict(shown_leaders(now))),
     (r"★ <nodes> lead", lambda now, names: are_the_primaries(now, names, False)),
     (r"voter<s> <nodes>", lambda now, names: names_exactly(names, now.voters())),
     (r"SPLIT BRAIN: <nodes>", is_split),
-    (r"quorum <count> of <count>", is_quorum),
+    (r"quorum <count> of <count>", lambda now, *count: is_quorum(now, *count) and now.cluster.header["quorum"] == "active"),
+    (r"quorum <count> of <count> nodes", lambda now, needed, nodes: is_quorum(now, needed, nodes) and int(nodes) == len(now.node)),
+    (r"quorum <count> of <count> live node<s>", lambda now, *count: is_quorum(now, *count) and now.members == now.running() | now.paused()),
     (r"no votes needed", lambda now: now.cluster.header["quorum"] == "none"),
     (r"membership is changing", lambda now: now.members != now.running() | now.paused()),
     (r"quorum <count> of <count>, not yet counting <nodes>", lambda now, needed, members, names:
@@ -154,24 +158,8 @@ STATUS = Sentences(
 )
 
 HEADLINE = Sentences(
-    (r"no leader for <span>", lambda now, span: matches_duration(span, age_us(now, lambda m: not m.leaders())) or
-     matches_duration(span, age_us(now, lambda m: not m.acting())) and not now.leaders() or
-     now.cluster.subject == "system" and not now.leaders()),
-    (r"★ <node> leads", lambda now, name: shown_leaders(now) == {name}),
-    (r"term <term>", lambda now, term: any(has_term(now, name, term) for name in shown_leaders(now))),
-    (r"starting", is_starting),
-    (r"WRITE OUTAGE", writes_have_stopped),
-    (r"for <span>", lambda now, span: matches_duration(span, now.t_us) if is_starting(now) else writes_have_stopped(now, span) or
-     matches_duration(span, age_us(now, lambda m: shown_leaders(now) <= m.leaders()))),
-    (r"SPLIT BRAIN|claim to lead", lambda now: len(now.leaders()) > 1),
-    (r"<nodes> (?:both|all) lead", is_split),
-    (r"★ <nodes>(?: lead)?", lambda now, names: names_exactly(names, shown_leaders(now))),
-    (r"is the only primary", lambda now: now.cluster.has_many_leaders and len(shown_leaders(now)) == 1),
-    (r"are (?:primaries|(not all connected))", lambda now, apart: now.cluster.has_many_leaders and bool(apart) == now.apart(now.acting())),
-    (r"in different terms", lambda now: len({now.node[name].term for name in shown_leaders(now)}) == len(shown_leaders(now))),
-    (r"★ <node> leads for <span> more", lambda now, name, span: matches_duration(span, lease_left_us(now, name))),
-    (r"it reaches <count> of <count> votes", lambda now, *count: counts(now, *count, group(now, min(now.leaders())))),
-    (r"and needs <count>", lambda now, count: int(count) == now.quorum()),
+    (r"<node>'s lease ends in <span>", lambda now, name, span: matches_duration(span, lease_left_us(now, name)) and
+     votes(now, group(now, name)) < now.quorum()),
     (r"◆ <nodes> (?:is a candidate|are candidates)", lambda now, names: names_exactly(names, candidates(now))),
     (r"in term <term>", lambda now, term: any(has_term(now, name, term) for name in candidates(now))),
     (r"◆ <node> (?:requests votes|announces itself)", lambda now, name: name in candidates(now)),
@@ -183,7 +171,6 @@ HEADLINE = Sentences(
      int(members) == len(now.members)),
     (r"the votes for <node> expire", lambda now, name: now.where(lambda node: node.voted_for == name and node.vote_until_us > now.t_us)),
     (r"(?:in|for another) <span>", lambda now, span: now.where(lambda node: matches_duration(span, node.vote_until_us - now.t_us))),
-    (r"membership is changing|all nodes are down", lambda now: not now.leaders()),
 )
 
 DO = r"(?:does|do|is|are|has|have)"
@@ -324,6 +311,8 @@ PANEL = Sentences(
     (r"does not reply", lambda p: p.node.word == "unknown"),
     (r"lease expired", lambda p: p.name in p.now.claimants() - p.now.leaders()),
     (r"lease[ ━╌╸]*<span>?", lambda p, span: p.name in p.now.leaders() and (not span or matches_duration(span, lease_left_us(p.now, p.name)))),
+    (r"vote[ ━╌╸]*<span>?", lambda p, span: p.node.voted_for == p.now.names(p.name) and p.node.vote_until_us > p.now.t_us and
+     (not span or matches_duration(span, p.node.vote_until_us - p.now.t_us))),
     (r"vote: ([A-J–])[ ━╌╸]*<span>?", lambda p, name, span: (p.node.voted_for or "–") == name and p.node.vote_until_us > p.now.t_us and
      (not span or matches_duration(span, p.node.vote_until_us - p.now.t_us))),
     (r"free to vote", lambda p: p.node.vote_until_us <= p.now.t_us or p.node.voted_for == p.name and p.node.role == "follower"),
@@ -346,11 +335,11 @@ PANEL = Sentences(
 def extract_panels(rows):
     """Yields the name, the role and the texts of each panel, and erases the panel from the rows."""
     for top, row in enumerate(rows):
-        for head in re.finditer(r"╭[▸ ]\d ([A-J]) (?:(?:witness|monitor|arbiter|proxy) )?(?:\S )?([a-z -]*[a-z])\b ?([^╮╭]*)╮", "".join(row)):
+        for head in re.finditer(r"[╭┏][▸ ]([A-J]) (?:(?:witness|monitor|arbiter|proxy) )?(?:\S )?([a-z -]*[a-z])\b ?([^╮╭┓┏]*)\[\d\][╮┓]", "".join(row)):
             left, right = head.span()
-            bottom = next(index for index in range(top, len(rows)) if rows[index][left] == "╰")
+            bottom = next(index for index in range(top, len(rows)) if rows[index][left] in "╰┗")
             inside = ["".join(row[left + 1:right - 1]) for row in rows[top + 1:bottom]]
-            edges = re.split("[─╌]+", head[3] + "─" + "".join(rows[bottom][left + 1:right - 1]))
+            edges = re.split("[─╌━]+", head[3] + "─" + "".join(rows[bottom][left + 1:right - 1]))
             for row in rows[top:bottom + 1]:
                 row[left:right] = " " * (right - left)
 
@@ -367,20 +356,23 @@ def is_quoted(now, text):
 
 
 def headline_errors(rows, now):
-    """The headline is the first block of centred lines.  incident.py checks the summary below it."""
+    """The headline is the first block of centred lines, if any.  incident.py checks the summary below it."""
     has_begun = False
     labels = "|".join(map(re.escape, [*now.cluster.verdict["messages"], "•"]))  # labels of messages in flight
     for row in rows:
+        if re.search(r"\+\d[\d.]*h? \S |\d\.\d{3} \S ", row):
+            break
         middle = len(row) / 2
         texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
                  if abs(sum(found.span()) / 2 - middle) <= 1.5 and "─" not in row[found.start() - 3:found.end() + 3]]
         texts = [re.sub(rf"^(?:(?:{labels}) )+|(?: (?:{labels}))+$", "", text) for text in texts]
-        if has_begun and (not texts or not re.search(r"\w \S|\S \w|starting", texts[0]) or re.match(r"[+\d][\d.]+ \S ", texts[0])):
+        if has_begun and (not texts or not re.search(r"\w \S|\S \w", texts[0])):
             return
-        has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}|★|starting", texts[0]))
+        has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}", texts[0]))
         if has_begun:
             yield from HEADLINE.errors(texts[0], now, "headline ")
-    yield from require(has_begun, "a headline", "\n".join(rows))
+    is_electing = now.cluster.subject == "built-in" and not now.leaders() and now.running() and now.members == now.running()
+    yield from require(has_begun or not is_electing, "a headline", "\n".join(rows))
 
 
 def log_errors(screen, cluster):

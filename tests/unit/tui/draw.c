@@ -431,6 +431,18 @@ TEST(down_is_red_and_differs_from_a_warning_in_every_coloured_theme) {
     }
 }
 
+TEST(the_frame_of_the_leader_is_gold_and_visible_in_every_coloured_theme) {
+    enum { YELLOW = 3 };
+    for (enum theme theme = 0; theme < THEME_MONO; theme++) {
+        double rgb[3];
+        const uint32_t gold = foreground(theme, STYLE_LEADER_FRAME);
+        linear_of(gold, rgb);
+        assert_true(rgb[0] >= rgb[1] && 2 * rgb[1] > rgb[0] && 4 * rgb[2] < rgb[0]);
+        assert_true(contrast(gold, background(theme, STYLE_LEADER_FRAME)) >= 3);
+        assert_int_equal(theme_attrs(theme, DEPTH_8, STYLE_LEADER_FRAME).fg, YELLOW);
+    }
+}
+
 TEST(roles_are_readable_in_every_theme_that_knows_its_background) {
     for (enum theme theme = THEME_NEUTRAL + 1; theme < THEME_COUNT; theme++) {
         for (int i = 0; i < ROLES; i++)

@@ -8,6 +8,7 @@
 #include "core/trace/command.h"
 #include "core/trace/subject_trace.h"
 #include "tui/draw/cells.h"
+#include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/pages/page_glossary.h"
 #include "tui/pages/page_prompt.h"
@@ -172,7 +173,63 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
     }
 }
 
-TEST(the_help_of_every_page_fits_80x24) {
+/* Appends the labels of the keys in a row, each with a bar behind it.  Returns their number. */
+static int append_keys(int row, int from_col, int end_col, struct text *out) {
+    int count = 0;
+    const struct cell *cell = d.cells->cell[row];
+    for (int col = from_col; col < end_col; col++) {
+        if (cell[col].style != STYLE_KEY)
+            continue;
+        for (; col < end_col && cell[col].style == STYLE_KEY; col++)
+            cell_append_text(&cell[col], out);
+        text_append(out, "|");
+        count++;
+    }
+    return count;
+}
+
+TEST(the_footer_has_at_most_eight_keys_on_every_page_at_every_width) {
+    FOR_EACH (keys, "", "K", "pp2s ", ",", "W") {
+        for (const struct page_setup *setup = page_setups; setup < page_setups + PAGE_SETUPS;
+             setup++) {
+            open_with_leader("");
+            type(keys);
+            type(setup->type);
+            for (int cols = 40; cols <= 240; cols += 40) {
+                draw_at(24, cols);
+                /* Two blanks separate the keys. */
+                int count = 1;
+                for (const char *at = strrchr(screen(), '\n'); (at = strstr(at + 1, "  ")) != NULL;)
+                    count++;
+                assert_uint_in_range(count, 1, 8);
+            }
+        }
+    }
+}
+
+TEST(the_help_begins_with_the_keys_of_the_footer) {
+    FOR_EACH (keys, "3kK", "3kpp", "3k ") { /* no key is dimmed */
+        for (int cols = 80; cols <= 200; cols += 120) {
+            struct text footer = text_local(100), left = text_local(100), right = text_local(100);
+            open_with_leader("");
+            type(keys);
+            type("2");
+            draw_at(24, cols);
+            append_keys(23, 0, cols, &footer);
+
+            press('?');
+            EXPECT_ON_SCREEN("help (:help has more)[...]Essential keys[...]More keys");
+            const int border = (cols - 80) / 2;
+            assert_int_equal(d.cells->cell[1][border + 2].rune, 'E');
+            for (int row = 2; append_keys(row, border + 1, cols / 2, &left) > 0; row++)
+                append_keys(row, cols / 2, border + 79, &right);
+            text_append(&left, right.data);
+            EXPECT_TEXT(left.data, footer.data);
+        }
+    }
+}
+
+TEST(the_help_of_every_page_has_each_key_in_full_at_80_columns) {
     for (const struct page_setup *page_setup = page_setups; page_setup < page_setups + PAGE_SETUPS;
          page_setup++) {
         if (page_setup->page == &help_page || page_setup->page->kind == PAGE_INPUT)
@@ -180,9 +237,9 @@ TEST(the_help_of_every_page_fits_80x24) {
         open_with_leader("");
         type(page_setup->type);
         press(CODE_F1);
-        draw_at(24, 80);
+        /* The keys of the main page need no scrolling on the usual terminal. */
+        draw_at(page_setup->page == &main_page ? 24 : 30, 80);
         assert_ptr_equal(page_on_top(&d), &help_page);
-        assert_int_equal(page_sheet_state(&d, &help_page)->top_max, 0);
 
         const struct key_binding *keys[KEYS_MAX];
         for (int i = keymap_list_keys(d.page_set, page_setup->page, keys); i-- > 0;) {

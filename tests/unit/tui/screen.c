@@ -133,7 +133,7 @@ TEST(a_click_on_a_panel_selects_its_node) {
             const struct ring_layout *stage = ring_layout_now();
             for (int node = 0; node < nodes; node++) {
                 const struct rect panel = stage->panel[node];
-                assert_int_equal(d.cells->cell[panel.row][panel.col + 4].rune, 'A' + node);
+                assert_int_equal(d.cells->cell[panel.row][panel.col + 2].rune, 'A' + node);
                 click(panel.row + panel.rows - 1, panel.col + panel.cols - 1);
                 assert_int_equal(d.selected_node, node);
             }
@@ -144,13 +144,14 @@ TEST(a_click_on_a_panel_selects_its_node) {
 static bool is_whole(struct rect panel) {
     const struct cell *top = &d.cells->cell[panel.row][panel.col];
     const struct cell *last = &d.cells->cell[panel.row + panel.rows - 1][panel.col];
+    const uint32_t *runes = top->rune == U'┏' ? U"┃┏┓┗┛" : U"│╭╮╰╯";
     for (int row = 1; row < panel.rows - 1; row++) {
         const struct cell *cell = &d.cells->cell[panel.row + row][panel.col];
-        if (cell->rune != U'│' || cell[panel.cols - 1].rune != U'│')
+        if (cell->rune != runes[0] || cell[panel.cols - 1].rune != runes[0])
             return false;
     }
-    return top->rune == U'╭' && top[panel.cols - 1].rune == U'╮' && last->rune == U'╰' &&
-           last[panel.cols - 1].rune == U'╯';
+    return top->rune == runes[1] && top[panel.cols - 1].rune == runes[2] &&
+           last->rune == runes[3] && last[panel.cols - 1].rune == runes[4];
 }
 
 /* Returns true if the votes are preceded by their sign and name and no other label, as in "♥ A
@@ -424,6 +425,7 @@ TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
     violate(3100, PROPERTY_LEASE_WITHIN_VOTES, false);
     violate(3101, PROPERTY_SINGLE_LEADER, false);
     violate(3102, PROPERTY_ELECTION_SAFETY, false);
+    draw_at(30, 110);
     EXPECT_ON_SCREEN("lease within votes violated at 3.1 s +2   UNSAFE ✗");
 }
 

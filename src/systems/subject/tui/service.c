@@ -1,4 +1,4 @@
-/* Draws the headline, status line, panels and work bars of a service. */
+/* Draws the status line, panels and work bars of a service. */
 #include "systems/subject/tui/service.h"
 
 #include "core/base/node.h"
@@ -57,7 +57,7 @@ static void describe_title(const struct trace_header *header, int cols, struct r
     text_format(out->name, sizeof out->name, "store: %.30s", setup->system_version);
 }
 
-/* ---- the headline and the status line ---- */
+/* ---- the status line ---- */
 
 /* Returns how long no instance has worked under idle_lock, or under any lock if idle_lock is
  * NULL. */
@@ -68,42 +68,6 @@ static int64_t idle_for_us(const struct view *view, int64_t now_us,
     for (uint8_t lock = 0; lock < work->lock_count && idle_lock == NULL; lock++)
         last_us = time_max(last_us, work->lock[lock].last_us);
     return time_minus(now_us, last_us);
-}
-
-static enum style append_headline(const struct view *view, int64_t now_us, struct text *out) {
-    const struct state *state = view->state;
-    const struct node_set workers = service_workers(state, now_us);
-    const struct node_set split = summary_split_brain_at(state, now_us);
-    const struct work_lock *idle_lock = service_find_idle_lock(state, now_us);
-    const char *problem = service_store_problem(state, NULL);
-    enum style style = STYLE_LEADER;
-
-    if (!set_is_empty(split)) {
-        text_appendf(out, "SPLIT BRAIN\n%s %s work\n", compact_node_names(split).data,
-                     set_count(split) == 2 ? "both" : "all");
-        style = STYLE_BAD;
-    } else if (set_is_empty(workers)) {
-        text_appendf(out, "nobody works\nfor %s\n",
-                     panel_format_outage(idle_for_us(view, now_us, NULL)).data);
-        style = idle_lock != NULL ? STYLE_WARN : STYLE_PLAIN;
-    } else if (idle_lock != NULL) {
-        text_appendf(out, "no work under %s\nfor %s\n", idle_lock->name,
-                     panel_format_outage(idle_for_us(view, now_us, idle_lock)).data);
-        style = STYLE_WARN;
-    } else if (set_count(workers) > 1) {
-        text_appendf(out, "★ %s work\n%s\n", compact_node_names(workers).data,
-                     system_state(state)->work.groups.has_job ? "on different jobs"
-                                                              : "under different locks");
-    } else {
-        const int64_t since_us =
-            work_interval_start_us(&system_state(state)->work, set_first(workers), now_us);
-        text_appendf(out, "★ %s works\nfor %s\n", compact_node_names(workers).data,
-                     panel_format_time(now_us - since_us).data);
-    }
-
-    if (problem != NULL)
-        text_appendf(out, "the store %s\n", problem);
-    return style;
 }
 
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
@@ -119,13 +83,18 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     else if (!set_is_empty(split))
         strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_node_names(split).data);
     else if (set_is_empty(workers))
-        strip_add(strip, 20, idle_lock != NULL ? STYLE_WARN : STYLE_PLAIN, "nobody works");
+        strip_add(strip, 20, idle_lock != NULL ? STYLE_WARN : STYLE_PLAIN, "nobody works for %s",
+                  panel_format_outage(idle_for_us(view, now_us, NULL)).data);
+    else if (set_count(workers) > 1)
+        strip_add(strip, 20, STYLE_LEADER, "★ %s work %s", compact_node_names(workers).data,
+                  system_state(state)->work.groups.has_job ? "on different jobs"
+                                                           : "under different locks");
     else
-        strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", compact_node_names(workers).data,
-                  set_count(workers) > 1 ? "" : "s");
+        strip_add(strip, 20, STYLE_LEADER, "★ %s works", compact_node_names(workers).data);
 
     if (idle_lock != NULL && !set_is_empty(workers))
-        strip_add(strip, 16, STYLE_WARN, "no work under %s", idle_lock->name);
+        strip_add(strip, 17, STYLE_WARN, "no work under %s for %s", idle_lock->name,
+                  panel_format_outage(idle_for_us(view, now_us, idle_lock)).data);
     if (problem != NULL && state_is_ready(state))
         strip_add(strip, 17, STYLE_WARN, "the store %s", problem);
     const uint64_t lost = system_state(state)->writes.lost;
@@ -390,7 +359,6 @@ static void describe_saved(const struct state *state, struct saved_run_params *o
 const struct subject_tui service_tui = {
     .hides_election = true,
     .add_panel_lines = add_panel_lines,
-    .append_headline = append_headline,
     .add_status = add_status,
     .describe_node = describe_node,
     .describe_title = describe_title,

@@ -29,12 +29,9 @@
 #include "tui/pages/panel_format.h"
 #include "tui/subject_tui.h"
 
-/* A write outage takes precedence over the leader, unless there are conflicting leaders. */
+/* Reports an outage of the application while the cluster itself takes writes. */
 static enum style append_headline(const struct view *view, int64_t now_us, struct text *out) {
     const int64_t stopped_us = writes_current_outage_us(&system_state(view->state)->writes, now_us);
-    if (stopped_us > 0 && !state_availability(view->state, now_us).has_conflict)
-        text_appendf(out, "WRITE OUTAGE\nfor %s\n", panel_format_outage(stopped_us).data);
-
     const struct app *app = &system_state(view->state)->app;
     if (stopped_us == 0 && app_is_down(app) && app->lag_us > WRITES_LAG_US &&
         !state_availability(view->state, now_us).has_conflict)
