@@ -30,6 +30,7 @@ struct message {
     struct node_set votes; /* supporters so far; empty for ACKNOWLEDGEMENT */
     bool direct;           /* bypasses the ring; the receiver replies to the origin */
     uint8_t reason;        /* enum reason for this hop; only for events, no node reads it */
+    bool of_candidate;     /* HEARTBEAT: its origin did not lead yet; also only for events */
     uint32_t term;         /* 0 except for HEARTBEAT and RESIGNATION */
     /* HEARTBEAT: the lowest term for which the nodes that rejected it would vote, or 0. */
     uint32_t needed_term;

@@ -136,6 +136,7 @@ struct event {
     bool reordered;         /* SEND: exempt from the link's FIFO order */
     bool revived;           /* START: a restart */
     bool direct;            /* SEND DELIVER DROP: bypasses the ring */
+    bool of_candidate;      /* SEND DELIVER DROP of a heartbeat: it only requests votes */
     bool has_ended;         /* ERROR CUSTOM: the program exited */
     bool reports_no_leader; /* ROLE: the program has never reported a leader */
     bool routine;           /* SEND DELIVER DROP of packets: a sample of background traffic */
@@ -226,6 +227,11 @@ static inline const struct event_info *event_info_of(const struct event *event) 
 /* Returns the name of the event's kind in a trace; static storage. */
 static inline const char *event_name(const struct event *event) {
     return event_info_of(event)->name;
+}
+/* Returns true if a message event of the built-in election is about a heartbeat that its origin
+ * sent as the leader. */
+static inline bool event_is_leader_heartbeat(const struct event *event) {
+    return event->message == MESSAGE_HEARTBEAT && !event->of_candidate;
 }
 /* Returns when an EVENT_VIOLATION began, which may be before it was detected. */
 static inline int64_t event_violation_start_us(const struct event *violation) {

@@ -65,7 +65,10 @@ struct state_node {
     bool follows_elected;  /* `follows` has led since this node acknowledged it */
     int64_t vote_until_us; /* until then, votes only for `voted_for` */
     int64_t released_us;   /* when a resignation ended the vote early */
-    int64_t heartbeat_us;  /* last heartbeat received, or sent as leader */
+    int64_t voted_us;      /* its last vote or renewal in this incarnation */
+    /* When it last received a leader's heartbeat, or sent one as the leader; see
+     * state_message.is_leader_heartbeat. */
+    int64_t heartbeat_us;
     int64_t lease_until_us;
     int64_t leading_since_us; /* start of the current unbroken series of leases */
     int64_t lease_granted_us; /* last grant or renewal */
@@ -77,7 +80,6 @@ struct state_node {
     struct node_set awaited_replies;
     struct node_set collected_votes; /* votes for the node's last broadcast, including its own */
     uint8_t last_sender;             /* sender of the last message received; programs only */
-    int64_t last_received_us;
     /* When the node last started a pre-vote or yielded to one.  TIME_DISTANT_PAST if it has since
      * voted for another node. */
     int64_t last_attempt_us;
@@ -99,12 +101,17 @@ struct state_message {
     uint8_t from, to, origin;
     enum message_kind message;
     bool routine, direct;
+    /* A heartbeat whose origin had the leader role when it sent it.  A candidate's
+     * MESSAGE_HEARTBEAT only requests votes.  A program's heartbeats are known by their type, and
+     * those among packets are not known at all. */
+    bool is_leader_heartbeat;
     struct node_set votes;
     int64_t sent_us, due_us;
     int64_t origin_sent_us;      /* heartbeats only */
     char type[EVENT_WORD_BYTES]; /* a program's message type, or "" */
 };
-/* Returns the message of the EVENT_SEND with this index, without due_us. */
+/* Returns the message of the EVENT_SEND with this index, without due_us.  A program's message is
+ * not marked as a heartbeat. */
 struct state_message state_message_from_event(const struct event *event, uint64_t send_index);
 
 enum {
@@ -115,10 +122,11 @@ enum {
 };
 
 struct state {
-    const struct subject *subject; /* this and the next four come from the header */
+    const struct subject *subject; /* this and the next five come from the header */
     bool is_multi_primary;         /* see trace/leaders.h */
     bool responds_synchronously;   /* each program responds to one input before it gets the next */
     bool forwards_resign;          /* `resign` is sent to the program, which may ignore it */
+    char leader_sends[EVENT_WORD_BYTES]; /* --set leader-sends, or "" */
     struct elect_config elect;
     bool has_new_timers;     /* elect.timers differ from the header's */
     int64_t wait_timeout_us; /* see header_wait_timeout_us() */
@@ -151,7 +159,7 @@ struct state {
     struct busy busy;
     PRIVATE_STORAGE(45 * 1024);
     /* Set if only checkers read the state.  Skips tracking messages in flight and the node fields
-     * derived from them: awaited_replies, collected_votes, last_sender, last_received_us,
+     * derived from them: awaited_replies, collected_votes, last_sender,
      * heartbeat_us, heartbeat_sent_us, pre_vote_us, last_attempt_us and stepped_down. */
     bool skips_messages;
     int in_flight_count;

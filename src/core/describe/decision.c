@@ -241,9 +241,9 @@ struct phrase decision_describe_free_guard(const struct state *state, uint8_t no
     const int64_t left_us = time_minus(node_state->vote_until_us, now_us);
 
     /* Find the rule that binds the node's last vote, in case that rule is disabled.  Without a
-     * heartbeat since the node started, it is RULE_WAIT_AFTER_REVIVE. */
+     * vote since the node started, it is RULE_WAIT_AFTER_REVIVE. */
     enum rule rule = node_state->voted_for == node ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT;
-    if (node_state->heartbeat_us == TIME_DISTANT_PAST)
+    if (node_state->voted_us == TIME_DISTANT_PAST)
         rule = RULE_WAIT_AFTER_REVIVE;
 
     if (node_state->vote_until_us == TIME_DISTANT_PAST || node_state->voted_for == NODE_NONE)

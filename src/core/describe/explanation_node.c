@@ -359,11 +359,9 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
     if (state->clock_offset_us[node] != 0)
         explanation_add_fact(out, "clock", "%s", short_offset(state->clock_offset_us[node]).data);
 
-    if (leader != NODE_NONE && (node_state->live || node_state->heartbeat_us != TIME_DISTANT_PAST))
-        explanation_add_fact(out, "heard", "%s",
-                             node_state->heartbeat_us == TIME_DISTANT_PAST
-                                 ? "never; it learned of the leader from another node"
-                                 : compact_ago(time_minus(now_us, node_state->heartbeat_us)).data);
+    if (node_state->heartbeat_us != TIME_DISTANT_PAST)
+        explanation_add_fact(out, "last", "heartbeat %s",
+                             compact_ago(time_minus(now_us, node_state->heartbeat_us)).data);
     /* TIME_NEVER: the program reports no lease. */
     if (node_state->live && node_state->role == ROLE_LEADER &&
         node_state->lease_until_us != TIME_NEVER)

@@ -734,6 +734,7 @@ static void rule_5_heartbeat(const struct step_context *step) {
 
     const struct message message = { .kind = MESSAGE_HEARTBEAT,
                                      .reason = REASON_HEARTBEAT,
+                                     .of_candidate = self->role == ROLE_CANDIDATE,
                                      .from = self->id,
                                      .origin = self->id,
                                      .votes = set_of(self->id),

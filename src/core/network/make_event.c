@@ -53,6 +53,7 @@ static void make_message_event(struct event *out, int64_t t_us, enum event_kind 
     out->origin = message->origin;
     out->message = message->kind;
     out->direct = message->direct;
+    out->of_candidate = message->of_candidate;
     out->term = message->term;
 }
 

@@ -45,7 +45,8 @@ enum { SCHEMA_VERSION = 2 };
         FIELD("to", NODE, to, ALWAYS)
 #define MESSAGE                                                                                    \
     LINK, WORD("message", message, message_names, , ALWAYS), TERM,                                 \
-        FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
+        FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET),                 \
+        FIELD("candidate", BOOL, of_candidate, SET)
 #define COPY NUMBER("copy_of", duplicate_of, SET), FIELD("reordered", BOOL, reordered, SET)
 #define DROP_REASON WORD("reason", drop_reason, drop_table, .name, ALWAYS)
 #define SPAN TIME("from_us", span_from_us, SET), POSITIVE_TIME("until_us", span_until_us, SET)

@@ -41,6 +41,7 @@ struct state_message state_message_from_event(const struct event *event, uint64_
         .message = event->message,
         .routine = event->routine,
         .direct = event->direct,
+        .is_leader_heartbeat = event_is_leader_heartbeat(event),
         .votes = event->votes,
         .sent_us = event->t_us,
         .origin_sent_us = event->sent_us,

@@ -32,6 +32,7 @@ static const struct state_node new_node = {
     .last_sender = NODE_NONE,
     .vote_until_us = TIME_DISTANT_PAST,
     .released_us = TIME_DISTANT_PAST,
+    .voted_us = TIME_DISTANT_PAST,
     .heartbeat_us = TIME_DISTANT_PAST,
     .lease_until_us = TIME_DISTANT_PAST,
     .lease_granted_us = TIME_DISTANT_PAST,
@@ -53,6 +54,7 @@ void state_init(struct state *self, const struct trace_header *header) {
     self->is_multi_primary = subject->has_startup && programs_are_multi_primary(&header->programs);
     self->responds_synchronously = header->engine != ENGINE_THREADS;
     self->forwards_resign = subject->speaks_node_protocol && !program_is_for_maelstrom(header);
+    text_copy(self->leader_sends, sizeof self->leader_sends, header->programs.leader_sends);
     self->elect = *elect;
 
     for (uint8_t i = 0; i < elect->nodes; i++) {
@@ -144,6 +146,8 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
     if (self->subject->reports_roles)
         voters_set_role(&self->voters, event->node, event->role_name);
 
+    if (node->role != ROLE_LEADER && event->role == ROLE_LEADER)
+        state_adopt_first_heartbeats(self, event->node);
     if (node->role != event->role)
         node->changed_us = event->t_us;
     node->role = event->role;
@@ -178,8 +182,8 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
     node->vote_until_us = event->t_us;
 }
 
-/* Applies a vote for `leader`, which may be the node itself.  A vote implies a heartbeat, and a
- * vote for another node ends the node's own pre-vote. */
+/* Applies a vote for `leader`, which may be the node itself.  A vote for another node ends the
+ * node's own pre-vote. */
 static void on_vote(struct state_node *node, const struct event *event, uint8_t leader) {
     /* Unless the vote only renews one that is still valid, an EVENT_FOLLOW comes next. */
     node->follows_elected &=
@@ -188,9 +192,12 @@ static void on_vote(struct state_node *node, const struct event *event, uint8_t 
     node->voted_for = leader;
     node->vote_until_us = event->vote_until_us;
     node->released_us = TIME_DISTANT_PAST;
+    /* A leader votes for itself with each heartbeat, even if no node is left to receive it. */
+    if (node->role == ROLE_LEADER && event->reason == REASON_HEARTBEAT)
+        node->heartbeat_us = event->t_us;
     if (node->drifted_us == event->t_us)
         return; /* a new clock rate only rescales the vote */
-    node->heartbeat_us = event->t_us;
+    node->voted_us = event->t_us;
     node->stepped_down = false;
     /* Its own new heartbeat begins with its own vote. */
     node->collected_votes = leader == event->node ? set_of(leader) : SET_EMPTY;
@@ -258,6 +265,7 @@ static void on_node_event(struct state *self, const struct event *event) {
         node->role = ROLE_FOLLOWER;
         node->follows = NODE_NONE;
         node->vote_until_us = TIME_DISTANT_PAST;
+        node->voted_us = TIME_DISTANT_PAST;
         node->heartbeat_us = TIME_DISTANT_PAST;
         node->last_attempt_us = TIME_DISTANT_PAST;
         node->collected_votes = SET_EMPTY;
@@ -313,16 +321,11 @@ static void on_node_event(struct state *self, const struct event *event) {
         node->follows = leader;
         node->follows_term = event->term;
         node->follows_elected = follows_elected_leader(self, node);
-        if (self->subject->reports_roles && leader != NODE_NONE) {
-            /* Information from a third node is not a heartbeat.  If no message was seen, assume
-             * that it came from the leader.  Use the arrival time, because a slow disk can delay
-             * the report. */
-            if (node->last_sender == NODE_NONE)
-                node->heartbeat_us = event->t_us;
-            else
-                node->heartbeat_us =
-                    node->last_sender == event->leader ? node->last_received_us : TIME_DISTANT_PAST;
-        }
+        /* A program that learns of its leader from a third node may get its heartbeats that way
+         * too, where they cannot be recognised. */
+        if (leader != NODE_NONE && leader != event->node && node->last_sender != NODE_NONE &&
+            node->last_sender != leader)
+            node->heartbeat_us = TIME_DISTANT_PAST;
         state_end_pre_vote(node);
         break;
     case EVENT_RELEASE: /* its leader resigned: its pre-vote starts one slot early */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/node.h"
+#include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
@@ -33,6 +34,28 @@ static uint8_t responder_of(const struct event *event) {
     return event->from == event->origin ? event->to : event->from;
 }
 
+/* Returns true if a node program's message of this type is a heartbeat when a leader sends it. */
+static bool is_heartbeat_type(const struct state *self, const char *type) {
+    if (!self->subject->speaks_node_protocol || type[0] == '\0')
+        return false;
+    return text_equal(type, "beat") || text_equal(type, "heartbeat") ||
+           text_equal(type, "append_entries") || text_equal(type, self->leader_sends);
+}
+
+static void mark_program_heartbeat(struct state *self, struct state_message *message) {
+    struct state_node *from = &self->node[message->from];
+    message->is_leader_heartbeat = is_heartbeat_type(self, message->type);
+    if (message->is_leader_heartbeat)
+        from->heartbeat_us = time_max(from->heartbeat_us, message->sent_us);
+}
+
+void state_adopt_first_heartbeats(struct state *self, uint8_t leader) {
+    for (int i = 0; i < self->in_flight_count && self->subject->has_message_types; i++) {
+        if (self->in_flight[i].from == leader)
+            mark_program_heartbeat(self, &self->in_flight[i]);
+    }
+}
+
 void state_apply_send(struct state *self, const struct event *event) {
     if (self->skips_messages)
         return;
@@ -55,7 +78,7 @@ void state_apply_send(struct state *self, const struct event *event) {
     struct state_node *from = &self->node[event->from];
     if (self->subject->has_message_types) {
         if (from->role == ROLE_LEADER)
-            from->heartbeat_us = event->t_us;
+            mark_program_heartbeat(self, message);
     } else if (event->from == event->origin && event->message == MESSAGE_HEARTBEAT) {
         from->heartbeat_sent_us = event->sent_us;
     } else if (event->from == event->origin && event->message == MESSAGE_PRE_VOTE) {
@@ -63,8 +86,8 @@ void state_apply_send(struct state *self, const struct event *event) {
     }
 }
 
-/* Updates the receiver of a message.  For a program, records the sender.  A built-in node yields to
- * a higher-priority pre-vote, or collects a direct reply. */
+/* Updates the receiver of a message.  For a program, records the sender and any heartbeat.  A
+ * built-in node yields to a higher-priority pre-vote, or collects a direct reply. */
 static void on_deliver(struct state *self, const struct state_message *message) {
     struct state_node *to = &self->node[message->to];
     const bool pre_vote = message->message == MESSAGE_PRE_VOTE;
@@ -72,10 +95,9 @@ static void on_deliver(struct state *self, const struct state_message *message) 
     const bool has_priority =
         message->origin < message->to || (to->resigned && message->origin != message->to);
     if (self->subject->has_message_types) {
-        if (to->follows == message->from)
+        if (message->is_leader_heartbeat)
             to->heartbeat_us = self->now_us;
         to->last_sender = message->from;
-        to->last_received_us = self->now_us;
     } else if (pre_vote && has_priority) {
         /* The node yields and waits for one pre-vote interval, but only once for a broadcast
          * pre-vote.  No node yields under QUORUM_NONE or with `--break give-way`. */
@@ -107,6 +129,12 @@ static void on_deliver(struct state *self, const struct state_message *message) 
 void state_apply_arrival(struct state *self, const struct event *event) {
     if (self->skips_messages)
         return;
+
+    /* A heartbeat counts even if the receiver rejects it or its sender has given it up, but not
+     * when it returns to its origin. */
+    if (event->kind == EVENT_DELIVER && event_is_leader_heartbeat(event) &&
+        event->to < self->elect.nodes && event->to != event->origin)
+        self->node[event->to].heartbeat_us = self->now_us;
 
     for (int i = self->in_flight_count - 1; i >= 0; i--) { /* most are recent */
         if (self->in_flight[i].id != event->id)

@@ -176,8 +176,7 @@ int64_t speed_step_us(const struct dashboard *d) {
             return hop_us;
     }
 
-    /* The time of the next heartbeat. */
-    const int64_t heartbeat_us =
-        state->node[leader].heartbeat_us + state->elect.timers.heartbeat_us;
+    /* The time of the next heartbeat.  The leader voted for itself when it sent the last one. */
+    const int64_t heartbeat_us = state->node[leader].voted_us + state->elect.timers.heartbeat_us;
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);
 }

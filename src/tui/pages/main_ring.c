@@ -302,18 +302,6 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
     return false;
 }
 
-/* Returns true if a message of the built-in election is drawn as a heartbeat rather than a vote
- * request.  That is the case if its origin is the leader, or held a lease when the message was
- * sent. */
-static bool is_heartbeat(const struct scene *self, const struct state_message *flight) {
-    if (self->runs_programs || flight->message != MESSAGE_HEARTBEAT)
-        return false;
-    const struct state_node *origin = &self->state->node[flight->origin];
-    return state_is_leader(self->state, flight->origin, self->now_us) ||
-           (origin->role != ROLE_CANDIDATE && origin->lease_granted_us != TIME_DISTANT_PAST &&
-            flight->origin_sent_us >= origin->lease_granted_us);
-}
-
 /* Draws a message with the longest label that fits: "◉ B ●●○" (origin and votes), a program's
  * message type, or just the glyph.  `reason` is as for place_message().  Draws only routine or only
  * other messages, according to `routine`. */
@@ -327,10 +315,10 @@ static void draw_message(const struct scene *self, const struct state_message *f
     if (message.is_routine != routine || !place_message(self, flight, reason, &message))
         return;
 
-    const bool heartbeat = is_heartbeat(self, flight), is_notable = !routine && !message.is_dropped;
+    const bool is_notable = !routine && !message.is_dropped;
     const uint8_t votes = set_count(flight->votes);
     const char *glyph = self->runs_programs ? "•" : appearance_of_message[flight->message].glyph;
-    if (heartbeat)
+    if (flight->is_leader_heartbeat && !self->runs_programs)
         glyph = "♥";
     if (message.is_dropped)
         glyph = message.is_discarded ? "∅" : "✗";

@@ -91,7 +91,7 @@ static void add_heartbeat(struct panel *panel, const char *label) {
     const struct scene *scene = panel->scene;
     const char *heart = panel_heartbeat_symbol(panel);
     if (panel->state->heartbeat_us == TIME_DISTANT_PAST) {
-        /* A program may receive heartbeats without reporting whom it follows. */
+        /* A program's heartbeats may have a type that is not recognised. */
         const char *const none[] = { "no heartbeat yet", text_temp("no %s yet", heart),
                                      text_temp("no %s", heart), NULL };
         const char *const unknown[] = { "heartbeat unknown", text_temp("%s unknown", heart),

@@ -268,6 +268,31 @@ SENTENCE = Sentences(
 )
 
 
+def heartbeat_us(now, name):
+    """Returns when the node last received a leader's heartbeat or sent one as the leader, or None."""
+    cluster, last_us = now.cluster, None
+    rounds, ids = {}, set()  # whether each round of the ring is a leader's; the messages that are a leader's heartbeat
+    for event in cluster.of("start", "stop", "vote", "send", "deliver", until_us=now.t_us):
+        kind, leads = event["event"], lambda node: cluster.before(event["seq"]).node[node].role == "leader"
+        if kind in ("start", "stop"):
+            last_us = None if event["node"] == name else last_us
+        elif kind == "vote":  # a leader that is alone sends its heartbeat to nobody
+            last_us = event["t_us"] if event["node"] == name and event.get("why") == "its heartbeat is due" and leads(name) else last_us
+        elif kind == "deliver":
+            last_us = event["t_us"] if event["to"] == name and event["id"] in ids else last_us
+        elif cluster.subject == "built-in":
+            round_id = event["origin"], event["term"], event.get("sent_us")
+            if event["message"] == "heartbeat" and rounds.setdefault(round_id, leads(event["origin"])) and event["to"] != event["origin"]:
+                ids.add(event["id"])
+        elif event["message"] in ("beat", "heartbeat", "append_entries"):
+            # A program reports its role after it has sent its messages.
+            reports = cluster.of("role", node=event["from"], from_us=event["t_us"], until_us=event["t_us"])
+            if leads(event["from"]) or any(report["role"] == "leader" and report["seq"] > event["seq"] for report in reports):
+                ids.add(event["id"])
+                last_us = event["t_us"] if event["from"] == name else last_us
+    return last_us
+
+
 class Panel:
     def __init__(self, now, name):
         self.now, self.name, self.node = now, name, now.node[name]
@@ -304,7 +329,8 @@ class Panel:
 PANEL = Sentences(
     (r"(?:term |t)<term>", lambda p, term: has_term(p.now, p.name, term)),
     (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heartbeat),
-    (r"no heartbeat yet|no ♥(?: yet)?|heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
+    (r"no heartbeat yet|no ♥(?: yet)?", lambda p: heartbeat_us(p.now, p.name) is None),
+    (r"heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
     (r"(?:down for|down|✖) <span>", lambda p, span: matches_duration(span, p.age_us(lambda node: node.status == "down"))),
     (r"paused for <span>", lambda p, span: matches_duration(span, p.age_us(lambda node: node.status == "paused")) or
      matches_duration(span, p.age_us(lambda node: node.cause == "pause"))),

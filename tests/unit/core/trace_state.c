@@ -171,12 +171,12 @@ TEST(a_renewal_is_no_election_but_a_return_is) {
     assert_int_equal(cluster_state.elections, 2);
 }
 
-TEST(a_vote_that_is_restated_for_a_new_clock_rate_is_no_heartbeat) {
+TEST(a_vote_that_is_restated_for_a_new_clock_rate_is_no_renewal) {
     five(QUORUM_MAJORITY);
     SCRIPT(step, "10 A wins term 4 by ABC\n50 drift B 5000\n50 B votes for A in term 4");
-    assert_int_equal(cluster_state.node[B].heartbeat_us, MS(10));
+    assert_int_equal(cluster_state.node[B].voted_us, MS(10));
     SCRIPT(step, "100 B votes for A in term 4");
-    assert_int_equal(cluster_state.node[B].heartbeat_us, MS(100));
+    assert_int_equal(cluster_state.node[B].voted_us, MS(100));
 }
 
 TEST(of_two_leaders_that_of_the_higher_term_comes_first) {

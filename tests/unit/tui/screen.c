@@ -316,7 +316,7 @@ TEST(every_panel_has_role_term_and_last_heartbeat) {
     };
     for (int nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         open_with_leader(text_temp("nodes %d", nodes));
-        advance(US_PER_S);
+        advance(3 * US_PER_S); /* until its first heartbeat has gone round */
         type(nodes > 4 ? ":pause B\n:kill C\n" : "");
         for (size_t i = 0; i < COUNT_OF(screens); i++) {
             draw_at(screens[i][0], screens[i][1]);
