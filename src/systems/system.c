@@ -92,12 +92,12 @@ static struct system *system_of(struct network *network) {
 }
 
 /* has_event_space() checks that this step has capacity for the events of one more frame, line or
- * tick.  A tick emits the most: those of the clients and the comparison, plus at most 8 of its
- * own. */
+ * tick.  A tick emits the most: those of the clients, the comparison and the lags, plus at most 8
+ * of its own. */
 _Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX,
                "SERVICE_EVENTS_MAX must not exceed CLIENTS_EVENTS_MAX");
 static bool has_event_space(const struct system *self) {
-    return self->base.step_events + CLIENTS_EVENTS_MAX + NODES_MAX + 8 <= CLUSTER_STEP_EVENTS;
+    return self->base.step_events + CLIENTS_EVENTS_MAX + 2 * NODES_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
 static void abort_run(struct system *self, enum err err, const struct err_info *info) {
@@ -133,6 +133,8 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
         workload_handle_role_change(&self->workload, id);
 
     const bool is_store_node = set_has(self->service.store, id);
+    if (!is_store_node)
+        workload_record_position(&self->workload, id, &line);
     self->reports_leaders |= line.has_leader && !is_store_node;
     const bool has_changed =
         is_store_node ? service_handle_store_state(&self->service, id, &line)
@@ -294,6 +296,7 @@ static void tick(struct system *self) {
     tick_actions(self);
     workload_emit_events(&self->workload);
     workload_tick_comparison(&self->workload);
+    workload_emit_lags(&self->workload);
 
     const bool was_ready = self->startup.is_ready;
     abort_run(self, startup_tick(&self->startup, &info), &info);

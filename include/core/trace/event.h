@@ -239,6 +239,8 @@ static inline int64_t event_violation_start_us(const struct event *violation) {
 }
 /* Maps a program's role name to a role.  Anything but `leader` and `candidate` is a follower. */
 enum role role_by_name(const char *name);
+/* Returns true if `role` is a common name for a follower, or is "" (nothing reported yet). */
+bool role_is_follower(const char *role);
 /* Appends a statement with multiples of timers converted to times.  For example, "within 20P" (20
  * vote timeouts) becomes "within 10.71 s". */
 void event_append_statement(const char *statement, const struct timers *timers, struct text *out);

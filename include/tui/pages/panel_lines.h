@@ -43,6 +43,9 @@ struct panel {
     int detail_index;          /* the line with the lease, vote or problem */
     const char *role;          /* shown in the heading; NULL selects the default role name */
     struct short_text warning; /* shown on the bottom edge, or "" */
+    struct short_text address; /* of a real node, or "" */
+    struct short_text lag;     /* such as "lag 12 s", or "" */
+    bool is_behind;            /* the lag is worth a warning */
 };
 
 /* Appends a line and returns it.  Lines that do not fit are dropped from the end. */

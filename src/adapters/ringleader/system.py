@@ -38,11 +38,16 @@ class Role:
     term: int | str | None = None
     leader: str | None = None  # name or address of the node that it follows
     voters: Sequence[str] = ()  # only if they differ from the initial voters
+    # How far its copy of the data has got, in a number that is comparable between the nodes, such
+    # as an offset or a log index. The dashboard derives the replication lag from it.
+    position: int | None = None
 
     def __str__(self) -> str:
         line = f"{self.name} {'-' if self.term is None else self.term}"
         if self.leader:  # no placeholder: any third word means that followers report their leader
             line += f" {self.leader}"
+        if self.position is not None:
+            line += f" position={self.position}"
         return f"{line} voters={','.join(self.voters)}" if self.voters else line
 
 

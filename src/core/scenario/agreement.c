@@ -35,16 +35,6 @@ struct node_set agreement_reachable_from(const struct state *state, uint8_t lead
     return reached;
 }
 
-bool agreement_is_follower_role(const char *role) {
-    static const char *const names[] = { "",      "follower", "replica",  "standby",
-                                         "slave", "backup",   "secondary" };
-    for (size_t i = 0; i < COUNT_OF(names); i++) {
-        if (text_equal(role, names[i]))
-            return true;
-    }
-    return false;
-}
-
 /* Returns the nodes in `relevant` that do not respond, or are silent and not in a follower role. */
 static struct node_set in_non_follower_role(const struct state *state, struct node_set relevant,
                                             int64_t now_us) {
@@ -52,8 +42,7 @@ static struct node_set in_non_follower_role(const struct state *state, struct no
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const char *role = state->node[node].role_name;
-        if (role_is_unresponsive(role) ||
-            (set_has(silent, node) && !agreement_is_follower_role(role)))
+        if (role_is_unresponsive(role) || (set_has(silent, node) && !role_is_follower(role)))
             found = set_with(found, node);
     }
 

@@ -10,8 +10,6 @@
 
 /* Returns the nodes that `leader` can reach, directly or through other running nodes. */
 struct node_set agreement_reachable_from(const struct state *state, uint8_t leader);
-/* Returns true if `role` is a common name for a follower, or is "" (nothing reported yet). */
-bool agreement_is_follower_role(const char *role);
 /* Returns the time from which a revived node that reports no leader is assumed to have rejoined. */
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node);
 

@@ -8,6 +8,7 @@
 #include "core/base/time.h"
 #include "core/scenario/agreement.h"
 #include "core/trace/kinds.h"
+#include "core/trace/event.h"
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
 
@@ -41,7 +42,7 @@ const char *recovery_unready_reason(const struct state *state, uint8_t node, int
         return state_leaders_conflict(state, state_running_leaders(state, now_us))
                    ? "not the only leader"
                    : NULL;
-    if (agreement_is_follower_role(role))
+    if (role_is_follower(role))
         return follower_unready_reason(state, node, now_us);
 
     /* Witnesses and similar nodes need not follow a leader.  Any other role counts as

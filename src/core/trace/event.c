@@ -5,6 +5,7 @@
 
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
@@ -13,6 +14,16 @@
 #define X(symbol, word, bits, text) { .name = word, .traits = bits, .help = text },
 const struct event_info event_info[] = { EVENTS(X) };
 #undef X
+
+bool role_is_follower(const char *role) {
+    static const char *const names[] = { "",      "follower", "replica",  "standby",
+                                         "slave", "backup",   "secondary" };
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if (text_equal(role, names[i]))
+            return true;
+    }
+    return false;
+}
 
 enum role role_by_name(const char *name) {
     if (text_equal(name, "leader"))

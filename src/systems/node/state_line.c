@@ -45,6 +45,23 @@ static struct node_set strip_voters(struct host *host, uint8_t id, char *line) {
     return voters;
 }
 
+/* Removes a word such as "position=1234" from `line`, and stores its number in *out. */
+static void strip_position(struct host *host, uint8_t id, char *line, struct state_line *out) {
+    static const char key[] = " position=";
+    char *word = strstr(line, key);
+    if (word == NULL)
+        return;
+
+    const char *number = word + strlen(key);
+    const size_t length = strcspn(number, " \r");
+    out->has_position = text_parse_uint(number, length, &out->position);
+    if (!out->has_position)
+        host_report_protocol_error(host, id, PROTOCOL_ERROR_FIELD,
+                                   "'s state has a position that is not a whole number; expected "
+                                   "ROLE [TERM [LEADER]] position=1234");
+    memmove(word, number + length, strlen(number + length) + 1);
+}
+
 /* Returns false unless the line is "exited status=N REASON". */
 static bool parse_exit(const char *line, struct state_line *out) {
     static const char prefix[] = ROLE_NAME_EXITED " status=";
@@ -78,7 +95,9 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
     const bool is_starting = text_equal(host->node[id].reported.role, ROLE_NAME_STARTING);
     char line[300], term[24] = "", leader[24] = "";
     text_copy(line, sizeof line, whole_line);
-    *out = (struct state_line){ .term = TERM_NONE, .voters = strip_voters(host, id, line) };
+    *out = (struct state_line){ .term = TERM_NONE };
+    strip_position(host, id, line, out);
+    out->voters = strip_voters(host, id, line);
 
     const int word_count = sscanf(line, "%63s %23s %23s", out->role, term, leader);
     if (word_count < 1 || (is_starting && text_equal(out->role, ROLE_NAME_UNKNOWN)))

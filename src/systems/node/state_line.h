@@ -1,5 +1,6 @@
-/* Parses the output lines of a node's `state` command, "ROLE [TERM [LEADER]] [voters=A,B,C]", and
- * turns them into events.  All calls need the cluster's lock. */
+/* Parses the output lines of a node's `state` command,
+ * "ROLE [TERM [LEADER]] [position=N] [voters=A,B,C]", and turns them into events.  All calls need
+ * the cluster's lock. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,6 +17,8 @@ struct state_line {
     bool has_leader;        /* the line has a LEADER */
     uint8_t leader;         /* the node that LEADER names, or NODE_NONE */
     struct node_set voters; /* empty if not listed */
+    bool has_position;
+    uint64_t position; /* in the replicated log; see workload/lag_meter.h */
 
     /* Set only for a line of the form "exited status=N REASON". */
     bool has_exit_status;

@@ -20,12 +20,15 @@
 #include "systems/network/virtual_network.h"
 #include "systems/node/members.h"
 #include "systems/node/query.h"
+#include "systems/node/state_line.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
+#include "systems/subject/trace/lag.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/clients.h"
 #include "systems/workload/comparison.h"
+#include "systems/workload/lag_meter.h"
 #include "systems/workload/lookups.h"
 
 /* A read round waits this many failover times for a restarted node. */
@@ -45,6 +48,7 @@ void workload_init(struct workload *self, struct members *members,
 
 void workload_close(struct workload *self) {
     clients_free(&self->clients);
+    lag_meter_free(&self->lag_meter);
 }
 
 /* Returns the clients, with their clock set to the present. */
@@ -56,6 +60,7 @@ static struct clients *clients_of(struct workload *self) {
 void workload_handle_node_down(struct workload *self, uint8_t id) {
     clients_handle_node_down(clients_of(self), id);
     comparison_handle_node_down(&self->comparison, id);
+    lag_meter_record(&self->lag_meter, id, (struct lag_report){ 0 }, self->clients.now_us);
     self->client_error[id][0] = '\0';
 }
 
@@ -298,6 +303,41 @@ void workload_tick_comparison(struct workload *self) {
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
         if (set_has(reads, id))
             members_send(self->members, id, "replica");
+    }
+}
+
+/* ---- replication lag ---- */
+
+void workload_record_position(struct workload *self, uint8_t id, const struct state_line *line) {
+    const struct lag_report report = {
+        .is_leader = line->is_leader,
+        .is_replicating = role_is_follower(line->role) || text_equal(line->role, "learner") ||
+                          text_equal(line->role, "observer"),
+        .leader = line->leader,
+        .has_position = line->has_position,
+        .position = line->position,
+    };
+    lag_meter_record(&self->lag_meter, id, report, self->host->sim.network.now_us);
+}
+
+void workload_emit_lags(struct workload *self) {
+    struct network *network = &self->host->sim.network;
+    /* This includes the nodes that are down, but they have no position. */
+    const struct node_set paused =
+        set_minus(set_all(self->host->header.elect.nodes), query_running(self->host));
+
+    for (uint8_t id = 0; id < self->host->header.elect.nodes; id++) {
+        const struct lag lag = lag_meter_measure(&self->lag_meter, id, paused, network->now_us);
+        struct lag *emitted = &self->emitted_lag[id];
+        if (lag.status == emitted->status && lag.since_us == emitted->since_us)
+            continue;
+
+        struct event event;
+        system_event_init(&event, network->now_us, SYSTEM_EVENT_LAG, id);
+        system_event(&event)->lag_status = (uint8_t)lag.status;
+        system_event(&event)->behind_since_us = lag.since_us;
+        network_emit(network, &event);
+        *emitted = lag;
     }
 }
 

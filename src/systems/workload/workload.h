@@ -12,10 +12,13 @@
 #include "runtime/program/host.h"
 #include "systems/network/virtual_network.h"
 #include "systems/node/members.h"
+#include "systems/node/state_line.h"
+#include "systems/subject/trace/lag.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/clients.h"
 #include "systems/workload/comparison.h"
+#include "systems/workload/lag_meter.h"
 
 struct workload {
     struct host *host; /* borrowed, as are the next three */
@@ -24,6 +27,8 @@ struct workload {
     const struct virtual_network *network;
     struct clients clients;
     struct comparison comparison;
+    struct lag_meter lag_meter;
+    struct lag emitted_lag[NODES_MAX];
     char client_error[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* each client's last failure, or "" */
     bool is_measuring;                                    /* the cluster has started */
     /* A `read` scenario command is pending, which does not wait for links to heal. */
@@ -91,3 +96,9 @@ void workload_handle_role_change(struct workload *self, uint8_t id);
 
 /* Advances the comparison, with at most NODES_MAX events.  Call it ten times a second. */
 void workload_tick_comparison(struct workload *self);
+
+/* Records the position in a line of a node's state command. */
+void workload_record_position(struct workload *self, uint8_t id, const struct state_line *line);
+
+/* Emits an event for each node whose lag has changed.  Call it ten times a second. */
+void workload_emit_lags(struct workload *self);

@@ -32,6 +32,7 @@ enum {
     /* Fits the longest quote in one row, with its quotation marks in the margins. */
     QUOTE_COLS = 21,
     SHORT_QUOTE_COLS = 19,
+    LAG_COLS = 11,      /* fits "lag unknown" */
     VALUE_GAP_COLS = 2, /* minimum gap between a label and its value */
     OVERDUE_HOPS = 60,  /* a guess, since a program's heartbeat period is unknown */
 };
@@ -109,9 +110,23 @@ static void add_heartbeat(struct panel *panel, const char *label) {
     add_longest(panel, label, panel_heartbeat_style(panel, age_us), variants);
 }
 
+static bool lag_fits_beside_address(const struct panel *panel) {
+    return text_columns(panel->address.data) + VALUE_GAP_COLS + LAG_COLS <= panel->cols;
+}
+
+/* Returns true if the panel is tall enough for the lag of add_address().  Call it before adding the
+ * term and the report, which come first. */
+static bool has_row_for_lag(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct rect *outer = &scene->layout.panel[scene_place(scene, panel->node)];
+    const int lines = panel->line_count + (lag_fits_beside_address(panel) ? 3 : 4);
+    return scene->layout.fits && lines <= outer->rows - 2;
+}
+
 /* Adds a line such as "term 3   ♥ 0.2 s ago".  The left side is the term, or the followed node for
  * a program without terms.  The right side is the last heartbeat's age, or the time down.  Subjects
- * that send packets record few heartbeats, so they show the time in the current role. */
+ * that send packets have no known heartbeats, so they show the time in the current role, or a lag
+ * that has no other place. */
 static void add_term(struct panel *panel) {
     const struct scene *scene = panel->scene;
     const struct state_node *node = panel->state;
@@ -138,6 +153,8 @@ static void add_term(struct panel *panel) {
                                          text_temp("down %s", since.data),
                                          text_temp("✖ %s", since.data), NULL };
         add_longest(panel, label.data, STYLE_PLAIN, variants);
+    } else if (panel->is_behind && !has_row_for_lag(panel)) {
+        panel_add_pair(panel, label.data, STYLE_WARN, panel->lag.data);
     } else if (scene->view->header.subject->sends_packets) {
         panel_add_pair(panel, label.data, STYLE_PLAIN,
                        since_us == TIME_DISTANT_PAST ? "" : text_temp("for %s", since.data));
@@ -309,6 +326,16 @@ static void add_output(struct panel *panel) {
         panel_add_line(panel, STYLE_DIM, ""); /* keeps the next line in its row */
 }
 
+/* Adds a real node's address and lag, on one line if they fit. */
+static void add_address(struct panel *panel) {
+    const enum style style = panel->is_behind ? STYLE_WARN : STYLE_DIM;
+    const bool shares_line = lag_fits_beside_address(panel);
+    panel_add_pair(panel, panel->address.data, style, shares_line ? panel->lag.data : "")->style =
+        STYLE_DIM;
+    if (!shares_line && panel->lag.data[0] != '\0')
+        panel_add_line(panel, style, panel->lag.data);
+}
+
 /* Adds which nodes a running node cannot send to, or else which it cannot receive from. */
 static void add_connectivity(struct panel *panel) {
     const struct scene *scene = panel->scene;
@@ -347,7 +374,9 @@ static void add_program_lines(struct panel *panel) {
     if (shows_lease)
         add_vote(panel);
     add_report(panel);
-    if (!shows_lease)
+    if (panel->address.data[0] != '\0')
+        add_address(panel);
+    else if (!shows_lease)
         add_output(panel);
     add_connectivity(panel);
 }

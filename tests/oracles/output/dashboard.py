@@ -312,10 +312,17 @@ class Panel:
         return word == node.word or is_built_in and node.polling and word in ("pre-vote", "pre-candidate")
 
     def has_heartbeat(self, span):
-        """A heartbeat was sent or has arrived that long ago."""
-        return any(matches_duration(span, self.now.t_us - event["t_us"])
-                   for event in self.now.cluster.of("send", "deliver", "vote", "follow", until_us=self.now.t_us)
-                   if self.name in (event.get("node"), event.get("to")))
+        heard_us = heartbeat_us(self.now, self.name)
+        return heard_us is not None and matches_duration(span, self.now.t_us - heard_us)
+
+    def has_address(self, last_byte, port):
+        is_member = self.name not in self.now.cluster.of_kind("witness", "monitor", "arbiter", "proxy")
+        expected = self.now.cluster.header.get("port") if is_member else None
+        return int(last_byte) == self.now.cluster.names.index(self.name) + 1 and (port and int(port)) == expected
+
+    def lag(self):
+        """Returns the node's last lag event."""
+        return [{}, *self.now.cluster.of("lag", node=self.name, until_us=self.now.t_us)][-1]
 
     def is_on_side(self, names, some, members):
         nodes = self.now.side(self.name) & self.now.running() & self.now.voters()
@@ -365,6 +372,9 @@ PANEL = Sentences(
     (r"packets blocked", lambda p: p.name in dict(p.now.rules())),
     (r"its disk (?:is )?(hangs|full)", lambda p, how: p.node.disk == how),
     (r"stored (.*)", lambda p, value: [event["value"] for event in p.now.cluster.of("store", node=p.name, until_us=p.now.t_us)][-1:] == [value]),
+    (r"10\.77\.0\.(\d+)(?::(\d+))?", Panel.has_address),
+    (r"lag (< 1 s|unknown)", lambda p, text: p.lag().get("status") == ("unknown" if text == "unknown" else "small")),
+    (r"lag <span>", lambda p, span: p.lag().get("status") == "behind" and matches_duration(span, p.now.t_us - p.lag()["since_us"])),
     (r"was (\w+)", lambda p, role: p.last("role") == [role]),
 )
 

@@ -247,7 +247,7 @@ EVENTS = Sentences(
     (r"(warning|gave up): (.*)", lambda s, kind, text: s.is_a("command", note=kind.replace(" ", "_"), text=f"note {text}")),
     (r"(.*): (met|not met)", lambda s, text, met: is_expectation(s, text, met == "met")),
     (r"((?:kill|revive|pause|resume|resign|tell|partition|isolate|heal|cut|hold|delay|loss|duplicate|reorder|drift|disk|"
-     r"shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|clock|call)\b.*)", is_command),
+     r"shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|clock|call|check-members)\b.*)", is_command),
     (r"<node> (starts|is revived)(?:, term <term>)?(?:; it had voted for <node>, and (?:is free to vote immediately|votes for nobody else for <span>))?",
      lambda s, name, how, term, voted, span: s.is_a("start", name, term=term, voted=voted, revived=how != "starts") and
      (not span or matches_duration(span, s.left_us("vote_until_us")))),
@@ -289,6 +289,7 @@ EVENTS = Sentences(
     (r"<node>'s timer fires", lambda s, name: s.is_a("alarm", name)),
     (r"<node> stores (.*)", lambda s, name, value: s.is_a("store", name, value=value)),
     (r"the cluster has started", lambda s: s.is_a("ready")),
+    (r"the run waited up to <span> for a core", lambda s, span: s.is_a("busy") and matches_duration(span, s.event["waited_us"])),
     (r"<count> acknowledged write<s>( is LOST, written| are LOST, written|) (?:to|through) <node> .*",
      lambda s, count, lost, name: s.is_a("lost" if lost else "acknowledged", name, count=number(count))),
     (r"(?:<node>'s|the external) client has <count> (acknowledged|lost) write<s> .*",
@@ -297,6 +298,9 @@ EVENTS = Sentences(
     (r"<count> STALE read<s> by (?:<node>'s|the external) client(?: from <node>)?, .*",
      lambda s, count, name, server: s.is_a("stale", name, count=number(count), server=server)),
     (r"<node>: <count> ([a-z ]+)", has_impact),
+    (r"<node>'s lag is (unknown|below 1\.00 s)", lambda s, name, text: s.is_a("lag", name, status="unknown" if text == "unknown" else "small")),
+    (r"<node>'s lag is <span>",
+     lambda s, name, span: s.is_a("lag", name, status="behind") and matches_duration(span, s.event["t_us"] - s.event["since_us"])),
     (r"(`[^`]*` on [A-J] .*|[A-J]'s (?:manager|server) .*)",
      lambda s, text: s.event["event"] in ("action", "manager", "server") and text == described_by(s.event)),
     (r"<node> counts the votes of <nodes>", lambda s, name, names: s.is_a("voters", name) and names_exactly(names, s.event["voters"])),

@@ -20,6 +20,7 @@ enum system_event_kind {
     SYSTEM_EVENT_MISSING_WRITES,
     SYSTEM_EVENT_REPEATED,
     SYSTEM_EVENT_COMPARED,
+    SYSTEM_EVENT_LAG,
     SYSTEM_EVENT_SERVER_EXIT,
     SYSTEM_EVENT_CLIENT_EXIT,
     SYSTEM_EVENT_CLIENT_SILENT,
@@ -97,6 +98,7 @@ struct system_event {
         int64_t requested_us;     /* SERVED, unless lost: request time of the last write */
         int64_t checked_until_us; /* READ: writes up to this time were checked */
         int64_t printed_us;       /* WORK EXIT APP_*: when it happened, shortly before t_us */
+        int64_t behind_since_us;  /* LAG: as in struct lag */
         uint32_t action_status;   /* ACTION MANAGER SERVER: shell exit status */
         struct {
             /* COMPARED: differences from the leader, which has write_count writes. */
@@ -134,6 +136,7 @@ struct system_event {
         uint8_t impact;            /* IMPACT: enum impact */
         uint8_t exit_status;       /* EXIT and *_EXIT: shell exit status */
         uint8_t comparison_result; /* COMPARED: enum comparison_result */
+        uint8_t lag_status;        /* LAG: enum lag_status */
         uint8_t search_result;     /* SEARCHED: enum search_result */
         uint8_t match_class;       /* LOG: enum match_class */
         uint8_t setting_source;    /* SETTING: enum setting_source */

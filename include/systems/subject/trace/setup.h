@@ -108,6 +108,7 @@ struct system_setup {
     bool has_fencing; /* the nodes can power each other off and on */
     char advice[ADVICE_TOPIC_COUNT][ADAPTER_ADVICE_BYTES]; /* such as "see `appendonly`", or "" */
     struct failure_detector detector;
+    uint32_t client_port; /* the port to which applications connect, or 0 if unknown */
 
     /* For an application (assets/manual/applications.md), which also uses `works` and
      * idle_timeout_us.  The shell commands are not written to traces. */

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/lag.h"
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
@@ -32,6 +33,8 @@ struct system_node_state {
     uint8_t fenced_by;          /* the last node that fenced this one; valid if fence_count > 0 */
     uint32_t fence_count;       /* includes fencings while the node was down */
     uint8_t component[COMPONENT_COUNT]; /* enum component_status */
+    bool has_measured_lag;              /* at any time in the run */
+    struct lag lag;
 };
 
 struct system_state {

@@ -55,7 +55,9 @@ SCHEMA = f"""create schema ringleader;
 _READ_ONLY = "25006"  # an SQLSTATE
 _ROLE_QUERY = """
     select pg_is_in_recovery(), sender_host, case when pg_is_in_recovery() then received_tli
-        else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end
+        else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end,
+        (case when pg_is_in_recovery() then pg_last_wal_replay_lsn()
+            else pg_current_wal_flush_lsn() end - '0/0')::bigint
     from (select) as one left join pg_stat_wal_receiver on status = 'streaming'"""
 
 _COMPLETE = Marker("postgres-complete")
@@ -97,13 +99,14 @@ class Session:
         return next((row[0] for row in self.rows(statement, *values)), None)
 
     def role(self) -> Role:
-        """Returns the server's role. The term is the timeline ID; the leader is the WAL sender."""
-        [(is_standby, sender, timeline)] = self.rows(_ROLE_QUERY)
+        """Returns the server's role. The term is the timeline ID; the leader is the WAL sender; the
+        position is the end of the WAL that it has flushed, or replayed as a standby."""
+        [(is_standby, sender, timeline, position)] = self.rows(_ROLE_QUERY)
         if not is_standby:
-            return Role("leader", timeline)
+            return Role("leader", timeline, position=position)
         if not sender:
-            return Role("disconnected")
-        return Role("follower", timeline or None, node_at(sender) or sender)
+            return Role("disconnected", position=position)
+        return Role("follower", timeline or None, node_at(sender) or sender, position=position)
 
     def is_primary(self) -> bool:
         return not self.value("select pg_is_in_recovery()")

@@ -8,7 +8,7 @@ from subprocess import run
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Advice, Failed, Library, Refused, System, UsageError
+from ringleader import Advice, Failed, Library, Refused, Role, System, UsageError
 from ringleader.assignment import FileKind
 from ringleader.errors import attempt
 from ringleader.formats.redis import (
@@ -261,13 +261,16 @@ class RedisBase(System):
 
     # ---- replication ----
 
-    def replica_role(self) -> str:
+    def replica_role(self) -> Role:
         info = self.connection().info("replication")
+        offset = info.get("slave_repl_offset")
         if info.get("master_link_status") == "up":
-            return "follower"
+            return Role("follower", position=offset)
 
         never_synced = info.get("master_link_down_since_seconds") == -1
-        return "syncing" if never_synced or info.get("master_sync_in_progress") else "disconnected"
+        if never_synced or info.get("master_sync_in_progress"):
+            return Role("syncing")
+        return Role("disconnected", position=offset)
 
     def watch_log(self, line: str) -> None:
         """Saves the first warning of each sync attempt, since INFO does not report the cause."""

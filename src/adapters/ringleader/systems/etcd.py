@@ -282,7 +282,8 @@ class Etcd(System):
         if name in ("follower", "learner") and not leader:
             name = "leaderless"
         term = raft["term"] or None  # a stopped Raft reports zeros
-        return Role(name, term, leader, voters if self._voters_differ else ())
+        position = raft.get("applied") or None
+        return Role(name, term, leader, voters if self._voters_differ else (), position)
 
     def read_local(self) -> Iterable[int]:
         """Uses a serializable read, which the member serves locally."""

@@ -417,11 +417,14 @@ class Redis(RedisBase):
         return voters if self._voters_differ else []
 
     def _server_role(self) -> Role:
-        kind, master, *details = self.connection().execute_command("ROLE")
+        kind, *details = self.connection().execute_command("ROLE")
         if kind == "master":
-            return Role(self.master_role(), voters=self._voters())
-        name = "follower" if "connected" in details else self.replica_role()
-        return Role(name, leader=master, voters=self._voters())
+            return Role(self.master_role(), voters=self._voters(), position=details[0])
+
+        master, _, link, offset = details
+        if link == "connected":
+            return Role("follower", leader=master, voters=self._voters(), position=offset)
+        return replace(self.replica_role(), leader=master, voters=self._voters())
 
     def _local_role(self) -> Role:
         if NODE not in MEMBERS:

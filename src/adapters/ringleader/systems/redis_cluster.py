@@ -200,15 +200,18 @@ class RedisCluster(RedisBase):
         myself, *others = entries = self.table()
         master = next((item for item in entries if item.is_leader), None)
         if myself is master:
-            return Role(self.master_role(), myself.epoch, voters=voters(entries))
+            offset = self.connection().info("replication")["master_repl_offset"]
+            return Role(self.master_role(), myself.epoch, voters=voters(entries), position=offset)
 
         if myself.has_slots:
-            name = "witness"
+            role = Role("witness")
         elif master and myself.master_id == master.id:
-            name = self.replica_role()
+            role = self.replica_role()
         else:
-            name = "observer" if others else "removed"
-        return Role(name, master.epoch, master.node, voters(entries)) if master else Role(name)
+            role = Role("observer" if others else "removed")
+        if not master:
+            return role
+        return Role(role.name, master.epoch, master.node, voters(entries), role.position)
 
     def holds_data(self) -> bool:
         """Returns false only for a node of another shard, not for a node without a shard."""

@@ -3,6 +3,7 @@
 #include "systems/subject/session/systems.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/error.h"
@@ -411,6 +412,8 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
         err = adapter_file_apply_default(file, defaults[i], has_default_timeouts, declared, info);
 
     read_detector(file, &setup->detector);
+    /* Applications connect to the first port.  The list is validated when the cluster starts. */
+    setup->client_port = (uint16_t)strtoul(adapter_file_value(file, "ports").data, NULL, 10);
     setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
                                !setup_has_server_config(setup) &&
                                system_setup(declared)->failover_us > SLOW_FAILOVER_US;

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/lag.h"
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/stale.h"
@@ -34,6 +35,17 @@ static void describe_read(const struct event *event, struct text *out) {
 
 static void describe_repeated(const struct event *event, struct text *out) {
     writes_describe_repeated(system_event(event)->write_count, out);
+}
+
+static void describe_lag(const struct event *event, struct text *out) {
+    const struct system_event *payload = system_event(event);
+    text_appendf(out, "%s's lag is ", node_name(event->node));
+    if (payload->lag_status == LAG_BEHIND)
+        text_append(out, short_time(time_minus(event->t_us, payload->behind_since_us)).data);
+    else if (payload->lag_status == LAG_SMALL)
+        text_appendf(out, "below %s", short_time(LAG_RESOLUTION_US).data);
+    else
+        text_append(out, "unknown");
 }
 
 static void describe_client_exit(const struct event *event, struct text *out) {
@@ -100,6 +112,7 @@ static const char *const search_results[SEARCH_RESULT_COUNT] = { "open", "found"
 static const char *const comparison_results[COMPARISON_RESULT_COUNT] = { "pending",   "equal",
                                                                          "in_sync",   "no_data",
                                                                          "different", "failed" };
+static const char *const lag_statuses[LAG_STATUS_COUNT] = { "unknown", "small", "behind" };
 static const char *const action_stages[ACTION_STAGE_COUNT] = { "began",  "restarts",  "done",
                                                                "failed", "timed_out", "interrupted",
                                                                "not_run" };
@@ -188,6 +201,15 @@ const struct event_info system_events[] = {
                          NUMBER("extra", payload.extra_count, SET),
                          FIELD("line", TEXT, event.custom_text, SET)),
         .describe = health_describe_event,
+    },
+    [SYSTEM_EVENT_LAG] = {
+        .name = "lag",
+        .traits = IS_ROUTINE,
+        .help = "a member's replication lag changed; while `behind`, it grows from since_us",
+        .fields = FIELDS(NODE,
+                         WORD("status", payload.lag_status, lag_statuses, , ALWAYS),
+                         POSITIVE_TIME("since_us", payload.behind_since_us, SET)),
+        .describe = describe_lag,
     },
     [SYSTEM_EVENT_SERVER_EXIT] = {
         .name = "server_exit",

@@ -44,6 +44,7 @@ const struct json_field system_setup_fields[] = {
     FIELD("fencing", BOOL, has_fencing, SET),
     FIELD("manager", TEXT, component[COMPONENT_MANAGER], SET),
     FIELD("server", TEXT, component[COMPONENT_SERVER], SET),
+    RANGE("port", client_port, 0, UINT16_MAX, SET),
     FIELD("detector", TEXT, detector.name, SET),
     FIELD("detector_timeout", TEXT, detector.setting, SET),
     FIELD("advice_lost_writes", TEXT, advice[ADVICE_LOST_WRITES], SET),

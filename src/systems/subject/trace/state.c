@@ -132,6 +132,9 @@ static void on_node(struct state *state, const struct event *event) {
         *status = (uint8_t)component_status_after(*status, payload->component_change);
     } else if (kind == SYSTEM_EVENT_FENCE) {
         on_fence(node, system_node, payload);
+    } else if (kind == SYSTEM_EVENT_LAG) {
+        system_node->has_measured_lag = true;
+        system_node->lag = (struct lag){ payload->lag_status, payload->behind_since_us };
     }
 
     state->partly_down = nodes_with_component_status(state, COMPONENT_IS_DOWN);

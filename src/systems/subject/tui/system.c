@@ -14,9 +14,11 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/adapters.h"
+#include "systems/node/sandbox.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/lag.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
@@ -189,10 +191,35 @@ static void describe_node(const struct state *state, uint8_t node, int64_t now_u
     out->log_name = "log";
 }
 
+/* Only a member is known to listen on the clients' port. */
+static struct short_text format_address(const struct trace_header *header, uint8_t node) {
+    const uint32_t port = system_setup(header)->client_port;
+    if (port == 0 || kinds_of_node(&header->programs.kinds, node) != KIND_MEMBER)
+        return sandbox_address(node);
+    return short_format("%s:%u", sandbox_address(node).data, port);
+}
+
+static void set_lag(struct panel *panel) {
+    const struct system_node_state *node = &system_state(panel->view->state)->node[panel->node];
+    if (!node->has_measured_lag || panel->status == STATUS_DOWN || panel->status == STATUS_LEADER)
+        return;
+
+    panel->is_behind = node->lag.status == LAG_BEHIND;
+    if (panel->is_behind)
+        panel->lag = short_format(
+            "lag %s", panel_format_outage(time_minus(panel->now_us, node->lag.since_us)).data);
+    else if (node->lag.status == LAG_SMALL)
+        panel->lag = short_format("lag < %d s", (int)(LAG_RESOLUTION_US / US_PER_S));
+    else
+        panel->lag = short_format("lag unknown");
+}
+
 static void add_panel_lines(struct panel *panel) {
     const struct server_settings *settings = &system_state(panel->view->state)->settings;
     if (versions_differ(settings->version))
         panel_add_line(panel, STYLE_PLAIN, settings->version[panel->node]);
+    panel->address = format_address(&panel->view->header, panel->node);
+    set_lag(panel);
 }
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
