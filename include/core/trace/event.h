@@ -136,6 +136,7 @@ struct event {
     bool reordered;         /* SEND: exempt from the link's FIFO order */
     bool revived;           /* START: a restart */
     bool direct;            /* SEND DELIVER DROP: bypasses the ring */
+    bool of_candidate;      /* SEND DELIVER DROP of a heartbeat: it only requests votes */
     bool has_ended;         /* ERROR CUSTOM: the program exited */
     bool reports_no_leader; /* ROLE: the program has never reported a leader */
     bool routine;           /* SEND DELIVER DROP of packets: a sample of background traffic */
@@ -227,12 +228,19 @@ static inline const struct event_info *event_info_of(const struct event *event) 
 static inline const char *event_name(const struct event *event) {
     return event_info_of(event)->name;
 }
+/* Returns true if a message event of the built-in election is about a heartbeat that its origin
+ * sent as the leader. */
+static inline bool event_is_leader_heartbeat(const struct event *event) {
+    return event->message == MESSAGE_HEARTBEAT && !event->of_candidate;
+}
 /* Returns when an EVENT_VIOLATION began, which may be before it was detected. */
 static inline int64_t event_violation_start_us(const struct event *violation) {
     return violation->began_us > 0 ? violation->began_us : violation->t_us;
 }
 /* Maps a program's role name to a role.  Anything but `leader` and `candidate` is a follower. */
 enum role role_by_name(const char *name);
+/* Returns true if `role` is a common name for a follower, or is "" (nothing reported yet). */
+bool role_is_follower(const char *role);
 /* Appends a statement with multiples of timers converted to times.  For example, "within 20P" (20
  * vote timeouts) becomes "within 10.71 s". */
 void event_append_statement(const char *statement, const struct timers *timers, struct text *out);

@@ -255,6 +255,31 @@ SENTENCE = Sentences(
 )
 
 
+def heartbeat_us(now, name):
+    """Returns when the node last received a leader's heartbeat or sent one as the leader, or None."""
+    cluster, last_us = now.cluster, None
+    rounds, ids = {}, set()  # whether each round of the ring is a leader's; the messages that are a leader's heartbeat
+    for event in cluster.of("start", "stop", "vote", "send", "deliver", until_us=now.t_us):
+        kind, leads = event["event"], lambda node: cluster.before(event["seq"]).node[node].role == "leader"
+        if kind in ("start", "stop"):
+            last_us = None if event["node"] == name else last_us
+        elif kind == "vote":  # a leader that is alone sends its heartbeat to nobody
+            last_us = event["t_us"] if event["node"] == name and event.get("why") == "its heartbeat is due" and leads(name) else last_us
+        elif kind == "deliver":
+            last_us = event["t_us"] if event["to"] == name and event["id"] in ids else last_us
+        elif cluster.subject == "built-in":
+            round_id = event["origin"], event["term"], event.get("sent_us")
+            if event["message"] == "heartbeat" and rounds.setdefault(round_id, leads(event["origin"])) and event["to"] != event["origin"]:
+                ids.add(event["id"])
+        elif event["message"] in ("beat", "heartbeat", "append_entries"):
+            # A program reports its role after it has sent its messages.
+            reports = cluster.of("role", node=event["from"], from_us=event["t_us"], until_us=event["t_us"])
+            if leads(event["from"]) or any(report["role"] == "leader" and report["seq"] > event["seq"] for report in reports):
+                ids.add(event["id"])
+                last_us = event["t_us"] if event["from"] == name else last_us
+    return last_us
+
+
 class Panel:
     def __init__(self, now, name):
         self.now, self.name, self.node = now, name, now.node[name]
@@ -274,10 +299,17 @@ class Panel:
         return word == node.word or is_built_in and node.polling and word in ("pre-vote", "pre-candidate")
 
     def has_heartbeat(self, span):
-        """A heartbeat was sent or has arrived that long ago."""
-        return any(matches_duration(span, self.now.t_us - event["t_us"])
-                   for event in self.now.cluster.of("send", "deliver", "vote", "follow", until_us=self.now.t_us)
-                   if self.name in (event.get("node"), event.get("to")))
+        heard_us = heartbeat_us(self.now, self.name)
+        return heard_us is not None and matches_duration(span, self.now.t_us - heard_us)
+
+    def has_address(self, last_byte, port):
+        is_member = self.name not in self.now.cluster.of_kind("witness", "monitor", "arbiter", "proxy")
+        expected = self.now.cluster.header.get("port") if is_member else None
+        return int(last_byte) == self.now.cluster.names.index(self.name) + 1 and (port and int(port)) == expected
+
+    def lag(self):
+        """Returns the node's last lag event."""
+        return [{}, *self.now.cluster.of("lag", node=self.name, until_us=self.now.t_us)][-1]
 
     def is_on_side(self, names, some, members):
         nodes = self.now.side(self.name) & self.now.running() & self.now.voters()
@@ -291,7 +323,8 @@ class Panel:
 PANEL = Sentences(
     (r"(?:term |t)<term>", lambda p, term: has_term(p.now, p.name, term)),
     (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heartbeat),
-    (r"no heartbeat yet|no ♥(?: yet)?|heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
+    (r"no heartbeat yet|no ♥(?: yet)?", lambda p: heartbeat_us(p.now, p.name) is None),
+    (r"heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
     (r"(?:down for|down|✖) <span>", lambda p, span: matches_duration(span, p.age_us(lambda node: node.status == "down"))),
     (r"paused for <span>", lambda p, span: matches_duration(span, p.age_us(lambda node: node.status == "paused")) or
      matches_duration(span, p.age_us(lambda node: node.cause == "pause"))),
@@ -328,6 +361,9 @@ PANEL = Sentences(
     (r"packets blocked", lambda p: p.name in dict(p.now.rules())),
     (r"its disk (?:is )?(hangs|full)", lambda p, how: p.node.disk == how),
     (r"stored (.*)", lambda p, value: [event["value"] for event in p.now.cluster.of("store", node=p.name, until_us=p.now.t_us)][-1:] == [value]),
+    (r"10\.77\.0\.(\d+)(?::(\d+))?", Panel.has_address),
+    (r"lag (< 1 s|unknown)", lambda p, text: p.lag().get("status") == ("unknown" if text == "unknown" else "small")),
+    (r"lag <span>", lambda p, span: p.lag().get("status") == "behind" and matches_duration(span, p.now.t_us - p.lag()["since_us"])),
     (r"was (\w+)", lambda p, role: p.last("role") == [role]),
 )
 
