@@ -5,7 +5,7 @@
 # KINDS selects test directories; ONLY selects tests by substrings of their paths.  Of the system tests, plain
 # `make test` runs only `failover`.
 ONLY ?=
-QUICK_KINDS := failover tty oracles tools unit stress cli
+QUICK_KINDS := failover tty oracles tools cli stress unit scenarios
 KINDS ?= $(if $(ONLY)$(MARKED)$(ALL),systems) $(QUICK_KINDS)
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
 export ALL ?=
@@ -33,12 +33,14 @@ helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
 programs = $(patsubst %.c,$(BUILD)/%,$(filter %.c,$(1)))
 
 TESTS_unit := $(call find_tests,unit/*/*.c)
-TESTS_cli := $(call find_tests,cli/*/*.txt) $(wildcard assets/scenarios/*.ring)
+TESTS_cli := $(call find_tests,cli/*/*.txt)
+TESTS_scenarios := $(wildcard assets/scenarios/*.ring)
 TESTS_tty := $(call find_tests,tty/*.c tty/*.sh)
 TESTS_oracles := $(call find_tests,oracles/*/*.txt oracles/model_checker/*.c oracles/model_checker/tables oracles/model_checker/agree_programs.py)
 TESTS_stress := $(call find_tests,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
 TESTS_failover := tests/systems/test_failover.py
-TESTS_systems := $(filter-out $(TESTS_failover),$(call find_tests,systems/test_*.py)) $(call find_tests,systems/*.txt)
+TESTS_system_transcripts := $(call find_tests,systems/*.txt)
+TESTS_systems := $(filter-out $(TESTS_failover),$(call find_tests,systems/test_*.py)) $(TESTS_system_transcripts)
 TESTS_tools := $(call find_tests,tools/*.txt)
 TESTS_web := $(call find_tests,web/*.js)
 TESTS_docs := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
@@ -50,7 +52,7 @@ marked = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
 containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
 
 ifneq ($(ONLY)$(MARKED),)
-TESTS := $(call containing,$(ONLY)) $(if $(MARKED),$(call marked,($(MARKED))))
+TESTS := $(filter $(call containing,$(ONLY)) $(if $(MARKED),$(call marked,($(MARKED)))),$(CANDIDATES))
 else
 TESTS := $(filter-out $(if $(ALL),,$(call marked,slow)) $(if $(SAN),$(call marked,no sanitizer)),$(CANDIDATES))
 endif
@@ -77,7 +79,7 @@ $(FUZZERS): TEST_LDFLAGS = -fsanitize=fuzzer
 $(FUZZERS): EXCLUDED_HELPERS = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
-.PHONY: test-programs test test-slow test-systems test-docs lint test-asan test-tsan model-check golden fuzz
+.PHONY: test-programs test test-slow test-systems test-docs test-long lint test-asan test-tsan model-check golden fuzz
 MAKE_TEST = +@$(MAKE) --no-print-directory test
 test-programs: all $(call programs,$(TESTS))
 # Use exec, because make forwards signals only to its direct child.
@@ -86,14 +88,17 @@ test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS
 test-slow: ## the tests marked `slow:`, and those marked `deep:` with ALL=1, but no system tests
 	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' KINDS='$(QUICK_KINDS)'
 test-systems: ## the tests in tests/systems, slow or not; SYSTEMS='patroni redis' for the conformance suite
-	$(MAKE_TEST) ALL=1 KINDS=systems
+	$(MAKE_TEST) DEEP=1 KINDS=systems ONLY=tests/
 test-docs: ## the examples and links of the README and the manual
 	$(MAKE_TEST) KINDS=docs
+# One run is much quicker than three, because tests that compute fill the time in which others wait.
+test-long: ## test-slow, test-systems and test-docs together
+	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' ONLY='$(TESTS_systems) $(TESTS_docs)' KINDS='systems $(QUICK_KINDS) docs'
 lint: ## lint the sources
 	@! command -v micromamba > /dev/null || .ci/conda linters
 	$(MAKE_TEST) KINDS=lint
-test-asan: ## `make test` and the system tests that are not slow, under AddressSanitizer and UBSan
-	$(MAKE_TEST) SAN=asan KINDS='systems $(QUICK_KINDS)'
+test-asan: ## `make test` and the quick transcripts in tests/systems, under AddressSanitizer and UBSan
+	$(MAKE_TEST) SAN=asan KINDS='system_transcripts $(QUICK_KINDS)'
 test-tsan: ## the scenarios and the tests marked `threads:`, under ThreadSanitizer
 	$(MAKE_TEST) SAN=tsan MARKED=threads ONLY=.ring
 model-check: ## every row of the model checker's tables

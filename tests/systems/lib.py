@@ -27,6 +27,14 @@ ENVIRONMENT = os.environ | {
 NOTEBOOK = "tests/data/systems/notebook.py"  # a small fake system that stores writes
 A_LEADS = "--state '[ $NODE = A ] && echo leader || echo follower'"
 
+# Quicker than the row `kill`, which also revives the node. The scenario ends as soon as the cluster
+# serves, so with an application the run itself must wait for it.
+FAILOVER = """
+    0s  kill leader
+    +0s expect leader in others within 120s
+    +0s expect writes within 120s
+"""
+
 SECOND_US = 1_000_000
 PASS, FAIL, USAGE, INCONCLUSIVE = range(4)  # exit codes
 

@@ -11,7 +11,7 @@ all those that must pass.
 import re
 
 import pytest
-from lib import FAIL, INCONCLUSIVE, PASS, USAGE, needs_haproxy, wait_for
+from lib import FAIL, FAILOVER, INCONCLUSIVE, PASS, USAGE, needs_haproxy, wait_for
 
 pytestmark = pytest.mark.needs("redis")
 
@@ -23,14 +23,6 @@ REDIS = "--timeouts short --max-lost 99999 -- redis"
 READ_ONLY = "You can't write against a read only replica"
 SAVES = "--works 'order saved'"
 JOBS = r"--begins 'accepted (?<job>\d+)' --ends 'finished (?<job>\d+)'"
-
-# Quicker than the row `kill`, which also revives the node. The scenario ends as soon as the cluster
-# serves, so the run itself must wait for the application.
-FAILOVER = """
-    0s  kill leader
-    +0s expect leader in others within 120s
-    +0s expect writes within 120s
-"""
 
 
 def app(*commands):

@@ -1,5 +1,7 @@
 """etcd, beyond the conformance suite."""
 
+# workers: 2
+
 import os
 import re
 import sys

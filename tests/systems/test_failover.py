@@ -4,7 +4,7 @@
 # quiet: a healthy cluster must meet its own short timeouts.
 
 import pytest
-from lib import PASS
+from lib import FAILOVER, PASS
 
 
 @pytest.mark.parametrize(
@@ -15,9 +15,8 @@ from lib import PASS
         pytest.param("-- etcd", marks=pytest.mark.needs("etcd"), id="etcd"),
     ],
 )
-def test_the_cluster_survives_the_loss_of_its_leader(cli, arguments):
-    # Without the assumption, load may extend the deadlines.
-    row = cli.survey("kill", f"--timeouts short {arguments}", RINGLEADER_ASSUME_QUIET="")
+def test_another_node_takes_over_from_a_killed_leader(cli, arguments):
+    run = cli.run(f"--timeouts short {arguments}", FAILOVER)
 
-    assert row["exit"] == PASS, row["reason"]
-    assert row.phases() == dict.fromkeys(["baseline", "fault", "failover", "recovery"], "passed")
+    assert run["exit"] == PASS, run["reason"]
+    assert len(run.events("stop")) == 1

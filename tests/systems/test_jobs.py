@@ -1,6 +1,7 @@
 """Scheduled jobs that are claimed in Redis."""
 
 # slow: it waits for real clusters.
+# workers: 2
 
 import re
 

@@ -1,5 +1,7 @@
 """The user's haproxy.cfg: how it is read, which nodes run, and a real HAProxy with it."""
 
+# workers: 2
+
 import re
 from unittest import mock
 
