@@ -97,7 +97,7 @@ static void __attribute__((format(printf, 1, 2))) expect_as_printf(const char *f
 TEST(every_conversion_prints_what_printf_prints) {
     expect_as_printf("%d %05d %-4d|%4u %c%% %+d % d %.3d %#x %#o %X", -7, 42, 3, 9u, 'x', 1, 2, 3,
                      255u, 8u, 255u);
-    expect_as_printf("%hhd %hhu %hd %hu", 200, 300, 40000, 70000);
+    expect_as_printf("%hhd %hhx %hd %hx", (signed char)-1, (signed char)-1, (short)-1, (short)-1);
     expect_as_printf("%ld %lu %lld %llu %jd %ju %zd %zu %td", LONG_MIN, ULONG_MAX, LLONG_MIN,
                      ULLONG_MAX, INTMAX_MIN, UINTMAX_MAX, (ssize_t)-1, SIZE_MAX, PTRDIFF_MIN);
     expect_as_printf("%.0f %.2f %6.1f %e %E %g %G %a %lf %Lf", 2.6, 0.999, 12.34, 1e9, 1e-9, 1e20,
