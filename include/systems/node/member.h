@@ -16,7 +16,17 @@
     "machine"
 
 /* The shell commands that a member runs.  member.c describes each. */
-enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_LOOKUP, JOB_REPLICA, JOB_COUNT };
+enum member_job {
+    JOB_START,
+    JOB_AGENT,
+    JOB_STATE,
+    JOB_SETTINGS,
+    JOB_WRITE, /* from here on, only for members with a client */
+    JOB_READ,
+    JOB_LOOKUP,
+    JOB_REPLICA,
+    JOB_COUNT
+};
 
 /* Creates the sandbox described by the environment and forks its init process.  Exits with the
  * status of JOB_START.  If it cannot start, the last line on stderr gives the reason. */
@@ -54,5 +64,7 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 
 /* Special values for the delay in a `disk` request to the init process. */
 enum { DISK_FAILS = -1, DISK_FULL = -2 };
+/* The adapter's verb for each job. */
+extern const char *const member_job_verbs[JOB_COUNT];
 /* The environment variables that pass the shell command of each job. */
 extern const char *const member_job_variables[JOB_COUNT];

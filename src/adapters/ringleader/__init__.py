@@ -1,6 +1,6 @@
 """Adapters for the real systems that ringleader tests.
 
-Each adapter subclasses `System`. ringleader runs one process per verb, such as `start`, `state` or
+Each adapter subclasses `System`. ringleader calls it with verbs, such as `start`, `state` or
 `write`, in a node's sandbox. See `ringleader help embedded`. `ringleader new mine.py -- redis`
 generates a subclass to start from.
 """

@@ -85,9 +85,9 @@ class Advice:
 class System(ABC):
     """An adapter for a real system. A subclass's docstring is its help text.
 
-    Each verb runs in its own process, with its own instance. Use __init__() to parse the files in
-    `config` and to set attributes that depend on options. It also runs outside any node, so it must
-    have no side effects."""
+    Each verb has its own instance, and its own process unless the class `is_thread_safe`. Use
+    __init__() to parse the files in `config` and to set attributes that depend on options. It also
+    runs outside any node, so it must have no side effects."""
 
     title: str
     install = ""  # the install command; its `-p DIR` is also searched for programs
@@ -132,6 +132,10 @@ class System(ABC):
     stop_signal = "SIGTERM"  # or SIGINT, for `stop-server`
     needs_root = False  # inside its sandbox
     has_fencing = False  # see node.fence()
+    # role(), the clients and the other queries may run as threads of one process, which saves a
+    # third of the memory. They must then share no connection, use no signals, always time out, and
+    # leave no thread running. A subclass does not inherit this.
+    is_thread_safe = False
 
     # Clients.
     driver: Library | str = ""  # the driver that client() uses; reported with each downtime
@@ -145,6 +149,10 @@ class System(ABC):
         "", "like `programs`, for the action `upgrade` and the survey's upgrade rows"
     )
     run_commands = Option(False, "allows the commands in the --config files to run")
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        cls.is_thread_safe = vars(cls).get("is_thread_safe", False)
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         """Parses the arguments after the system's name. Arguments that are not declared options are

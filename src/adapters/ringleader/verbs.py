@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import NoReturn
 
 from ringleader import description, usage
+from ringleader.agent import Agent
 from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError, attempt, error_message, failures
 from ringleader.node import KIND, NODE, SPARE, WAS_READY, Marker, log
@@ -223,7 +224,11 @@ def run(system_class: type[System], verb: str, words: Sequence[str]) -> int:
         choose_interpreter(system_class, words)
 
     try:
-        return call(system_class(words), verb)
+        system = system_class(words)
+        if verb == "agent":
+            Agent(system, lambda requested: run(system_class, requested, words)).serve()
+            return 0
+        return call(system, verb)
     except ModuleNotFoundError as error:
         log(f"the Python module {error.name} is not installed: {system_class.install}")
         return EXIT_USAGE

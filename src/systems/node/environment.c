@@ -243,6 +243,8 @@ void environment_append_for_external_client(const struct trace_header *header,
 
     append_user_jobs(config, out);
     append_adapter_variables(header, config, set_first(all), out);
+    if (!config->is_user_command[JOB_WRITE])
+        environment_append(out, member_job_variables[JOB_AGENT], config->command[JOB_AGENT]);
     environment_append(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
     environment_append(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
 }

@@ -5,13 +5,15 @@
  * ringleader on stdin and writes reports to stdout.  Times are real time.  It runs these jobs,
  * which are shell commands:
  *
- *     job          purpose                      request  reports
- *     JOB_START    the service itself
- *     JOB_STATE    prints the member's state             state, state-fails
- *     JOB_WRITE    writes the given numbers     write    wrote, client-error, client-silent
- *     JOB_READ     reads all numbers back       read     found, read
- *     JOB_LOOKUP   looks up single numbers      lookup   looked-up
- *     JOB_REPLICA  reads this member's replica  replica  replica-line, -done, -fails
+ *     job           purpose                       request   reports
+ *     JOB_START     the service itself
+ *     JOB_AGENT     runs a class's verbs (agent.h)
+ *     JOB_STATE     prints the member's state               state, state-fails
+ *     JOB_SETTINGS  prints the server's settings  settings  settings line, done or failed
+ *     JOB_WRITE     writes the given numbers      write     wrote, client-error, client-silent
+ *     JOB_READ      reads all numbers back        read      found, read
+ *     JOB_LOOKUP    looks up single numbers       lookup    looked-up
+ *     JOB_REPLICA   reads this member's replica   replica   replica-line, -done, -fails
  *
  * Other requests are freeze, thaw, shutdown, disk and clock.  Other reports are client-exits, note,
  * warning and error.  The external client has only JOB_WRITE and JOB_LOOKUP.
@@ -49,6 +51,7 @@
 #include "systems/disk/disk.h"
 #include "systems/network/intermediary.h"
 #include "systems/network/blocked_socket.h"
+#include "systems/node/agent.h"
 #include "systems/node/components.h"
 #include "systems/node/fence_socket.h"
 #include "systems/node/sandbox_io.h"
@@ -64,7 +67,10 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/requests.h"
 
-const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START",  "RINGLEADER_STATE",
+const char *const member_job_verbs[JOB_COUNT] = { "start", "agent", "state",  "settings",
+                                                  "write", "read",  "lookup", "replica" };
+const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START",  "RINGLEADER_AGENT",
+                                                      "RINGLEADER_STATE",  "RINGLEADER_SETTINGS",
                                                       "RINGLEADER_WRITE",  "RINGLEADER_READ",
                                                       "RINGLEADER_LOOKUP", "RINGLEADER_REPLICA" };
 const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER_BEGINS",
@@ -88,8 +94,10 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #define SILENCE_TIMEOUT_US (15 * US_PER_S) /* after this much silence a state command is killed */
 
 struct job {
-    char *command;   /* NULL: none */
-    pid_t pid;       /* also its process group; 0: not running */
+    char *command; /* NULL: none */
+    pid_t pid;     /* also its process group; 0: not running */
+    /* Not 0 while the job is inside the agent, whose `pid` it then has. */
+    uint64_t request_id;
     bool has_exited; /* with `status`; its output may still be unread */
     int status;
     bool is_silent;                 /* the client's reply is overdue, and this was reported */
@@ -114,7 +122,9 @@ struct member_process {
     bool is_lookup_pending;
     bool has_supervisor; /* JOB_START runs the supervisor instead of the service (supervisor.h) */
     struct supervisor_commands supervised;
-    bool unlocks_dir[JOB_COUNT]; /* only this job may write to the current directory */
+    bool is_user_job[JOB_COUNT]; /* its command is not the adapter's */
+    bool locks_cwd;              /* only the user's jobs may write to the current directory */
+    uint64_t request_count;      /* sent to the agent */
 
     bool reads_output; /* the output of JOB_START is read through `output` */
 
@@ -149,44 +159,69 @@ static bool is_client(enum member_job kind) {
 
 /* Returns true if the job's stderr passes through us, so that we can report why it fails. */
 static bool captures_stderr(enum member_job kind) {
-    return is_client(kind) || kind == JOB_STATE || kind == JOB_REPLICA;
+    return kind != JOB_START && kind != JOB_READ;
 }
 
-/* Returns true for a job that runs only on request and fetches all numbers. */
-static bool is_read(enum member_job kind) {
-    return kind == JOB_READ || kind == JOB_REPLICA;
+/* Returns true for a job that runs once for each request.  The others run all the time. */
+static bool is_query(enum member_job kind) {
+    return kind == JOB_SETTINGS || kind == JOB_READ || kind == JOB_REPLICA;
 }
 
-/* Starts a job in a shell, in its own process group, with pipes for stdin and stdout.  Stdin stays
- * open only for jobs that get requests.  On failure the member exits. */
-static void start_job(struct member_process *self, enum member_job kind) {
-    struct job *job = &self->jobs[kind];
-    int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
-    /* The service gets a socket instead of a pipe, because only a socket can pass a descriptor. */
-    const int result = kind == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
-                                         : pipe2(in, O_CLOEXEC);
-    const bool has_pipes = result == 0 && pipe2(out, O_CLOEXEC) == 0 &&
-                           (!captures_stderr(kind) || pipe2(errors, O_CLOEXEC) == 0);
-    const pid_t pid = has_pipes ? fork() : -1;
+/* Creates the pipe for a job's stdin, or a socket where a descriptor must pass through it. */
+static bool open_stdin(enum member_job kind, int ends[2]) {
+    if (kind != JOB_START && kind != JOB_AGENT)
+        return pipe2(ends, O_CLOEXEC) == 0;
+
+    const int type = kind == JOB_AGENT ? SOCK_SEQPACKET : SOCK_STREAM;
+    return socketpair(AF_UNIX, type | SOCK_CLOEXEC, 0, ends) == 0;
+}
+
+/* Runs a job's command in a shell, in its own process group.  Returns its pid. */
+static pid_t spawn_job(struct member_process *self, enum member_job kind, int in, int out,
+                       int errors) {
+    const pid_t pid = fork();
     if (pid < 0)
         sandbox_io_fail("cannot start a process: ", strerror(errno));
+    if (pid > 0)
+        return pid;
 
-    if (pid == 0) {
-        (void)setsid();
-        if (self->unlocks_dir[kind])
-            mounts_make_cwd_writable_for_process();
+    (void)setsid();
+    if (self->is_user_job[kind] && self->locks_cwd)
+        mounts_make_cwd_writable_for_process();
 
-        /* The service sends us its disk listener.  All its output goes to its log. */
-        if (kind == JOB_START) {
-            (void)sandbox_send_fd(in[0], disk_intercept());
-            if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
-                supervisor_main(self->supervised);
-            in[0] = -1;
-            out[1] = self->reads_output ? self->output.slave_fds[0] : STDERR_FILENO;
-            errors[1] = self->reads_output ? self->output.slave_fds[1] : STDERR_FILENO;
-        }
+    /* The service sends us its disk listener.  All its output goes to its log. */
+    if (kind == JOB_START) {
+        (void)sandbox_send_fd(in, disk_intercept());
+        if (self->has_supervisor && dup2(in, STDIN_FILENO) >= 0)
+            supervisor_main(self->supervised);
+        in = -1;
+        out = self->reads_output ? self->output.slave_fds[0] : STDERR_FILENO;
+        errors = self->reads_output ? self->output.slave_fds[1] : STDERR_FILENO;
+    }
 
-        sandbox_io_exec_shell(job->command, NULL, in[0], out[1], errors[1]);
+    sandbox_io_exec_shell(self->jobs[kind].command, NULL, in, out, errors);
+}
+
+/* Starts a job with pipes for stdin and stdout.  A verb of a class is passed to the agent, unless
+ * that is down.  Stdin stays open only for jobs that get requests.  On failure the member exits. */
+static void start_job(struct member_process *self, enum member_job kind) {
+    struct job *job = &self->jobs[kind];
+    const struct job *agent = &self->jobs[JOB_AGENT];
+    int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
+    if (!open_stdin(kind, in) || pipe2(out, O_CLOEXEC) != 0 ||
+        (captures_stderr(kind) && pipe2(errors, O_CLOEXEC) != 0))
+        sandbox_io_fail("cannot create a pipe: ", strerror(errno));
+
+    *job = (struct job){ job->command, .since_us = self->now_us,
+                         .io = { .stdin_fd = in[1], .stdout_fd = out[0] },
+                         .errors = { .stdin_fd = -1, .stdout_fd = errors[0] } };
+    if (kind > JOB_AGENT && !self->is_user_job[kind] && agent->pid != 0 && !agent->has_exited &&
+        agent_request(agent->io.stdin_fd, ++self->request_count, member_job_verbs[kind],
+                      (int[]){ in[0], out[1], errors[1] })) {
+        job->request_id = self->request_count;
+        job->pid = agent->pid;
+    } else {
+        job->pid = spawn_job(self, kind, in[0], out[1], errors[1]);
     }
 
     close(in[0]);
@@ -195,19 +230,13 @@ static void start_job(struct member_process *self, enum member_job kind) {
         self->disk.listener_fd = sandbox_receive_fd(in[1]);
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
-    *job = (struct job){ job->command, pid, .since_us = self->now_us,
-                         .io = { .stdin_fd = in[1], .stdout_fd = out[0] },
-                         .errors = { .stdin_fd = -1, .stdout_fd = errors[0] } };
     if (captures_stderr(kind)) {
         close(errors[1]);
         (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
     }
 
-    if (is_client(kind) || (kind == JOB_START && self->has_supervisor))
-        return;
-
-    close(in[1]);
-    job->io.stdin_fd = -1;
+    if (!is_client(kind) && kind != JOB_AGENT && !(kind == JOB_START && self->has_supervisor))
+        sys_close(&job->io.stdin_fd);
 }
 
 static void log_error_line(struct job *job, const char *line, size_t length) {
@@ -308,15 +337,68 @@ static void set_state(struct member_process *self, const char *state) {
     self->state_expires_us = self->now_us + STATE_EXPIRY_US;
 }
 
-static void report_replica_end(const struct job *job) {
+/* Reports the line `done`, or `failure_prefix` and the reason. */
+static void report_query_end(const struct job *job, const char *done, const char *failure_prefix) {
     if (!job->has_exited)
-        sandbox_io_report("replica-fails ", "timed out");
+        sandbox_io_report(failure_prefix, "timed out");
     else if (job->status == 0)
-        sandbox_io_report("replica-done", "");
+        sandbox_io_report(done, "");
     else if (last_error(job).text[0] != '\0')
-        sandbox_io_report("replica-fails ", last_error(job).text);
+        sandbox_io_report(failure_prefix, last_error(job).text);
     else
-        sandbox_io_report("replica-fails ", text_temp("exit status %d", job->status));
+        sandbox_io_report(failure_prefix, text_temp("exit status %d", job->status));
+}
+
+static void report_setting(const char *line) {
+    char redacted[SANDBOX_LINE_BYTES];
+    const int name_length = (int)strcspn(line, "=");
+    struct text text = text_init(redacted, sizeof redacted);
+    text_append_n(&text, line, (size_t)name_length);
+    redact_append(&text, line + name_length, strlen(line + name_length));
+    sandbox_io_report("settings line ", redacted);
+}
+
+/* Applies a line from the agent to the job of its request. */
+static void on_agent_reply(struct member_process *self, const char *line) {
+    struct agent_reply reply;
+    if (!agent_parse_reply(line, &reply))
+        return;
+
+    struct job *job = self->jobs;
+    while (job < self->jobs + JOB_COUNT && job->request_id != reply.request_id)
+        job++;
+
+    if (job == self->jobs + JOB_COUNT) { /* it has been ended in the meantime */
+        if (reply.pid != 0)
+            (void)kill(-reply.pid, SIGKILL);
+    } else if (reply.pid != 0) {
+        job->pid = reply.pid;
+        job->request_id = 0;
+    } else {
+        job->has_exited = true;
+        job->status = reply.status;
+    }
+}
+
+/* Records the exit of a child.  If it is the agent, the jobs inside it end with its error. */
+static void record_exit(struct member_process *self, pid_t pid, int status) {
+    struct job *agent = &self->jobs[JOB_AGENT];
+    struct text line = text_local(200);
+    /* A process that the agent has forked announces itself before it can exit. */
+    while (agent->pid != 0 && sandbox_io_read_line(&agent->io, &line))
+        on_agent_reply(self, line.data);
+    if (pid == agent->pid)
+        drain_stderr(agent);
+
+    for (struct job *job = self->jobs; job < self->jobs + JOB_COUNT; job++) {
+        if (job->pid != pid || job->has_exited)
+            continue;
+
+        job->has_exited = true;
+        job->status = process_shell_status(status);
+        if (job->request_id != 0)
+            job->stderr_tail = agent->stderr_tail;
+    }
 }
 
 /* Kills the remaining processes of a job and reports the consequence: an unknown state, a write
@@ -326,7 +408,9 @@ static void end_job(struct member_process *self, enum member_job kind) {
     if (job->pid == 0)
         return;
 
-    (void)kill(-job->pid, SIGKILL);
+    /* A thread of the agent cannot be killed.  It ends when it finds its pipes closed. */
+    if (job->request_id == 0)
+        (void)kill(-job->pid, SIGKILL);
     if (captures_stderr(kind))
         drain_final_stderr(job);
     if (is_client(kind))
@@ -346,7 +430,9 @@ static void end_job(struct member_process *self, enum member_job kind) {
     if (kind == JOB_READ)
         sandbox_io_report("read ", job->has_exited && job->status == 0 ? "complete" : "failed");
     if (kind == JOB_REPLICA)
-        report_replica_end(job);
+        report_query_end(job, "replica-done", "replica-fails ");
+    if (kind == JOB_SETTINGS)
+        report_query_end(job, "settings done", "settings failed ");
 
     sys_close(&job->io.stdin_fd);
     sys_close(&job->io.stdout_fd);
@@ -382,8 +468,12 @@ static void on_output(struct member_process *self, enum member_job kind, const c
     self->jobs[kind].has_output = true;
     self->jobs[kind].is_silent = false;
     self->jobs[kind].since_us = self->now_us;
+    if (kind == JOB_AGENT)
+        on_agent_reply(self, line);
     if (kind == JOB_STATE)
         set_state(self, line);
+    if (kind == JOB_SETTINGS)
+        report_setting(line);
     if (kind == JOB_WRITE)
         report_write_result(self, line);
     if (kind == JOB_READ)
@@ -413,8 +503,7 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
     struct job *job = &self->jobs[kind];
     struct text line = text_local(2048), rest = text_local(2048);
     if (job->pid == 0) {
-        /* A read runs only on request; the other jobs run all the time, if they have a command. */
-        const bool should_run = !is_read(kind) && job->command != NULL;
+        const bool should_run = !is_query(kind) && job->command != NULL;
         if (should_run && self->now_us >= job->since_us + JOB_RESTART_DELAY_US)
             start_job(self, kind);
         return false;
@@ -440,10 +529,12 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
     if (kind == JOB_WRITE)
         report_silence(self);
 
-    /* A stuck client stays stuck, as an application would.  A read fetches all numbers, so it gets
-     * a longer timeout than a state command. */
-    const int64_t timeout_us = is_read(kind) ? 4 * SILENCE_TIMEOUT_US : SILENCE_TIMEOUT_US;
-    if (job->has_exited || (!is_client(kind) && self->now_us > job->since_us + timeout_us))
+    /* A stuck client stays stuck, as an application would.  A query may fetch all numbers, so it
+     * gets a longer timeout than a state command. */
+    const int64_t timeout_us = is_query(kind)      ? 4 * SILENCE_TIMEOUT_US
+                               : kind == JOB_STATE ? SILENCE_TIMEOUT_US
+                                                   : TIME_NEVER;
+    if (job->has_exited || self->now_us - job->since_us > timeout_us)
         end_job(self, kind);
     return false;
 }
@@ -627,6 +718,8 @@ static void on_request(struct member_process *self, const char *line) {
         start_job(self, JOB_READ);
     } else if (text_equal(line, "replica")) {
         start_job(self, JOB_REPLICA);
+    } else if (text_equal(line, "settings") && self->jobs[JOB_SETTINGS].pid == 0) {
+        start_job(self, JOB_SETTINGS);
     }
 }
 
@@ -662,7 +755,7 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
             disk_handle_call(disk, &call, self->now_us);
         }
 
-        for (int i = JOB_STATE; i <= WATCH_STDIN; i++)
+        for (int i = JOB_AGENT; i <= WATCH_STDIN; i++)
             has_input |= fds[i].revents != 0;
     } while (!has_input && disk->queued_count == waiting && self->now_us < until_us);
 }
@@ -678,6 +771,8 @@ static _Noreturn void serve(struct member_process *self) {
                              0 };
     if (!self->is_instance && self->jobs[JOB_START].command != NULL)
         start_job(self, JOB_START);
+    if (self->jobs[JOB_AGENT].command != NULL)
+        start_job(self, JOB_AGENT);
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
@@ -691,14 +786,8 @@ static _Noreturn void serve(struct member_process *self) {
         const struct job *service = &self->jobs[JOB_START];
         int status;
 
-        for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-            for (struct job *job = self->jobs; job < self->jobs + JOB_COUNT; job++) {
-                if (job->pid != pid)
-                    continue;
-                job->has_exited = true;
-                job->status = process_shell_status(status);
-            }
-        }
+        for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;)
+            record_exit(self, pid, status);
 
         if (self->is_instance)
             serve_instance(self);
@@ -718,7 +807,7 @@ static _Noreturn void serve(struct member_process *self) {
         const bool has_space = self->disk.queued_count < DISK_QUEUE_MAX;
         fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener_fd : -1, POLLIN, 0 };
 
-        for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
+        for (enum member_job i = JOB_AGENT; i < JOB_COUNT; i++) {
             if (!self->is_paused && serve_job(self, i))
                 wait_us = 0;
             const bool watched = !self->is_paused && self->jobs[i].pid != 0;
@@ -787,14 +876,14 @@ static void mount_files(struct member_process *self, const char *dir, FILE *sock
         sandbox_io_fail("", info.text);
 
     const char *user_jobs = pop_variable(MEMBER_USER_JOBS_VARIABLE);
-    if (strstr(user_jobs, MEMBER_USER_INSTANCE) != NULL ||
-        (strstr(user_jobs, member_job_variables[JOB_START]) != NULL && !plan.has_config)) {
-        mounts_make_cwd_writable();
-        return;
-    }
-
     for (int i = JOB_STATE; i < JOB_COUNT; i++)
-        self->unlocks_dir[i] = strstr(user_jobs, member_job_variables[i]) != NULL;
+        self->is_user_job[i] = strstr(user_jobs, member_job_variables[i]) != NULL;
+
+    self->locks_cwd =
+        strstr(user_jobs, MEMBER_USER_INSTANCE) == NULL &&
+        (strstr(user_jobs, member_job_variables[JOB_START]) == NULL || plan.has_config);
+    if (!self->locks_cwd)
+        mounts_make_cwd_writable();
 }
 
 void member_main(void) {

@@ -490,40 +490,44 @@ struct short_text sandbox_address(uint8_t node) {
     return short_format("10.77.0.%d", node + 1);
 }
 
-/* A message of one byte over a local socket, with space for a descriptor. */
+/* A message over a local socket, with space for descriptors. */
 struct fd_message {
     struct msghdr head;
     struct iovec data;
-    char byte;
+    char bytes[SANDBOX_MESSAGE_BYTES];
     _Alignas(struct cmsghdr) char control[64];
 };
 
-/* Prepares a message for sending or receiving.  Returns the place for the descriptor. */
-static struct cmsghdr *fd_message_init(struct fd_message *self) {
+/* Prepares a message for sending or receiving.  Returns the place for the descriptors. */
+static struct cmsghdr *fd_message_init(struct fd_message *self, size_t length, size_t fd_count) {
+    const size_t control_bytes = fd_count > 0 ? CMSG_SPACE(fd_count * sizeof(int)) : 0;
+    REQUIRE(length > 0 && length <= sizeof self->bytes && control_bytes <= sizeof self->control);
     *self = (struct fd_message){ .head = { .msg_iov = &self->data,
                                            .msg_iovlen = 1,
                                            .msg_control = self->control,
-                                           .msg_controllen = CMSG_SPACE(sizeof(int)) },
-                                 .data = { &self->byte, 1 } };
+                                           .msg_controllen = (socklen_t)control_bytes },
+                                 .data = { self->bytes, length } };
     return self->head.msg_control;
 }
 
-bool sandbox_send_fd(int socket, int fd) {
+bool sandbox_send_fds(int socket, const char *text, const int *fds, size_t count) {
     struct fd_message message;
-    struct cmsghdr *control = fd_message_init(&message);
-    *control = (struct cmsghdr){ .cmsg_len = CMSG_LEN(sizeof fd),
+    struct cmsghdr *control = fd_message_init(&message, strlen(text), count);
+    *control = (struct cmsghdr){ .cmsg_len = (socklen_t)CMSG_LEN(count * sizeof *fds),
                                  .cmsg_level = SOL_SOCKET,
                                  .cmsg_type = SCM_RIGHTS };
-    memcpy(CMSG_DATA(control), &fd, sizeof fd);
-    if (fd < 0)
-        message.head.msg_controllen = 0;
+    memcpy(CMSG_DATA(control), fds, count * sizeof *fds);
+    memcpy(message.bytes, text, message.data.iov_len);
+    return sendmsg(socket, &message.head, 0) == (ssize_t)message.data.iov_len;
+}
 
-    return sendmsg(socket, &message.head, 0) == 1;
+bool sandbox_send_fd(int socket, int fd) {
+    return sandbox_send_fds(socket, ".", &fd, fd >= 0);
 }
 
 int sandbox_receive_fd(int socket) {
     struct fd_message message;
-    struct cmsghdr *control = fd_message_init(&message);
+    struct cmsghdr *control = fd_message_init(&message, 1, 1);
     int fd;
     /* The socket may be non-blocking, so wait in poll(), again if a signal interrupts it. */
     while (poll(&(struct pollfd){ socket, POLLIN, 0 }, 1, -1) < 0)

@@ -75,7 +75,11 @@ bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool
  * the working directory if it exists there. */
 bool sandbox_enter(pid_t opener);
 
-/* Sends a descriptor over a Unix socket.  An `fd` of -1 sends a message without one. */
+/* Sends `text`, which has 1 to SANDBOX_MESSAGE_BYTES bytes, and up to three descriptors over a Unix
+ * socket. */
+enum { SANDBOX_MESSAGE_BYTES = 100 };
+bool sandbox_send_fds(int socket, const char *text, const int *fds, size_t count);
+/* Sends a descriptor to sandbox_receive_fd().  An `fd` of -1 sends a message without one. */
 bool sandbox_send_fd(int socket, int fd);
 /* Waits for a descriptor and sets close-on-exec.  Returns -1 if none was sent or the peer has
  * closed. */

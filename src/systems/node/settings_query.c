@@ -1,4 +1,4 @@
-/* Queries each node's supervisor for the server's version and settings. */
+/* Queries each node for its server's version and settings. */
 #include "systems/node/settings_query.h"
 
 #include <string.h>
@@ -11,13 +11,12 @@
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "systems/node/query.h"
-#include "systems/node/supervisor.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 
-static const char request[] = SUPERVISOR_PREFIX "settings";
+static const char request[] = "settings";
 
 static void send_query(struct host *host, struct node_set nodes) {
     while (!set_is_empty(nodes))

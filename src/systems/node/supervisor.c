@@ -18,7 +18,6 @@
 #include <sys/signalfd.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -50,8 +49,7 @@ struct supervisor {
     struct supervisor_commands commands;
     struct process requests; /* only `out`, our stdin, and its buffer */
     int signal_fd;           /* a signalfd for SIGTERM and SIGCHLD */
-    struct child start_child, action, settings;
-    FILE *settings_output;                 /* in memory; NULL unless that verb runs */
+    struct child start_child, action;
     struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
     enum component_status status[COMPONENT_COUNT];
     int64_t next_watch_ns;
@@ -137,7 +135,6 @@ static void reap(struct supervisor *self) {
     for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
         (void)record_exit(&self->start_child, pid, status);
         (void)record_exit(&self->action, pid, status);
-        (void)record_exit(&self->settings, pid, status);
 
         for (enum component i = 0; i < COMPONENT_COUNT; i++) {
             struct child *verb = &self->revived[i];
@@ -229,41 +226,6 @@ static void poll_action(struct supervisor *self) {
     redact_append(&message, self->last_line, strlen(self->last_line));
     reply(message.data);
     release_action(self);
-}
-
-/* ---- the verb `settings` ---------------------------------------------------------------- */
-
-static void begin_settings(struct supervisor *self) {
-    self->settings_output = fdopen(memfd_create("settings", MFD_CLOEXEC), "r");
-    if (self->settings_output == NULL)
-        sandbox_io_fail("cannot create an in-memory file: ", strerror(errno));
-
-    self->settings =
-        spawn(self->commands.verb_command, "settings", NULL, -1, fileno(self->settings_output));
-}
-
-static void poll_settings(struct supervisor *self) {
-    if (self->settings_output == NULL || self->settings.is_running)
-        return;
-
-    char *line = NULL, last[LINE_BYTES] = "the adapter's `settings` command failed";
-    size_t bytes = 0;
-    rewind(self->settings_output);
-    while (getline(&line, &bytes, self->settings_output) > 0) {
-        line[strcspn(line, "\r\n")] = '\0';
-        char *free_text = self->settings.status == 0 ? line + strcspn(line, "=") : line;
-        redact_in_place(free_text, strlen(free_text));
-
-        if (self->settings.status == 0)
-            reply(text_temp("settings line %s", line));
-        else if (line[0] != '\0')
-            text_copy(last, sizeof last, line);
-    }
-
-    reply(self->settings.status == 0 ? "settings done" : text_temp("settings failed %s", last));
-    free(line);
-    fclose(self->settings_output);
-    self->settings_output = NULL;
 }
 
 /* ---- the manager and the server --------------------------------------------------------- */
@@ -374,8 +336,6 @@ static void on_request(struct supervisor *self, const char *line) {
         reply("started");
     } else if (text_starts_with(line, "call ")) {
         begin_action(self, line + strlen("call "));
-    } else if (text_equal(line, "settings")) {
-        begin_settings(self);
     } else if (text_equal(line, "abandon")) {
         (void)signal_child(&self->action, SIGKILL);
         release_action(self);
@@ -470,7 +430,6 @@ void supervisor_main(struct supervisor_commands commands) {
         handle_signals(&self);
         reap(&self);
         poll_action(&self);
-        poll_settings(&self);
         watch_components(&self);
     }
 

@@ -1,5 +1,5 @@
 /* The process inside a node's sandbox that runs an adapter's subcommands (verbs).  It exists only
- * if the adapter has actions, a failover manager, a `settings` verb or one-time setup steps.
+ * if the adapter has actions, a failover manager, a server pattern or one-time setup steps.
  *
  * It replaces the start command as the child of the member's init process, and exits when that
  * command would.  Everything it starts is therefore subject to the node's disk faults.  It reads
@@ -7,8 +7,6 @@
  *
  *     start            runs the start command            started
  *     call ID VERB [B] runs an action, one at a time     ended ID STATUS LAST-LINE
- *     settings         runs that verb                    settings line LINE (for each), then
- *                                                        settings done or settings failed REASON
  *     abandon          kills the action                  (no reply)
  *     kill PART        kills a component's processes     killed PART COUNT (-1 without /proc)
  *     pause PART       stops them                        paused PART COUNT (-1 without /proc)

@@ -1,14 +1,19 @@
 """A minimal JSON-over-HTTP client."""
 
 import json
-import ssl
+import threading
 from collections.abc import Mapping
 from functools import cache
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ringleader.errors import Failed, error_message
+from ringleader.library import Library
 from ringleader.network import Reconnector
+
+if TYPE_CHECKING:
+    from ssl import SSLContext
+
+_http = Library("http.client")  # with ssl and email it takes 3 MB, and `start` seldom needs it
 
 
 class HttpError(Failed):
@@ -20,20 +25,27 @@ class HttpError(Failed):
         self.reply = reply
 
 
-@cache
-def _link(
-    host: str, port: int, timeout_s: float, tls: ssl.SSLContext | None
-) -> Reconnector[HTTPConnection]:
-    def connect(host: str) -> HTTPConnection:
+def _new_link(host: str, port: int, timeout_s: float, tls: "SSLContext | None") -> Reconnector[Any]:
+    def connect(host: str) -> Any:
         connection = (
-            HTTPSConnection(host, port, timeout=timeout_s, context=tls)
+            _http.HTTPSConnection(host, port, timeout=timeout_s, context=tls)
             if tls
-            else HTTPConnection(host, port, timeout=timeout_s)
+            else _http.HTTPConnection(host, port, timeout=timeout_s)
         )
         connection.connect()
         return connection
 
     return Reconnector(connect, [host])
+
+
+class _Links(threading.local):
+    """Each thread has its own connections, which are closed when it ends."""
+
+    def __init__(self) -> None:
+        self.get = cache(_new_link)
+
+
+_links = _Links()
 
 
 def http_request(
@@ -45,7 +57,7 @@ def http_request(
     method: str = "",
     headers: Mapping[str, str] | None = None,
     timeout_s: float = 1,
-    tls: ssl.SSLContext | None = None,
+    tls: "SSLContext | None" = None,
 ) -> Any:
     """Sends a GET, or a POST with `body` as JSON, on a persistent connection. Returns the response
     body, parsed if it is a JSON object or list. Raises HttpError, Refused if it cannot connect, or
@@ -53,12 +65,12 @@ def http_request(
     content = None if body is None else json.dumps(body)
     method = method or ("POST" if content else "GET")
     try:
-        with _link(host, port, timeout_s, tls) as connection:
+        with _links.get(host, port, timeout_s, tls) as connection:
             connection.request(method, path, content, headers or {})
             response = connection.getresponse()
             text = response.read().decode(errors="replace").strip()
         reply = json.loads(text) if text.startswith(("{", "[")) else text
-    except (HTTPException, json.JSONDecodeError) as error:
+    except (_http.HTTPException, json.JSONDecodeError) as error:
         raise Failed(error_message(error)) from error
 
     if response.status >= 300:

@@ -8,7 +8,6 @@ import signal
 from abc import abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
 from typing import Any
 from urllib.parse import quote
 
@@ -75,6 +74,7 @@ class Session:
         self._connection = psycopg2.connect(
             host=host, port=port, dbname=database, user=user, sslmode="disable", async_=True
         )
+        self._node: str | None = None
         self._wait(timeout_s / 2)
 
     def _wait(self, timeout_s: float) -> None:
@@ -111,12 +111,9 @@ class Session:
     def is_primary(self) -> bool:
         return not self.value("select pg_is_in_recovery()")
 
-    @cached_property
-    def _node(self) -> str | None:
-        """Asks the server for its address, since the host may be a proxy."""
-        return node_at(self.value("select host(inet_server_addr())"))
-
     def node(self) -> str | None:
+        """Asks the server for its address once, since the host may be a proxy."""
+        self._node = self._node or node_at(self.value("select host(inet_server_addr())"))
         return self._node
 
     def put(self, number: int) -> None:

@@ -65,6 +65,7 @@ class Mariadb(MysqlBase):
     """
 
     title = "MariaDB"
+    is_thread_safe = True
     install = "sudo apt install mariadb-server python3-pymysql"
     store_nodes = "1"
     has_short_timeouts = False

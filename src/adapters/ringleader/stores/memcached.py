@@ -40,6 +40,7 @@ class Memcached(System):
     """
 
     title = "Memcached"
+    is_thread_safe = True
     install = "sudo apt install memcached python3-pymemcache"
     libraries = (pymemcache,)
     driver = pymemcache

@@ -53,6 +53,7 @@ class Postgres(PostgresBase):
     """
 
     title = "PostgreSQL"
+    is_thread_safe = True
     install = "sudo apt install postgresql python3-psycopg2"
     config_kinds = (HBA_FILE, ONE_SERVER_FILE)
     store_nodes = "1"

@@ -178,6 +178,7 @@ class Etcd(System):
     driver = etcd3
     has_lookup = True
     procedures = {"wipe": "rejoin"}
+    is_thread_safe = True
     cost = Cost(millicores=140, memory_mib=90, disk_mib=130)
     advice = Advice(
         downtime="for quicker elections, see `--election-timeout`; "
@@ -440,7 +441,11 @@ class Etcd(System):
 
 
 class EtcdClient(Client):
-    GRPC_OPTIONS = (("grpc.enable_http_proxy", 0), ("grpc.max_receive_message_length", -1))
+    GRPC_OPTIONS = (
+        ("grpc.enable_http_proxy", 0),
+        ("grpc.max_receive_message_length", -1),
+        ("grpc.use_local_subchannel_pool", 1),  # or the clients of a node share one connection
+    )
 
     def __init__(self, timeout_s: float) -> None:
         self._timeout_s = timeout_s

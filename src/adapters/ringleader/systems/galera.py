@@ -145,6 +145,7 @@ class Galera(MysqlCluster):
     has_many_leaders = True
     ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
     procedures = {"full-disk": "rejoin"}
+    is_thread_safe = True
     cost = Cost(millicores=115, memory_mib=170, disk_mib=60)
     advice = Advice(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",

@@ -150,6 +150,7 @@ class Keepalived(VirtualIpSystem):
     config_kinds = (KEEPALIVED_FILE,)
     quorum_kind = "none"
     manager_pattern = "--dont-fork"
+    is_thread_safe = True
     cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
     advice = Advice(
         downtime="for a quicker failover, see `advert_int`",

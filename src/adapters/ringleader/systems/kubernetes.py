@@ -173,6 +173,7 @@ class Kubernetes(System):
     driver = kubernetes
     has_external_client = False
     stores_data = False  # the schedulers are stateless, and the API server does not fail over
+    is_thread_safe = True
     cost = Cost(millicores=110, memory_mib=200, disk_mib=50)
     advice = Advice(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "

@@ -236,6 +236,7 @@ class Mysql(MysqlCluster):
     ports = {PORT: "mysql", XCOM_PORT: "xcom"}
     preparations = {"kill-all": "disable-autostart"}
     procedures = {"kill-all": "restart-group", "wipe": "rejoin"}
+    is_thread_safe = True
     cost = Cost(millicores=180, memory_mib=660, disk_mib=150)
     advice = Advice(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",

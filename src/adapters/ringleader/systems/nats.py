@@ -186,6 +186,7 @@ class Nats(System):
     server_pattern = "nats-server --config"
     driver = "our own NATS client"
     has_lookup = True
+    is_thread_safe = True
     cost = Cost(millicores=85, memory_mib=70, disk_mib=1)
     advice = Advice(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "

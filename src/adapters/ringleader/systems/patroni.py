@@ -224,6 +224,7 @@ class Patroni(PostgresCluster):
     has_fencing = True
     procedures = {"wipe": "replace-etcd"}
     proxy = Proxy(PORT, http_check("/primary"), API_PORT, check_pattern=PROXY_CHECK)
+    is_thread_safe = True
     cost = Cost(millicores=95, memory_mib=120, disk_mib=150)
     advice = replace(
         PostgresCluster.advice,

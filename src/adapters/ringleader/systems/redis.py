@@ -153,6 +153,7 @@ class Redis(RedisBase):
         check_pattern=r"redis-check|send (ping|role|info replication)",
         sentinel_port=SENTINEL_PORT,
     )
+    is_thread_safe = True
     cost = Cost(millicores=60, memory_mib=80, disk_mib=1)
     advice = replace(
         RedisBase.advice,

@@ -90,6 +90,7 @@ class RedisCluster(RedisBase):
     ports = {PORT: "redis", BUS_PORT: "bus"}
     server_pattern = "[cluster]"
     reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisBase.reported)
+    is_thread_safe = True
     cost = Cost(millicores=50, memory_mib=100, disk_mib=1)
     advice = replace(
         RedisBase.advice,

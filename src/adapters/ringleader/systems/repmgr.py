@@ -194,6 +194,7 @@ class Repmgr(PostgresCluster):
         "kill-all": "start-repmgrd",
         "rolling-restart": "maintenance-off",
     }
+    is_thread_safe = True
     cost = Cost(millicores=75, memory_mib=90, disk_mib=30)
     advice = replace(
         PostgresCluster.advice,

@@ -14,6 +14,7 @@ class Valkey(Redis):
         "valkey-server redis-py"
     )
     program_names = ("valkey-server", "redis-server")
+    is_thread_safe = True
 
     @action
     def coordinated_failover(self) -> str:

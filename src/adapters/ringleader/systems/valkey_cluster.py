@@ -11,3 +11,4 @@ class ValkeyCluster(RedisCluster):
     product = Valkey.product
     install = Valkey.install
     program_names = Valkey.program_names
+    is_thread_safe = True

@@ -289,6 +289,7 @@ class Vault(System):
     server_pattern = f"-config={CONFIGURATION}"
     driver = "Python's http.client"
     has_lookup = True
+    is_thread_safe = True
     cost = Cost(millicores=135, memory_mib=140, disk_mib=1)
     advice = Advice(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "

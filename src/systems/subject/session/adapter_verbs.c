@@ -18,8 +18,8 @@
 #include "systems/subject/trace/setup.h"
 
 static const char reserved_verbs[] =
-    "describe help new settings version start state write read lookup manager server " VERBS_ONCE
-    " " VERB_CHECK_OPTIONS;
+    "describe help new settings version start agent state write read lookup manager "
+    "server " VERBS_ONCE " " VERB_CHECK_OPTIONS;
 
 /* Parses the action names under `key` into list[0, ACTION_LIST_BYTES). */
 static enum err read_names(const struct adapter_file *file, const char *key, char *list,
@@ -207,7 +207,6 @@ enum err adapter_verbs_configure(const struct adapter_file *file, struct system_
     config->has_before_start = action_is_listed(once, VERB_BEFORE_START);
     config->has_after_start = action_is_listed(once, VERB_AFTER_START);
     if (once[0] == '\0' && adapter_file_value(file, "actions")[0] == '\0' &&
-        adapter_file_value(file, "settings")[0] == '\0' &&
         adapter_file_value(file, "server")[0] == '\0' &&
         adapter_file_value(file, "manager")[0] == '\0')
         return ERR_NONE;

@@ -561,8 +561,6 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
 
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
-    static const char *const verbs[JOB_COUNT] = { "start", "state",  "write",
-                                                  "read",  "lookup", "replica" };
     const struct program_config *programs = &header->programs;
     const struct system_setup *setup = programs_setup(programs);
     struct system_config config = { .ports = "" };
@@ -576,12 +574,16 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
 
     /* The user's command for each job; "" leaves the job to the adapter.  Without an adapter, the
      * node command itself starts a member. */
-    const char *user_command[JOB_COUNT] = { file.metadata[0] != '\0' ? "" : programs->command,
-                                            setup->state_command,
-                                            setup->client_command,
-                                            setup->client_command,
-                                            setup->client_command,
-                                            "" };
+    const char *user_command[JOB_COUNT] = {
+        [JOB_START] = file.metadata[0] != '\0' ? "" : programs->command,
+        [JOB_AGENT] = "",
+        [JOB_STATE] = setup->state_command,
+        [JOB_SETTINGS] = "",
+        [JOB_WRITE] = setup->client_command,
+        [JOB_READ] = setup->client_command,
+        [JOB_LOOKUP] = setup->client_command,
+        [JOB_REPLICA] = "",
+    };
 
     err = adapter_file_format_path(&file, config.path, info);
     if (err == ERR_NONE)
@@ -592,20 +594,20 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     if (err == ERR_NONE)
         err = adapter_file_copy_value(&file, "ports", config.ports, sizeof config.ports, info);
 
-    /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The user's
-     * client handles several jobs, and gets the verb as an argument. */
+    /* The user's client handles several jobs, and gets the verb as an argument. */
     for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
-        if ((i == JOB_STATE && setup->has_roles_by_work) ||
+        if ((i == JOB_AGENT && !file.is_class) || (i == JOB_STATE && setup->has_roles_by_work) ||
+            (i == JOB_SETTINGS && !setup->reports_settings) ||
             (i == JOB_LOOKUP && !setup->has_lookups) ||
             (i == JOB_REPLICA && !setup->compares_members))
             continue;
 
         config.is_user_command[i] = user_command[i][0] != '\0';
         if (!config.is_user_command[i])
-            err = adapter_file_format_command(&file, verbs[i], config.command[i], info);
+            err = adapter_file_format_command(&file, member_job_verbs[i], config.command[i], info);
         else
             ENSURE(text_format_exact(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s",
-                                     user_command[i], i >= JOB_WRITE ? verbs[i] : ""));
+                                     user_command[i], i >= JOB_WRITE ? member_job_verbs[i] : ""));
     }
 
     return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;
