@@ -82,6 +82,7 @@ struct system {
     struct service service;
 
     bool has_input[SANDBOXES_MAX]; /* frames or lines may be waiting */
+    bool has_exec_notice;          /* the pipe of `ringleader exec` is readable */
     bool reports_leaders;          /* the state command has named a leader at least once */
     int64_t next_tick_us;
     int64_t paused_since_ns;      /* 0: not paused */
@@ -387,7 +388,7 @@ static int64_t do_pending_work(struct system *self) {
     self->paused_since_ns = 0;
 
     /* A command from `ringleader exec` can have the same impact as a fault. */
-    while (has_event_space(self) && members_emit_exec(&self->members))
+    while (self->has_exec_notice && has_event_space(self) && members_emit_exec(&self->members))
         workload_request_read(&self->workload);
 
     virtual_network_report_resets(&self->network);
@@ -444,6 +445,7 @@ static int64_t run_iteration(struct task *task) {
     const struct pollfd *external_fds = &task->fds[1 + 2 * self->node_count];
     for (int i = 0; i < 2 * (SANDBOXES_MAX - CLIENT_EXTERNAL); i++)
         self->has_input[CLIENT_EXTERNAL + i / 2] |= external_fds[i].revents != 0;
+    self->has_exec_notice = external_fds[2 * (SANDBOXES_MAX - CLIENT_EXTERNAL)].revents != 0;
     const int64_t wait_ns = do_pending_work(self);
 
     for (uint8_t id = 0; id < self->node_count; id++) {

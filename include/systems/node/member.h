@@ -55,6 +55,8 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_REQUEST_VARIABLE "RINGLEADER_REQUEST"
 /* If set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
+/* If set, the member will get no disk fault. */
+#define MEMBER_RELIABLE_DISK_VARIABLE "RINGLEADER_RELIABLE_DISK"
 /* The list for redact_inherit(). */
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* Lists the commands that the user supplied instead of an adapter.  Each item is a name from

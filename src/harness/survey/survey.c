@@ -48,13 +48,16 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     run->spec = request->spec;
     text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, run->name);
 
-    /* Only the rows that step a clock pay the cost of intercepting clock calls. */
-    system_setup(&run->spec.header)->movable_clocks =
-        fault->survey->expected_impact == IMPACT_CLOCKS_STEPPED || request->virtualizes_clocks;
+    /* Only the rows that need it pay the cost of intercepting clock calls or writes. */
+    struct system_setup *setup = system_setup(&run->spec.header);
+    const enum impact impact = fault->survey->expected_impact;
+    setup->movable_clocks = impact == IMPACT_CLOCKS_STEPPED || request->virtualizes_clocks;
+    setup->has_reliable_disks =
+        impact != IMPACT_DISK_OPS_DELAYED && impact != IMPACT_DISK_OPS_FAILED;
 
     run->priority = (int)fault->survey->priority;
     if (run->order.part > 0 && (int)run->order.part == self->shared->link_count) {
-        system_setup(&run->spec.header)->switches_over_first = true;
+        setup->switches_over_first = true;
         run->priority = PRIORITY_LONG;
     }
 }

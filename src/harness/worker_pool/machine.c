@@ -85,20 +85,22 @@ static void read_cgroup_hierarchy(struct machine *self, const char *list, const 
     }
 }
 
+int64_t machine_free_disk_bytes(const char *dir) {
+    struct statvfs disk;
+    return statvfs(dir, &disk) == 0 && disk.f_blocks > 0 ? (int64_t)(disk.f_bavail * disk.f_frsize)
+                                                         : MACHINE_UNLIMITED;
+}
+
 struct machine machine_read(const char *dir) {
     const struct cpu_totals cores = cpu_meter_read_cores();
     const int64_t available_kib = read_number("/proc", "meminfo", "MemAvailable:");
     struct machine self = {
         .cores = cores.cores > 0 ? cores.cores : 1,
         .free_memory_bytes = available_kib >= 0 ? available_kib * 1024 : MACHINE_UNLIMITED,
-        .free_disk_bytes = MACHINE_UNLIMITED,
+        .free_disk_bytes = machine_free_disk_bytes(dir),
         .oom_kills = -1,
     };
     self.quota_cores = self.cores;
-
-    struct statvfs disk;
-    if (statvfs(dir, &disk) == 0 && disk.f_blocks > 0)
-        self.free_disk_bytes = (int64_t)(disk.f_bavail * disk.f_frsize);
 
     char list[FILE_BYTES];
     (void)sys_read_file("/proc/self/cgroup", list, sizeof list);

@@ -19,6 +19,8 @@ struct machine {
 
 /* Reads the available resources.  The disk is the one that holds `dir`. */
 struct machine machine_read(const char *dir);
+/* Returns only `free_disk_bytes`, with one system call instead of dozens. */
+int64_t machine_free_disk_bytes(const char *dir);
 /* Returns true if the machine can provide `total` and keep a quarter of each resource in reserve
  * for starts, failovers and growth. */
 bool machine_has_capacity(const struct machine *self, struct resources total);

@@ -178,7 +178,11 @@ void log_follower_poll(struct log_follower *self) {
     if (self->pending_next == self->pending_count)
         self->pending_next = self->pending_count = 0;
 
-    log_scanner_find_files(self->scanner);
+    /* Servers create their logs as they start, so once a second is often enough. */
+    const bool ends_second = now_us(self) >= self->flush_us;
+    if (ends_second)
+        log_scanner_find_files(self->scanner);
+
     self->first_node = (uint8_t)((self->first_node + 1) % nodes);
     for (uint8_t i = 0; i < nodes; i++) {
         const uint8_t node = (uint8_t)((self->first_node + i) % nodes);
@@ -187,7 +191,7 @@ void log_follower_poll(struct log_follower *self) {
             follow(self, node, &logs->log[file]);
     }
 
-    if (now_us(self) >= self->flush_us)
+    if (ends_second)
         flush_tails(self);
 }
 

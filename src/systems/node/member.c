@@ -16,7 +16,7 @@
  *     JOB_REPLICA   reads this member's replica   replica   replica-line, -done, -fails
  *
  * Other requests are freeze, thaw, shutdown, disk and clock.  Other reports are client-exits, note,
- * warning and error.  The external client has only JOB_WRITE and JOB_LOOKUP.
+ * warning and error.  The external client has only JOB_AGENT, JOB_WRITE and JOB_LOOKUP.
  *
  * An instance of the user's service has only JOB_START, which starts on the request `begin` and is
  * restarted whenever it exits.  Its output is read here (instance_output.h), and `blocked` and
@@ -100,6 +100,7 @@ struct job {
     uint64_t request_id;
     bool has_exited; /* with `status`; its output may still be unread */
     int status;
+    bool has_input, has_errors;     /* its stdout or stderr may have lines to read */
     bool is_silent;                 /* the client's reply is overdue, and this was reported */
     bool has_output;                /* since it was started */
     int64_t since_us;               /* last start, request, output line or exit */
@@ -112,6 +113,7 @@ struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
     struct job jobs[JOB_COUNT];
     struct disk disk;
+    bool intercepts_disk; /* for disk faults, and to time the lines of `output` */
     struct member_clock clock;
     struct fence_socket fencing;
     int64_t now_us;
@@ -140,9 +142,14 @@ struct member_process {
     struct intermediary intermediary;
 };
 
-/* Poll slots: one per job (the slot of JOB_START holds the disk listener), then our stdin, then the
- * output of an instance. */
-enum { WATCH_STDIN = JOB_COUNT, WATCH_OUTPUT, WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS };
+/* Poll slots: each job's stdout (the slot of JOB_START holds the disk listener), each job's stderr,
+ * our stdin, and the output of an instance. */
+enum {
+    WATCH_ERRORS = JOB_COUNT,
+    WATCH_STDIN = WATCH_ERRORS + JOB_COUNT,
+    WATCH_OUTPUT,
+    WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS
+};
 
 static void write_unexpected_line(int fd, const char *prefix, const char *line) {
     struct text shown = text_local(200);
@@ -191,7 +198,7 @@ static pid_t spawn_job(struct member_process *self, enum member_job kind, int in
 
     /* The service sends us its disk listener.  All its output goes to its log. */
     if (kind == JOB_START) {
-        (void)sandbox_send_fd(in, disk_intercept());
+        (void)sandbox_send_fd(in, self->intercepts_disk ? disk_intercept() : -1);
         if (self->has_supervisor && dup2(in, STDIN_FILENO) >= 0)
             supervisor_main(self->supervised);
         in = -1;
@@ -266,7 +273,8 @@ static void drain_stderr(struct job *job) {
     const char *line;
     size_t length;
     for (int i = 0; i < LINE_BATCH_MAX; i++) {
-        if (sandbox_io_next_line(&job->errors, &line, &length) != PROCESS_LINE)
+        job->has_errors = sandbox_io_next_line(&job->errors, &line, &length) == PROCESS_LINE;
+        if (!job->has_errors)
             return;
         log_error_line(job, line, length);
     }
@@ -396,7 +404,7 @@ static void record_exit(struct member_process *self, pid_t pid, int status) {
 
         job->has_exited = true;
         job->status = process_shell_status(status);
-        if (job->request_id != 0)
+        if (job->request_id != 0 && last_error(job).text[0] == '\0')
             job->stderr_tail = agent->stderr_tail;
     }
 }
@@ -496,21 +504,11 @@ static void report_silence(struct member_process *self) {
     sandbox_io_report("client-silent", "");
 }
 
-/* Manages a job other than the service: restarts it if it should be running, handles its output,
- * and ends it if it has exited or is stuck.  Returns true if more output may be available. */
-static bool serve_job(struct member_process *self, enum member_job kind) {
+/* Handles a job's output.  Returns true if more may be available. */
+static bool read_output(struct member_process *self, enum member_job kind) {
     enum { LINE_BATCH_MAX = 256 };
     struct job *job = &self->jobs[kind];
     struct text line = text_local(2048), rest = text_local(2048);
-    if (job->pid == 0) {
-        const bool should_run = !is_query(kind) && job->command != NULL;
-        if (should_run && self->now_us >= job->since_us + JOB_RESTART_DELAY_US)
-            start_job(self, kind);
-        return false;
-    }
-
-    if (captures_stderr(kind))
-        drain_stderr(job);
 
     /* Limit the batch, so that a noisy job cannot starve the main loop. */
     for (int count = 1; sandbox_io_read_line(&job->io, &line); count++) {
@@ -525,6 +523,28 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
                       buffer_bytes(&job->io.output));
         on_output(self, kind, rest.data);
     }
+
+    return false;
+}
+
+/* Manages a job other than the service: restarts it if it should be running, handles its output,
+ * and ends it if it has exited or is stuck.  Returns true if more output may be available. */
+static bool serve_job(struct member_process *self, enum member_job kind) {
+    struct job *job = &self->jobs[kind];
+    if (job->pid == 0) {
+        const bool should_run = !is_query(kind) && job->command != NULL;
+        if (should_run && self->now_us >= job->since_us + JOB_RESTART_DELAY_US)
+            start_job(self, kind);
+        return false;
+    }
+
+    /* Reading also stops at an overlong line, and so may leave other lines in a buffer. */
+    if (job->has_errors || buffer_bytes(&job->errors.output) > 0)
+        drain_stderr(job);
+    if (job->has_input || buffer_bytes(&job->io.output) > 0 || job->has_exited)
+        job->has_input = read_output(self, kind);
+    if (job->has_input)
+        return true;
 
     if (kind == JOB_WRITE)
         report_silence(self);
@@ -760,10 +780,31 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
     } while (!has_input && disk->queued_count == waiting && self->now_us < until_us);
 }
 
+/* Serves all jobs other than the service, and updates their poll slots.  Returns true if more
+ * output may be available. */
+static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
+    bool has_more = false;
+    for (enum member_job i = JOB_AGENT; i < JOB_COUNT; i++) {
+        struct job *job = &self->jobs[i];
+        job->has_input |= fds[i].revents != 0;
+        job->has_errors |= fds[WATCH_ERRORS + i].revents != 0;
+        has_more |= !self->is_paused && serve_job(self, i);
+
+        const bool is_watched = !self->is_paused && job->pid != 0;
+        fds[i] = (struct pollfd){ is_watched ? job->io.stdout_fd : -1, POLLIN, 0 };
+        fds[WATCH_ERRORS + i] =
+            (struct pollfd){ is_watched ? job->errors.stdout_fd : -1, POLLIN, 0 };
+    }
+
+    return has_more;
+}
+
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
  * when ringleader closes our stdin. */
 static _Noreturn void serve(struct member_process *self) {
-    struct pollfd fds[WATCH_COUNT] = { [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
+    struct pollfd fds[WATCH_COUNT] = {
+        [WATCH_ERRORS + JOB_START] = { .fd = -1 }, [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 }
+    };
     struct text line = text_local(200);
     for (int i = 0; i < INSTANCE_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =
@@ -776,7 +817,7 @@ static _Noreturn void serve(struct member_process *self) {
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
-        while (sandbox_io_read_line(&self->ringleader, &line))
+        while (fds[WATCH_STDIN].revents != 0 && sandbox_io_read_line(&self->ringleader, &line))
             on_request(self, line.data);
         if (self->ringleader.stdout_fd < 0)
             power_off(0);
@@ -807,13 +848,8 @@ static _Noreturn void serve(struct member_process *self) {
         const bool has_space = self->disk.queued_count < DISK_QUEUE_MAX;
         fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener_fd : -1, POLLIN, 0 };
 
-        for (enum member_job i = JOB_AGENT; i < JOB_COUNT; i++) {
-            if (!self->is_paused && serve_job(self, i))
-                wait_us = 0;
-            const bool watched = !self->is_paused && self->jobs[i].pid != 0;
-            fds[i] = (struct pollfd){ watched ? self->jobs[i].io.stdout_fd : -1, POLLIN, 0 };
-        }
-
+        if (serve_jobs(self, fds))
+            wait_us = 0;
         if (!self->is_paused)
             fence_socket_serve(&self->fencing);
 
@@ -957,6 +993,8 @@ void member_main(void) {
         prepare_app(&self);
     else
         prepare_instance(&self, node);
+    self.intercepts_disk =
+        pop_variable(MEMBER_RELIABLE_DISK_VARIABLE)[0] == '\0' || self.reads_output;
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* on failure, the instances report it */
 

@@ -141,6 +141,7 @@ struct system_setup {
     /* Run the nodes under ptrace, so that the `clock` command works.  Implied by a scenario that
      * uses `clock`. */
     bool movable_clocks;
+    bool has_reliable_disks; /* the run injects no disk fault; not in the trace */
     /* The actions that accept a target node, and those that require one. */
     char optional_target_actions[ACTION_LIST_BYTES], required_target_actions[ACTION_LIST_BYTES];
     /* The actions that the `survey` command runs before and after a fault; see
