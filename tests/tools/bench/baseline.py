@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Compares the time to results with a build of an earlier commit.  Needs an idle machine.
+"""Compares the time to results, and their cost, with a build of an earlier commit.  Needs an idle machine.
 
 Both builds run the same commands sequentially, with the default timeouts of the system under test.
-Select parts with PARTS='events etcd lock redis'.
+Select parts with PARTS='events footprint etcd lock redis'.
 """
 import os
 import re
@@ -11,8 +11,10 @@ import tempfile
 import time
 from pathlib import Path
 
+from footprint import Footprint
+
 CURRENT = Path(os.environ.get("RINGLEADER", "build/ringleader")).resolve()
-BASELINE = "d1442c7e"
+BASELINE = "06ee028e2"
 WORKER = Path("assets/services/worker.py").resolve()
 ROW = re.compile(r"  (\S+) .*  (PASS|FAIL|SKIP|INCONCLUSIVE)$")
 
@@ -31,16 +33,22 @@ def build_baseline():
 
 
 class Survey:
-    """Runs a survey into a pipe, and records the times of its first row and of its end."""
+    """Runs a survey into a pipe, and records the times of its first row and of its end.
+
+    `slowest_s` is the duration of its longest row, without the start of that row's cluster.
+    """
 
     def __init__(self, program, *words):
         began_s = time.monotonic()
         with tempfile.TemporaryDirectory() as directory:
-            command = [program, "survey", "-q", *words]
+            command = [program, "survey", "-q", "--trace", "%.jsonl", *words]
             with subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
                 rows = filter(None, map(ROW.match, process.stdout))
                 self.rows = {row[1]: time.monotonic() - began_s for row in rows}
             self.total_s = time.monotonic() - began_s
+            traces = (path.read_text() for path in Path(directory).glob("*.jsonl"))
+            times_us = (int(time_us) for trace in traces for time_us in re.findall(r'"t_us":(\d+)', trace))
+            self.slowest_s = max(times_us, default=0) / 1e6
 
         if process.returncode not in (0, 1, 3) or not self.rows:
             raise SystemExit(f"{program} survey {' '.join(words)}: exit {process.returncode}")
@@ -58,6 +66,26 @@ def redis(baseline):
 
     report_time("`survey redis`, first row", old.first_s, new.first_s)
     report_time(f"`survey redis`, all {len(new.rows)} rows ({len(old.rows)} before)", old.total_s, new.total_s)
+    print(f"`survey redis`, all rows | {new.total_s / new.slowest_s:.2f} times its slowest row"
+          f" | that row took {new.slowest_s:.1f} s", flush=True)
+
+
+def harness_footprint(program, system):
+    with tempfile.TemporaryDirectory() as directory:
+        used = Footprint([program, "survey", system, "-q", "--only", "kill"], directory, ignored=("redis-server", "etcd"))
+    if used.exit_code not in (0, 1):
+        raise SystemExit(f"{program} survey {system}: exit {used.exit_code}")
+    return used
+
+
+def footprint(baseline):
+    for system in "redis", "etcd":
+        old, new = (harness_footprint(program, system) for program in (baseline, CURRENT))
+        what = f"`survey {system} --only kill`, all but the servers"
+        print(f"{what}: CPU | {old.cpu_s / new.cpu_s:.2f} times less"
+              f" | {new.cpu_s:.2f} s, and {old.cpu_s:.2f} s at {BASELINE}")
+        print(f"{what}: peak PSS | {old.peak_mib / new.peak_mib:.2f} times less"
+              f" | {new.peak_mib:.0f} MiB, and {old.peak_mib:.0f} MiB at {BASELINE}", flush=True)
 
 
 def etcd(baseline):
@@ -66,15 +94,14 @@ def etcd(baseline):
 
 
 def lock(baseline):
-    """The baseline has no --lease, and measures the lease instead."""
-    words = ["--store", "redis", "--only", "partition,pause", "--works", "processing batch"]
+    words = ["--lease", "5s", "--store", "redis", "--only", "partition,pause", "--works", "processing batch"]
     words += ["--", "/usr/bin/python3", str(WORKER)]
-    old, new = Survey(baseline, *words), Survey(CURRENT, "--lease", "5s", *words)
+    old, new = Survey(baseline, *words), Survey(CURRENT, *words)
     report_time("the README's lock command", old.total_s, new.total_s)
 
 
 def instructions_per_event(program, arguments):
-    """Each event is one call of state_apply_event(), which the baseline names state_event().
+    """Each event is one call of state_apply_event().
 
     The instructions are those of the whole command.
     """
@@ -83,7 +110,7 @@ def instructions_per_event(program, arguments):
         subprocess.check_output([*callgrind, program, *arguments.split()], cwd=directory)
         profile = Path(directory, "out").read_text()
 
-    calls = re.findall(r"^cfn=state_(?:apply_)?event(?:'\d+)?\ncalls=(\d+)", profile, re.MULTILINE)
+    calls = re.findall(r"^cfn=state_apply_event(?:'\d+)?\ncalls=(\d+)", profile, re.MULTILINE)
     return int(re.search(r"^totals: (\d+)", profile, re.MULTILINE)[1]) / sum(map(int, calls))
 
 
@@ -95,7 +122,7 @@ def events(baseline):
 
 
 def main():
-    parts = {part.__name__: part for part in (events, etcd, lock, redis)}
+    parts = {part.__name__: part for part in (events, footprint, etcd, lock, redis)}
     baseline = build_baseline()
     for name, part in parts.items():
         if name in os.environ.get("PARTS", name).split():
