@@ -23,7 +23,10 @@
 #include "systems/subject/trace/setup.h"
 
 #define POLL_INTERVAL_NS (100 * NS_PER_MS)
-#define START_BURST_US (5 * US_PER_S) /* after this, a starting cluster uses little CPU */
+#define MEMORY_CHECK_INTERVAL_US US_PER_S
+/* A start takes about as much CPU time as the cluster uses, on average, in this period. */
+#define START_EQUIVALENT_US (30 * US_PER_S)
+#define START_BURST_MAX_US (5 * US_PER_S) /* after this, any starting cluster uses little CPU */
 #define MEMORY_FLOOR_BYTES (32 * MIB_BYTES)
 #define DISK_FLOOR_BYTES (4 * MIB_BYTES)
 enum {
@@ -44,8 +47,9 @@ struct cluster_pool {
     struct pool_entry *entries; /* owned */
     int jobs;                   /* --jobs, or 0 */
     struct machine machine;     /* before the first job */
-    bool is_interrupted;        /* by the campaign */
-    enum err err;               /* fatal error: no more jobs can run */
+    int64_t next_memory_check_us;
+    bool is_interrupted; /* by the campaign */
+    enum err err;        /* fatal error: no more jobs can run */
     struct err_info info;
 };
 
@@ -124,6 +128,15 @@ static bool is_interrupted(const struct cluster_pool *self) {
     return self->is_interrupted || signals_pending() != 0;
 }
 
+/* Returns true while a running job's cluster may still be loading its programs.  After that, it
+ * mostly waits for its timers until it is ready. */
+static bool is_loading(const struct pool_entry *entry) {
+    const struct resources cost = header_resource_usage(&entry->job->run.spec.header);
+    const int64_t burst_us =
+        time_min(cost.millicores * START_EQUIVALENT_US / 1000, START_BURST_MAX_US);
+    return worker_phase(&entry->worker) == NULL && clock_now_us() < entry->started_us + burst_us;
+}
+
 static bool can_start(const struct cluster_pool *self, const struct job *job) {
     struct resources total = header_resource_usage(&job->run.spec.header);
     int starting = 0;
@@ -133,8 +146,7 @@ static bool can_start(const struct cluster_pool *self, const struct job *job) {
             continue;
 
         resources_add(&total, header_resource_usage(&entry->job->run.spec.header), 1);
-        starting += worker_phase(&entry->worker) == NULL &&
-                    clock_now_us() < entry->started_us + START_BURST_US;
+        starting += is_loading(entry);
     }
 
     if (starting * CORES_PER_START >= self->machine.quota_cores)
@@ -164,21 +176,27 @@ static void stop_workers(struct cluster_pool *self) {
         worker_stop(&entry->worker);
 }
 
-/* A shortage is an unplanned fault in every cluster, so it voids all runs in progress. */
-static void check_resources(struct cluster_pool *self) {
+static bool is_out_of_memory(struct cluster_pool *self) {
+    const struct machine now = machine_read(programs_launcher.dir);
+    self->next_memory_check_us = clock_now_us() + MEMORY_CHECK_INTERVAL_US;
+    return now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills;
+}
+
+/* A shortage is an unplanned fault in every cluster, so it voids all runs in progress.  Reading the
+ * memory is expensive, but must precede each result, which an OOM kill could have caused. */
+static void check_resources(struct cluster_pool *self, bool has_result) {
     const char *dir = programs_launcher.dir;
-    const struct machine now = machine_read(dir);
     const int workers = count_workers(self);
     const char *amount =
         workers > 1 ? text_temp("for %d clusters in parallel (use --jobs to run fewer)", workers)
                     : "even for one cluster";
 
-    if (now.free_disk_bytes < DISK_FLOOR_BYTES)
+    if (machine_free_disk_bytes(dir) < DISK_FLOOR_BYTES)
         self->err =
             err_describe(&self->info, ERR_WRITE,
                          "the disk of %.*s is too full %s; set TMPDIR to use another directory",
                          (int)(strrchr(dir, '/') - dir), dir, amount);
-    else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills)
+    else if ((has_result || clock_now_us() >= self->next_memory_check_us) && is_out_of_memory(self))
         self->err =
             err_describe(&self->info, ERR_NO_MEMORY, "there is not enough memory %s", amount);
 
@@ -230,13 +248,14 @@ static struct job *collect_job(void *pool) {
      * they have exited. */
     if (signals_pending() != 0)
         signals_restart_grace_period(count_workers(self) > 0);
-    if (self->err == ERR_NONE)
-        check_resources(self);
 
-    for (struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
-        if (!is_queued(entry) && worker_has_ended(&entry->worker))
-            return finish_entry(self, entry);
-    }
+    struct pool_entry *ended = self->entries;
+    while (ended != NULL && (is_queued(ended) || !worker_has_ended(&ended->worker)))
+        ended = ended->next;
+    if (self->err == ERR_NONE)
+        check_resources(self, ended != NULL);
+    if (ended != NULL)
+        return finish_entry(self, ended);
 
     struct pool_entry *queued = first_queued(self);
     if (queued != NULL && (self->err != ERR_NONE || is_interrupted(self)))

@@ -146,7 +146,7 @@ class Galera(MysqlCluster):
     ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
     procedures = {"full-disk": "rejoin"}
     is_thread_safe = True
-    cost = Cost(millicores=115, memory_mib=170, disk_mib=60)
+    cost = Cost(millicores=60, memory_mib=160, disk_mib=60)
     advice = Advice(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         app_blocked="Set timeouts for connecting and for reading.",

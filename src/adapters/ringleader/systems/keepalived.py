@@ -151,7 +151,7 @@ class Keepalived(VirtualIpSystem):
     quorum_kind = "none"
     manager_pattern = "--dont-fork"
     is_thread_safe = True
-    cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
+    cost = Cost(millicores=25, memory_mib=50, disk_mib=1)
     advice = Advice(
         downtime="for a quicker failover, see `advert_int`",
         app_blocked=APP_BLOCKED,

@@ -174,7 +174,7 @@ class Kubernetes(System):
     has_external_client = False
     stores_data = False  # the schedulers are stateless, and the API server does not fail over
     is_thread_safe = True
-    cost = Cost(millicores=110, memory_mib=200, disk_mib=50)
+    cost = Cost(millicores=85, memory_mib=180, disk_mib=50)
     advice = Advice(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
         "it",

@@ -157,7 +157,7 @@ class Mongodb(System):
     has_durable_terms = False  # a member stores a term only with a vote or an oplog entry
     ports = {PORT: "mongodb"}
     server_pattern = f"mongod --config={CONFIG}"
-    cost = Cost(millicores=245, memory_mib=240, disk_mib=210)
+    cost = Cost(millicores=110, memory_mib=290, disk_mib=210)
     advice = Advice(
         lost_writes="use the write concern `w=majority` [w!=majority|]; "
         "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "

@@ -237,7 +237,7 @@ class Mysql(MysqlCluster):
     preparations = {"kill-all": "disable-autostart"}
     procedures = {"kill-all": "restart-group", "wipe": "rejoin"}
     is_thread_safe = True
-    cost = Cost(millicores=180, memory_mib=660, disk_mib=150)
+    cost = Cost(millicores=115, memory_mib=675, disk_mib=150)
     advice = Advice(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         app_blocked="Set timeouts for connecting and for reading.",

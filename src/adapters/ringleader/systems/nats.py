@@ -187,7 +187,7 @@ class Nats(System):
     driver = "our own NATS client"
     has_lookup = True
     is_thread_safe = True
-    cost = Cost(millicores=85, memory_mib=70, disk_mib=1)
+    cost = Cost(millicores=35, memory_mib=45, disk_mib=1)
     advice = Advice(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",

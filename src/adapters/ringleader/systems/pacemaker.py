@@ -246,7 +246,7 @@ class Pacemaker(VirtualIpSystem):
     manager_pattern = "corosync -f"
     needs_root = True
     has_fencing = True
-    cost = Cost(millicores=80, memory_mib=190, disk_mib=1)
+    cost = Cost(millicores=55, memory_mib=195, disk_mib=1)
     advice = Advice(
         split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",

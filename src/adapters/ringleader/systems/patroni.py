@@ -225,7 +225,7 @@ class Patroni(PostgresCluster):
     procedures = {"wipe": "replace-etcd"}
     proxy = Proxy(PORT, http_check("/primary"), API_PORT, check_pattern=PROXY_CHECK)
     is_thread_safe = True
-    cost = Cost(millicores=95, memory_mib=120, disk_mib=150)
+    cost = Cost(millicores=85, memory_mib=135, disk_mib=150)
     advice = replace(
         PostgresCluster.advice,
         lost_writes="see `synchronous_mode` [synchronous_mode=false|off|]; "

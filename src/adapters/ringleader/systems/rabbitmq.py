@@ -182,7 +182,7 @@ class RabbitMQ(System):
     driver = pika
     client_timeout_s = 2
     procedures = {"wipe": "replace"}
-    cost = Cost(millicores=225, memory_mib=130, disk_mib=1)
+    cost = Cost(millicores=180, memory_mib=195, disk_mib=1)
     advice = Advice(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
         app_blocked="Set a shorter heartbeat and a timeout for connecting.",

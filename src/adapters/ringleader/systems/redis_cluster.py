@@ -91,7 +91,7 @@ class RedisCluster(RedisBase):
     server_pattern = "[cluster]"
     reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisBase.reported)
     is_thread_safe = True
-    cost = Cost(millicores=50, memory_mib=100, disk_mib=1)
+    cost = Cost(millicores=25, memory_mib=45, disk_mib=1)
     advice = replace(
         RedisBase.advice,
         lost_writes=f"see `cluster-node-timeout`; {RedisBase.advice.lost_writes}",

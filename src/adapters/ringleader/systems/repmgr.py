@@ -195,7 +195,7 @@ class Repmgr(PostgresCluster):
         "rolling-restart": "maintenance-off",
     }
     is_thread_safe = True
-    cost = Cost(millicores=75, memory_mib=90, disk_mib=30)
+    cost = Cost(millicores=60, memory_mib=95, disk_mib=30)
     advice = replace(
         PostgresCluster.advice,
         lost_writes="see `synchronous_standby_names` [synchronous_standby_names=]",

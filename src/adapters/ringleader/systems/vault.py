@@ -290,7 +290,7 @@ class Vault(System):
     driver = "Python's http.client"
     has_lookup = True
     is_thread_safe = True
-    cost = Cost(millicores=135, memory_mib=140, disk_mib=1)
+    cost = Cost(millicores=60, memory_mib=175, disk_mib=1)
     advice = Advice(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
         "`session_ttl` or `lock_timeout`",

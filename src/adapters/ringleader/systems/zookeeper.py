@@ -231,7 +231,7 @@ class ZooKeeper(System):
     driver = Library("kazoo.version")
     client_timeout_s = 2
     has_lookup = True
-    cost = Cost(millicores=170, memory_mib=110, disk_mib=1)
+    cost = Cost(millicores=110, memory_mib=115, disk_mib=1)
     advice = Advice(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
         app_blocked="Give the client a shorter session timeout.",
