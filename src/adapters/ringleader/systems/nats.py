@@ -164,7 +164,7 @@ class Nats(System):
         ringleader -- nats ping_interval=2s jetstream.max_file_store=1G stream.num_replicas=2
 
     --config takes one file for a node, and those that it includes. Files that differ in server_name
-    or an address go to one node each. `routes` are only seeds, so -n decides the number of nodes.
+    or an address go to one node each. `routes` are replaced, so -n decides the number of nodes.
     JetStream is enabled if the file does not mention it. Where there are users, our clients get
     their own, and an application gets the first whose password is not hashed. The command line
     takes any setting of that file, and after `stream.` those of the stream. A directory of
@@ -240,7 +240,8 @@ class Nats(System):
     def start(self) -> int:
         os.chdir(NODE_DIR)
         register_as("spare" if self.spare else "member")
-        routes = [f"nats://{peer}:{ROUTE_PORT}" for peer in registered_as("member") if peer != NODE]
+        # The first election counts the routes as servers, so one must lead to this server itself.
+        routes = [f"nats://{member}:{ROUTE_PORT}" for member in registered_as("member")]
         managed = {
             SERVER_NAME: self.config.identity_owner(SERVER_NAME),
             "http_port": MONITOR_PORT,
