@@ -163,8 +163,8 @@ def pytest_generate_tests(metafunc):
     if "system" in metafunc.fixturenames:
         requested = metafunc.config.getoption("systems")
         names = TABLE if requested == "all" else requested.split()
-        if metafunc.function is test_a_server_crash_needs_a_service_check:
-            names = [name for name in names if name in SERVICE_CHECKS]
+        if marker := metafunc.definition.get_closest_marker("applies_to"):
+            names = [name for name in names if name in marker.args]
         systems = [pytest.param(name, marks=pytest.mark.needs(name)) for name in names]
         metafunc.parametrize("system", systems)
 
@@ -244,6 +244,7 @@ def test_a_member_that_does_not_recover_is_named(cli, system):
     assert re.search(rf"\b{killed_node(row)}\b", row["reason"])
 
 
+@pytest.mark.applies_to(*SERVICE_CHECKS)
 @pytest.mark.parametrize("verdict", [PASS, FAIL], ids=["checked", "unchecked"])
 def test_a_server_crash_needs_a_service_check(cli, system, verdict):
     cluster = SERVICE_CHECKS[system][verdict]
@@ -252,3 +253,12 @@ def test_a_server_crash_needs_a_service_check(cli, system, verdict):
 
     assert row["exit"] == verdict, row["reason"]
     assert row.phases()["failover"] == ("passed" if verdict == PASS else "failed")
+
+
+@pytest.mark.applies_to("nats")
+def test_the_first_election_needs_a_majority_of_all_servers(cli, system):
+    run = cli.run(f"-n 4 -- {system} debug=true", "0s expect writes within 120s\n")
+
+    assert run["exit"] == PASS
+    for node in "ABCD":
+        assert re.findall(r"expected peer set size to (\d+)", run.log(node)) == ["4"]
