@@ -93,13 +93,22 @@ static bool has_next_link(const struct survey *self) {
            part < links + self->shared->can_move_leader;
 }
 
+/* Truncates an error message after its first clause. */
+static void drop_advice(char *message) {
+    char *end = strpbrk(message, ":;");
+    while (end != NULL && end[1] != ' ')
+        end = strpbrk(end + 1, ":;");
+    if (end != NULL)
+        *end = '\0';
+}
+
 static enum campaign_next next_fault(struct survey *self, struct campaign_run *run) {
     const struct fault_template *fault = self->request->faults[run->order.position];
     struct results *results = &self->reporter.results;
 
     struct err_info error_info;
     if (check_fault(self, fault, &error_info) != ERR_NONE) {
-        error_info.text[strcspn(error_info.text, ":;")] = '\0'; /* drop the advice */
+        drop_advice(error_info.text);
         results_add_lines(results, &results->notes,
                           text_temp("%s was skipped: %s.", fault->name, error_info.text));
         return NEXT_SKIP;
