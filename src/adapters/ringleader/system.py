@@ -55,7 +55,9 @@ class Role:
 class Cost:
     """Resource use of one node and its clients. Limits how many clusters run concurrently."""
 
-    millicores: int  # average over a `survey` row, including startup
+    # At least the average over a `survey` row, including startup.  A row that restarts nodes needs
+    # spare cores, so raise it if a whole survey marks times as busy on an idle machine.
+    millicores: int
     memory_mib: int
     disk_mib: int
 

@@ -179,7 +179,7 @@ class Etcd(System):
     has_lookup = True
     procedures = {"wipe": "rejoin"}
     is_thread_safe = True
-    cost = Cost(millicores=70, memory_mib=70, disk_mib=130)
+    cost = Cost(millicores=100, memory_mib=70, disk_mib=130)
     advice = Advice(
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",

@@ -154,7 +154,7 @@ class Redis(RedisBase):
         sentinel_port=SENTINEL_PORT,
     )
     is_thread_safe = True
-    cost = Cost(millicores=30 if USE_SHORT_TIMEOUTS else 20, memory_mib=60, disk_mib=1)
+    cost = Cost(millicores=30, memory_mib=60, disk_mib=1)
     advice = replace(
         RedisBase.advice,
         downtime="for a quicker failover, see `down-after-milliseconds`",
