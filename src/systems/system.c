@@ -606,6 +606,7 @@ static void start_application(struct system *self) {
 
     virtual_network_attach(&self->network, EXTERNAL_APP, packet_fd);
     application->stage = APPLICATION_RUNNING;
+    self->next_tick_us = network->now_us; /* the startup may be waiting only for this */
     cluster_end_step(&self->base);
 }
 

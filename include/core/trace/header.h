@@ -43,7 +43,10 @@ struct program_config {
     struct declared_kinds kinds; /* which nodes are witnesses, monitors, arbiters or proxies */
     char leader_mode[8];         /* "one", "many" (multi-primary) or "" (not specified) */
     int64_t wait_timeout_us;     /* see header_wait_timeout_us(); not in the trace */
-    PRIVATE_STORAGE(28 * 1024);  /* configuration specific to `subject` */
+    /* A real system or a service starts the application's host even without --app, before
+     * EVENT_READY.  This is not a setting, and is not in the trace. */
+    bool has_app_host;
+    PRIVATE_STORAGE(28 * 1024); /* configuration specific to `subject` */
 };
 
 struct trace_header {

@@ -214,7 +214,7 @@ void environment_append_for_node(const struct trace_header *header,
     append_user_jobs(config, out);
     append_adapter_variables(header, config, node, out);
     environment_append(out, MEMBER_IS_ENTRY_VARIABLE,
-                       setup->has_app || set_has(store, node) ? "yes" : "");
+                       header_has_app_host(header) || set_has(store, node) ? "yes" : "");
     environment_append(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
     append_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, node_options.data);
     environment_append(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");

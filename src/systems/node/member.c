@@ -25,7 +25,7 @@
  *
  * The application's sandbox has no jobs.  It runs the application's processes (app_processes.h) and
  * optionally requests (requests.h).  It also reports `blocked` and `unblocked`, and `intermediary
- * NAME` if it finds a connection pooler.
+ * NAME` if it finds a connection pooler.  Without --app it only holds its namespaces.
  */
 #include "systems/node/member.h"
 
@@ -884,6 +884,11 @@ static _Noreturn void serve_app(struct member_process *self) {
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
             requests_handle_exit(&self->requests, pid, process_shell_status(status), self->now_us);
             app_processes_handle_exit(&self->app, pid, process_shell_status(status), self->now_us);
+        }
+
+        if (self->app.count == 0) {
+            (void)poll(fds, watched, -1);
+            continue;
         }
 
         if (self->now_us >= ports_due_us) {

@@ -298,6 +298,11 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
     return ERR_NONE;
 }
 
+/* Like await_application(), for nodes whose work decides when the run is ready. */
+static bool has_app_host_started(struct startup *self) {
+    return application_poll_start(&self->application, self->first_leader.node);
+}
+
 static enum err tick_work(struct startup *self, struct err_info *info) {
     self->service->has_seen_fault = self->deadline_us == TIME_NEVER;
     const enum err err = service_tick(self->service, info);
@@ -309,7 +314,8 @@ static enum err tick_work(struct startup *self, struct err_info *info) {
  * service. */
 static enum err tick_custom_system(struct startup *self, struct err_info *info) {
     startup_track_leader(self);
-    self->service->is_blocked_by_system = !self->is_ready && !system_has_started(self);
+    self->service->is_blocked_by_system =
+        !self->is_ready && !(system_has_started(self) && has_app_host_started(self));
 
     const enum err err = awaits_system(self) ? check_ready(self, info) : ERR_NONE;
     return err == ERR_NONE ? tick_work(self, info) : err;
@@ -317,8 +323,10 @@ static enum err tick_custom_system(struct startup *self, struct err_info *info) 
 
 static enum err tick_service(struct startup *self, struct err_info *info) {
     startup_track_leader(self);
-    if (!awaits_system(self) || system_has_started(self))
+    if (!awaits_system(self) || system_has_started(self)) {
+        self->service->is_blocked_by_system = !has_app_host_started(self);
         return tick_work(self, info);
+    }
 
     if (self->host->sim.network.now_us < self->deadline_us)
         return ERR_NONE;

@@ -296,19 +296,25 @@ static bool is_too_sparse(const struct application *self) {
 }
 
 bool application_poll_start(struct application *self, uint8_t leader) {
-    const struct node_set proxies = self->host->header.programs.kinds.declared[KIND_PROXY];
+    const struct trace_header *header = &self->host->header;
+    const struct node_set proxies = header->programs.kinds.declared[KIND_PROXY];
     const struct app_baseline *baseline = &self->baseline;
     const int64_t now_us = network_of(self)->now_us;
-    if (!setup_of(self)->has_app)
+    if (!header_has_app_host(header))
         return true;
 
     if (self->stage == APPLICATION_NOT_REQUESTED) {
         self->stage = APPLICATION_REQUESTED;
-        self->entry_node = set_is_empty(proxies) ? leader : set_first(proxies);
+        self->entry_node = !set_is_empty(proxies) ? set_first(proxies)
+                           : leader != NODE_NONE  ? leader
+                                                  : set_first(header_system_nodes(header));
         self->blocked_on = NODE_NONE;
         self->requested_us = now_us;
         self->baseline.idle_timeout_us = setup_of(self)->idle_timeout_us;
     }
+
+    if (!setup_of(self)->has_app)
+        return self->stage == APPLICATION_RUNNING;
 
     const bool is_served = now_us - baseline->all.last_us <= app_baseline_max_gap_us(baseline);
     return has_started(self) &&
@@ -318,7 +324,10 @@ bool application_poll_start(struct application *self, uint8_t leader) {
 void application_describe_startup_delay(const struct application *self, struct text *out) {
     const size_t length = out->length;
     const uint8_t process = find_unstarted(self);
-    describe_unmatched(self, out);
+    if (setup_of(self)->has_app)
+        describe_unmatched(self, out);
+    else
+        text_append(out, "the application's host is starting");
     if (out->length > length)
         return;
 

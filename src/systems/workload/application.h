@@ -19,7 +19,7 @@
 #include "systems/workload/repeats.h"
 
 enum application_stage {
-    APPLICATION_NOT_REQUESTED, /* there is no application, or the cluster is not serving yet */
+    APPLICATION_NOT_REQUESTED, /* the run has no such sandbox, or the cluster is not serving yet */
     APPLICATION_REQUESTED,     /* system.c must start the sandbox and set the next stage */
     APPLICATION_RUNNING,
 };
@@ -62,7 +62,7 @@ struct application {
 
 /* Call repeatedly once the cluster serves requests under `leader`, until EVENT_READY (the end of
  * startup).  The first call requests the application's start.  Returns true once faults may begin.
- * If there is no application, returns true immediately. */
+ * Without an application, that is as soon as its sandbox runs, if the run has one. */
 bool application_poll_start(struct application *self, uint8_t leader);
 /* Handles a line from the sandbox, emitting at most 2 * APP_SOURCES + 1 events.  `is_ready` means
  * that the cluster has started. */

@@ -147,6 +147,8 @@ static bool prepare(struct next_run *self) {
     if (!run_header_build(&settings, scenario, source, &self->header, diagnostics))
         return false;
 
+    self->header.programs.has_app_host = self->header.subject->runs_in_real_time;
+
     /* --at applies to the first run, and needs the simulator to reach that time reproducibly. */
     if (self->number == 1 && self->command_line->has_at) {
         self->header.engine = ENGINE_SIM;

@@ -170,6 +170,8 @@ bool programs_are_service(const struct program_config *programs);
 bool programs_print_work(const struct program_config *programs);
 /* Returns the number of --app commands.  Returns 0 for a header that was read from a trace. */
 uint8_t setup_count_app_commands(const struct system_setup *setup);
+/* Returns true if the run starts the application's sandbox, with or without processes in it. */
+bool header_has_app_host(const struct trace_header *header);
 bool header_is_custom_system(const struct trace_header *header);
 
 /* Returns the nodes of a service's lock store.  Returns the empty set for a real system. */

@@ -29,6 +29,10 @@ uint8_t setup_count_app_commands(const struct system_setup *setup) {
     return count;
 }
 
+bool header_has_app_host(const struct trace_header *header) {
+    return header->programs.has_app_host || system_setup(header)->has_app;
+}
+
 bool header_is_custom_system(const struct trace_header *header) {
     return !programs_are_service(&header->programs) &&
            system_setup(header)->system_version[0] == '\0';
