@@ -11,10 +11,12 @@ from pathlib import Path
 from typing import Any
 
 from ringleader.errors import Failed
-from ringleader.node import write_lines
+from ringleader.node import RUN_DIR, write_lines
 
 Command = Sequence[str | Path]
 Process = subprocess.Popen[str]
+
+WRAPPER_DIR = RUN_DIR / "wrappers"  # first on the PATH of `ringleader exec`
 
 
 def run_program(*command: str | Path, reason: str = "", **keywords: Any) -> str:
@@ -52,9 +54,21 @@ def unprivileged_prefix() -> list[str]:
     return ["unshare", f"--map-user={entry.pw_uid}", f"--map-group={entry.pw_gid}"]
 
 
+def _write_script(path: Path, command: str) -> None:
+    write_lines(path, ["#!/bin/sh", f'{command} "$@"'])
+    path.chmod(0o755)
+
+
 def write_launcher(path: Path, module: str) -> None:
     """Writes a shell script that runs a module of this package."""
     directory = shlex.quote(str(Path(__file__).parents[1]))
     python = shlex.join([sys.executable, "-m", module])
-    write_lines(path, ["#!/bin/sh", f'cd {directory} && exec {python} "$@"'])
-    path.chmod(0o755)
+    _write_script(path, f"cd {directory} && exec {python}")
+
+
+def add_wrapper(program: str, flags: Sequence[str], prefix: Sequence[str] = ()) -> None:
+    """Makes `ringleader exec` run a program as `PREFIX PROGRAM FLAGS`, followed by the user's
+    arguments. `program` is a name on the PATH, or a path. Does nothing if it is not installed."""
+    if path := shutil.which(program):
+        WRAPPER_DIR.mkdir(exist_ok=True)
+        _write_script(WRAPPER_DIR / Path(path).name, f"exec {shlex.join([*prefix, path, *flags])}")

@@ -261,6 +261,12 @@ class System(ABC):
         """Raises UsageError if the options are invalid for this node. Also runs before start()."""
         return
 
+    def exec_variables(self) -> Mapping[str, str | None]:
+        """Returns the environment in which the system's own client reaches this node's server
+        without flags, for `ringleader exec`. None removes a variable. Runs before start(). For a
+        client that reads no variables, call process.add_wrapper() here."""
+        return {}
+
     @abstractmethod
     def start(self) -> int:
         """Runs the node until it is shut down, and returns an exit status. See server.Server."""

@@ -13,8 +13,9 @@ from ringleader import description, usage
 from ringleader.agent import Agent
 from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError, attempt, error_message, failures
-from ringleader.node import KIND, NODE, SPARE, WAS_READY, Marker, log
+from ringleader.node import KIND, NODE, RUN_DIR, SPARE, WAS_READY, Marker, log, write_lines
 from ringleader.options import parse_words
+from ringleader.process import WRAPPER_DIR
 from ringleader.server import exit_report
 from ringleader.settings import seconds
 from ringleader.system import System
@@ -148,8 +149,16 @@ def print_version(system: System) -> None:
     print("\n".join(versions))
 
 
+def write_exec_variables(system: System) -> None:
+    """Writes the file that `ringleader exec` reads. Its PATH has the node's `programs`."""
+    variables = {"PATH": f"{WRAPPER_DIR}:{os.environ['PATH']}", **system.exec_variables()}
+    lines = (name if value is None else f"{name}={value}" for name, value in variables.items())
+    write_lines(RUN_DIR / "client.env", lines)
+
+
 def start(system: System) -> int:
     system.check_options()
+    write_exec_variables(system)
     return system.start()
 
 

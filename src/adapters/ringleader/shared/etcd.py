@@ -13,6 +13,9 @@ T = TypeVar("T")
 CLIENT_PORT = 2379
 PEER_PORT = 2380
 
+# etcdctl uses the local member by default, and rejects --endpoints if this variable is set.
+ETCDCTL_VARIABLES = {"ETCDCTL_ENDPOINTS": None}
+
 
 def peer_url(node: str) -> str:
     return f"http://{node}:{PEER_PORT}"

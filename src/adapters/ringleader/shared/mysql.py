@@ -17,7 +17,7 @@ from ringleader.formats.mysql import Setting, as_lines, filter_setting, option_f
 from ringleader.membership import activate_spare, become_spare, spare_option
 from ringleader.network import Reconnector
 from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
-from ringleader.process import require_program, run_program
+from ringleader.process import add_wrapper, require_program, run_program
 from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check, port_of
 from ringleader.server import raise_config_error
@@ -227,6 +227,13 @@ class MysqlBase(System):
             "MYSQL_USER": "root",
             "MYSQL_DATABASE": DATABASE,
         }
+
+    def exec_variables(self) -> Mapping[str, str | None]:
+        """Skips the machine's option files, which describe another server."""
+        login = "--no-defaults", "--user=root", f"--database={DATABASE}"
+        for name in "mysql", "mariadb":
+            add_wrapper(name, login)
+        return {"MYSQL_HOST": "127.0.0.1", "MYSQL_TCP_PORT": str(PORT), "MYSQL_PWD": None}
 
     def check_options(self) -> None:
         self.init_script()

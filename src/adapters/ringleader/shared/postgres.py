@@ -266,6 +266,16 @@ class PostgresBase(System):
             "POSTGRES_PORT": str(port),
         }
 
+    def exec_variables(self) -> Mapping[str, str | None]:
+        """Needs no password, because every login is trusted."""
+        return {
+            "PGHOST": str(RUN_DIR),
+            "PGPORT": str(PORT),
+            "PGUSER": self.superuser,
+            "PGDATABASE": "postgres",
+            "PGTARGETSESSIONATTRS": None,
+        }
+
     # ---- starting without a manager ----
 
     def initialize_database(self) -> None:

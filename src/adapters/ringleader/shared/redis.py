@@ -1,6 +1,7 @@
 """Base class and connections for Redis and Valkey, with Sentinel or in cluster mode."""
 
 import re
+from abc import abstractmethod
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -20,7 +21,7 @@ from ringleader.formats.redis import (
     value_of,
 )
 from ringleader.node import NODE, NODES, RUN_DIR, USE_SHORT_TIMEOUTS, WAS_READY, write_lines
-from ringleader.process import run_program
+from ringleader.process import add_wrapper, run_program
 from ringleader.proxy import port_of
 from ringleader.server import raise_config_error
 from ringleader.settings import pick
@@ -160,6 +161,17 @@ class RedisBase(System):
             for name, value in values.items()
             if value
         }
+
+    @abstractmethod
+    def cli_flags(self) -> Sequence[str]:
+        """Returns the flags that redis-cli needs on this node, except for the login."""
+
+    def exec_variables(self) -> Mapping[str, str | None]:
+        """Logs in as our own user, who needs none of the user's passwords."""
+        login = ("--user", USER, "--pass", "-", "--no-auth-warning") if self.is_restricted else ()
+        for name in "redis-cli", "valkey-cli":
+            add_wrapper(name, [*self.cli_flags(), *login])
+        return {"REDISCLI_AUTH": None, "VALKEYCLI_AUTH": None}
 
     # ---- redis.conf ----
 

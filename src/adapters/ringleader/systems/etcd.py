@@ -62,6 +62,7 @@ from ringleader.server import Server, has_exited, start_server, stop_server
 from ringleader.settings import Tree, merge, parse_value, pick, seconds
 from ringleader.shared.etcd import (
     CLIENT_PORT,
+    ETCDCTL_VARIABLES,
     PEER_PORT,
     as_flags,
     change_members,
@@ -225,6 +226,9 @@ class Etcd(System):
             "ETCD_HOST": "{host}",
             "ETCD_PORT": str(CLIENT_PORT),
         }
+
+    def exec_variables(self) -> Mapping[str, str | None]:
+        return ETCDCTL_VARIABLES
 
     # ---- starting ----
 

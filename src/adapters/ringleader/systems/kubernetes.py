@@ -241,6 +241,9 @@ class Kubernetes(System):
     def variables(self) -> Mapping[str, str]:
         return {"KUBECONFIG": "{shared}/kubeconfig"}
 
+    def exec_variables(self) -> Mapping[str, str | None]:
+        return {"KUBECONFIG": str(KUBECONFIG)}
+
     # ---- starting ----
 
     def check_options(self) -> None:

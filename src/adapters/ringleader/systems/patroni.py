@@ -309,6 +309,10 @@ class Patroni(PostgresCluster):
         timeouts = merge(TIMEOUTS, self.dynamic, self.effective_settings)
         return int(timeouts["ttl"]) + max(int(timeouts["loop_wait"]), 5)
 
+    def exec_variables(self) -> Mapping[str, str | None]:
+        patronictl = {"PATRONICTL_CONFIG_FILE": str(NODE_DIR / "patroni.yml")}
+        return {**super().exec_variables(), **etcd.ETCDCTL_VARIABLES, **patronictl}
+
     # ---- patroni.yml ----
 
     def _etcd_nodes(self) -> list[str]:

@@ -248,6 +248,9 @@ class Redis(RedisBase):
             **({"REDIS_SENTINEL_PASSWORD": password} if password else {}),
         }
 
+    def cli_flags(self) -> Sequence[str]:
+        return "-p", str(PORT if NODE in MEMBERS else SENTINEL_PORT)
+
     # ---- configuration ----
 
     def _for_master(self, settings: Mapping[str, object]) -> list[Directive]:

@@ -128,6 +128,9 @@ class RedisCluster(RedisBase):
     def cluster_variables(self) -> Mapping[str, str]:
         return {"REDIS_CLUSTER_NODES": f"{{hosts:{PORT}}}"}
 
+    def cli_flags(self) -> Sequence[str]:
+        return ("-c",)  # follow redirects
+
     # ---- starting ----
 
     def server_lines(self) -> list[Directive]:

@@ -38,7 +38,7 @@ from ringleader.node import (
     Marker,
     log,
 )
-from ringleader.process import Process, run_program, unprivileged_prefix
+from ringleader.process import Process, add_wrapper, run_program, unprivileged_prefix
 from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check
 from ringleader.server import START_REQUESTED, has_exited, run_manager, start_server
@@ -268,6 +268,11 @@ class Repmgr(PostgresCluster):
     def records(self, node: str = NODE) -> Session:
         """Connects to the database that has repmgr's tables."""
         return self.admin_session(node, self.login["dbname"])
+
+    def exec_variables(self) -> Mapping[str, str | None]:
+        repmgr, *flags = repmgr_command()
+        add_wrapper(repmgr, flags, unprivileged_prefix())
+        return super().exec_variables()
 
     # ---- starting ----
 

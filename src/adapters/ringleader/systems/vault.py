@@ -369,6 +369,9 @@ class Vault(System):
             "VAULT_TOKEN": APPLICATION_TOKEN,
         }
 
+    def exec_variables(self) -> Mapping[str, str | None]:
+        return {"VAULT_ADDR": url_of(NODE), "VAULT_TOKEN": APPLICATION_TOKEN}
+
     # ---- starting ----
 
     def check_options(self) -> None:
