@@ -162,6 +162,10 @@ static const struct brief_group *group_of(const struct subcommand *command,
                                           const struct option_row *row) {
     if (command == &cmd_dashboard && row->type == TAKES_SETTING && row->min != SETTING_NODES)
         return &brief_groups[0];
+    /* Ports matter mainly to the commands that leave a cluster to the user. */
+    if (command->has_verdict && row->type == TAKES_SETTING &&
+        setting_info_of((enum setting)row->min)->type == VALUE_PORTS)
+        return &brief_groups[COUNT_OF(brief_groups) - 1];
 
     for (size_t i = 0; i < COUNT_OF(brief_groups); i++) {
         if (strstr(brief_groups[i].names, text_temp(" %s ", row->name)) != NULL)

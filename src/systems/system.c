@@ -36,6 +36,7 @@
 #include "runtime/threads/sys.h"
 #include "systems/network/virtual_network.h"
 #include "systems/network/external_client.h"
+#include "systems/network/forwarder.h"
 #include "systems/node/actions.h"
 #include "systems/node/config.h"
 #include "systems/node/fencing.h"
@@ -84,6 +85,7 @@ struct system {
     bool has_input[SANDBOXES_MAX]; /* frames or lines may be waiting */
     bool has_exec_notice;          /* the pipe of `ringleader exec` is readable */
     bool reports_leaders;          /* the state command has named a leader at least once */
+    uint8_t published_leader;      /* as last sent to the application's sandbox, or NODE_NONE */
     int64_t next_tick_us;
     int64_t paused_since_ns;      /* 0: not paused */
     int64_t wall_clock_origin_us; /* wall time at cluster time 0, as last noted; 0: not yet */
@@ -370,6 +372,19 @@ static void sync_pause_state(struct network *network) {
     }
 }
 
+/* Tells the application's sandbox where new connections to a published port must go. */
+static void sync_published_leader(struct system *self) {
+    if (self->setup->published_ports.count == 0 || !is_external_running(self, EXTERNAL_APP))
+        return;
+
+    const struct external_client_reachability reach = self->network.external.reach;
+    const uint8_t leader = query_current_leader(&self->host, set_intersect(reach.to, reach.from));
+    if (leader != self->published_leader)
+        members_send(&self->members, EXTERNAL_APP,
+                     leader != NODE_NONE ? text_temp("leader %s", node_name(leader)) : "leader");
+    self->published_leader = leader;
+}
+
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
  * how long to wait for the next round, in nanoseconds. */
 static int64_t do_pending_work(struct system *self) {
@@ -408,6 +423,7 @@ static int64_t do_pending_work(struct system *self) {
         cluster->has_failed |= self->host.node[id].process.is_out_of_memory;
     }
 
+    sync_published_leader(self);
     if (fencing_has_due_request(&self->fencing) ||
         !set_is_empty(actions_due_restarts(&self->actions)) ||
         self->startup.application.stage == APPLICATION_REQUESTED)
@@ -791,7 +807,9 @@ static enum err open_all(struct system *self, struct err_info *info) {
     /* The members read the machine's clock, so the speed cannot be changed. */
     self->base.has_fixed_speed = true;
 
-    enum err err = members_open_exec_pipe(&self->members, info);
+    enum err err = forwarder_check_published(&self->setup->published_ports, info);
+    if (err == ERR_NONE)
+        err = members_open_exec_pipe(&self->members, info);
     if (err == ERR_NONE)
         err = virtual_network_label_ports(&self->network, self->members.config.ports, info);
     if (err == ERR_NONE)
@@ -841,6 +859,7 @@ static struct system *new_system(const struct trace_header *header,
     self->host.sim.network.kind = &self->kind;
     self->node_count = header->elect.nodes;
     self->setup = self->members.setup;
+    self->published_leader = NODE_NONE;
 
     self->has_work_patterns = programs_print_work(&header->programs);
     if (self->has_work_patterns)

@@ -129,6 +129,7 @@ enum setting_type {
     /* char[], repeatable regular expressions joined into one; never read from a file. */
     VALUE_PATTERN,
     VALUE_PATHS, /* char[], repeatable paths, one per line; never read from a file */
+    VALUE_PORTS, /* like VALUE_OTHER, but repeatable; never read from a file */
     VALUE_OTHER, /* handled by setting_info.read and setting_info.print */
     VALUE_LIST,  /* like VALUE_OTHER; in an option, `+` and `,` separate the items */
 };

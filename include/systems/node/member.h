@@ -53,6 +53,9 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
  * --request. */
 #define MEMBER_APP_VARIABLE "RINGLEADER_APP_"
 #define MEMBER_REQUEST_VARIABLE "RINGLEADER_REQUEST"
+/* For the application's sandbox: the lists of --publish and --host-port. */
+#define MEMBER_PUBLISHED_VARIABLE "RINGLEADER_PUBLISHED_PORTS"
+#define MEMBER_HOST_PORTS_VARIABLE "RINGLEADER_HOST_PORTS"
 /* If set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
 /* If set, the member will get no disk fault. */

@@ -14,6 +14,7 @@
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/run_header.h"
 #include "systems/subject/session/systems.h"
+#include "systems/subject/session/settings.h"
 #include "systems/subject/trace/setup.h"
 
 enum { LINKS_MAX = NODES_MAX * NODES_MAX };
@@ -132,7 +133,7 @@ const struct subcommand cmd_survey = {
     .options = { survey_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_DOWNTIME) | SETTING_BIT(VOTERS) |
                 SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(NAMES) |
-                SETTING_BIT(LEASE) | SETTINGS_CUSTOM_MASK,
+                SETTING_BIT(LEASE) | (SETTINGS_CUSTOM_MASK & ~SETTING_BIT(PUBLISH)),
     .takes_program = true,
     .has_verdict = true,
     .main = survey_main,

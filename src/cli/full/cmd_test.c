@@ -26,6 +26,7 @@
 #include "runtime/session/run_header.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
+#include "systems/subject/session/settings.h"
 #include "systems/subject/trace/setup.h"
 
 #define SIMULATED_TIME_S 30
@@ -280,8 +281,8 @@ const struct subcommand cmd_test = {
     .operands = "",
     .summary = "search for a failure",
     .options = { test_options, model_options },
-    .settings = ALL_SETTINGS &
-                ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) | SETTING_BIT(RING)),
+    .settings = ALL_SETTINGS & ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
+                                 SETTING_BIT(RING) | SETTING_BIT(PUBLISH)),
     .restricted = { TIMING_SETTINGS, NEEDS(TIMED_RUNS) },
     .takes_program = true,
     .has_verdict = true,

@@ -97,13 +97,13 @@ uint64_t settings_supported_by(const struct subject *subject) {
 static bool is_free_text(enum setting setting) {
     const enum setting_type type = setting_info_of(setting)->type;
     return type == VALUE_COMMAND || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
-           type == VALUE_PATHS;
+           type == VALUE_PATHS || type == VALUE_PORTS;
 }
 
 bool setting_is_repeatable(enum setting setting) {
     const enum setting_type type = setting_info_of(setting)->type;
     return setting == SETTING_BREAK || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
-           type == VALUE_PATHS;
+           type == VALUE_PATHS || type == VALUE_PORTS;
 }
 
 uint64_t settings_command_line_only(void) {
@@ -258,6 +258,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     case VALUE_COMMANDS:
     case VALUE_PATTERN:
     case VALUE_PATHS:
+    case VALUE_PORTS:
         problem = info->unsupported_message != NULL
                       ? info->unsupported_message
                       : "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
@@ -430,7 +431,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     if (copy.truncated)
         (void)reader_failf(&in, "the value is longer than %d bytes", LINE_BYTES - 1);
 
-    if (in.failed || !read_value(&in, setting, self)) {
+    if (in.failed ||
+        !(info->type == VALUE_PORTS ? info->read(&in, self) : read_value(&in, setting, self))) {
         *error = in.error;
         return false;
     }

@@ -25,6 +25,7 @@
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/port_list.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
@@ -250,6 +251,13 @@ void environment_append_for_external_client(const struct trace_header *header,
     environment_append(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
 }
 
+/* The variable is set even if the list is empty, so that it is not inherited. */
+static void append_ports(struct text *out, const char *name, const struct port_list *ports) {
+    text_appendf(out, "%s=", name);
+    port_list_print(ports, out);
+    text_append_char(out, '\0');
+}
+
 void environment_append_for_app(const struct trace_header *header,
                                 const struct system_config *config, uint8_t entry_node,
                                 const char *shared_dir, struct text *out) {
@@ -258,6 +266,8 @@ void environment_append_for_app(const struct trace_header *header,
     environment_append(out, "NODE", APP_NAME);
     append_run_variables(header, shared_dir, out);
     append_instance_variables(header, config, entry_node, shared_dir, out);
+    append_ports(out, MEMBER_PUBLISHED_VARIABLE, &setup->published_ports);
+    append_ports(out, MEMBER_HOST_PORTS_VARIABLE, &setup->host_ports);
     environment_append(out, MEMBER_REQUEST_VARIABLE, setup->request_command);
     for (int i = 0; i < setup->app_count; i++)
         environment_append(out, text_temp(MEMBER_APP_VARIABLE "%d", i), setup->app[i]);

@@ -26,6 +26,7 @@
  * The application's sandbox has no jobs.  It runs the application's processes (app_processes.h) and
  * optionally requests (requests.h).  It also reports `blocked` and `unblocked`, and `intermediary
  * NAME` if it finds a connection pooler.  Without --app it only holds its namespaces.
+ * The request `leader` names the node for published ports (forwarder.h), or has no argument.
  */
 #include "systems/node/member.h"
 
@@ -49,6 +50,7 @@
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
 #include "systems/disk/disk.h"
+#include "systems/network/forwarder.h"
 #include "systems/network/intermediary.h"
 #include "systems/network/blocked_socket.h"
 #include "systems/node/agent.h"
@@ -60,6 +62,7 @@
 #include "systems/node/supervisor.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/port_list.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/app_processes.h"
@@ -140,6 +143,7 @@ struct member_process {
     struct app_processes app;
     struct requests requests;
     struct intermediary intermediary;
+    struct forwarder forwarder;
 };
 
 /* Poll slots: each job's stdout (the slot of JOB_START holds the disk listener), each job's stderr,
@@ -653,6 +657,21 @@ static void prepare_instance(struct member_process *self, uint8_t node) {
     self->start_due_us = TIME_NEVER;
 }
 
+static void pop_ports(const char *variable, struct port_list *out) {
+    const char *list = pop_variable(variable);
+    struct err_info info;
+    if (list[0] != '\0' && !port_list_parse(out, list, true, &info))
+        sandbox_io_fail("", info.text);
+}
+
+static void start_forwarder(struct forwarder *forwarder) {
+    struct err_info info;
+    pop_ports(MEMBER_PUBLISHED_VARIABLE, &forwarder->published);
+    pop_ports(MEMBER_HOST_PORTS_VARIABLE, &forwarder->host_ports);
+    if (!forwarder_start(forwarder, &info))
+        sandbox_io_fail("", info.text);
+}
+
 static void prepare_app(struct member_process *self) {
     const char *patterns[PATTERN_KINDS], *commands[APP_PROCESSES_MAX];
     struct err_info info;
@@ -665,6 +684,8 @@ static void prepare_app(struct member_process *self) {
 
     self->requests = (struct requests){ .command = pop_variable(MEMBER_REQUEST_VARIABLE) };
     (void)route_to_store(SANDBOX_APP);
+    if (!forwarder_listen_in_sandbox(&self->forwarder, &info))
+        sandbox_io_fail("", info.text);
 }
 
 /* ---- requests from ringleader ----------------------------------------------------------- */
@@ -718,6 +739,8 @@ static void on_request(struct member_process *self, const char *line) {
         fence_socket_reply(&self->fencing, argument);
     } else if (text_equal(line, "begin")) {
         self->start_due_us = self->now_us;
+    } else if (text_starts_with(line, "leader")) {
+        self->forwarder.leader = argument[0] != '\0' ? (uint8_t)(argument[1] - 'A') : NODE_NONE;
     } else if (text_equal(line, "quiet")) {
         self->output.reports_unmatched = false;
     } else if (text_starts_with(line, "clock ")) {
@@ -869,8 +892,8 @@ static _Noreturn void serve(struct member_process *self) {
 
 /* The main loop of the application's sandbox.  It exits when ringleader closes our stdin. */
 static _Noreturn void serve_app(struct member_process *self) {
-    struct pollfd fds[1 + APP_STREAMS_MAX] = { { STDIN_FILENO, POLLIN, 0 } };
-    const unsigned watched = 1 + app_processes_fill_pollfds(&self->app, fds + 1);
+    struct pollfd fds[2 + APP_STREAMS_MAX] = { { STDIN_FILENO, POLLIN, 0 } };
+    const unsigned watched = 2 + app_processes_fill_pollfds(&self->app, fds + 2);
     struct text line = text_local(200);
 
     for (int64_t ports_due_us = 0;;) {
@@ -880,6 +903,10 @@ static _Noreturn void serve_app(struct member_process *self) {
             on_request(self, line.data);
         if (self->ringleader.stdout_fd < 0)
             power_off(0);
+
+        if (fds[1].revents != 0)
+            forwarder_serve(&self->forwarder);
+        fds[1] = (struct pollfd){ self->forwarder.channel_fd, POLLIN, 0 };
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
             requests_handle_exit(&self->requests, pid, process_shell_status(status), self->now_us);
@@ -900,8 +927,8 @@ static _Noreturn void serve_app(struct member_process *self) {
         report_blocked_socket(self);
         if (intermediary_poll(&self->intermediary, self->now_us, self->requests.command[0] != '\0'))
             sandbox_io_report("intermediary ", self->intermediary.name);
-        if (!app_processes_poll(&self->app, self->now_us))
-            (void)sys_poll(fds, watched, 1000 * TICK_US);
+        const bool has_more = app_processes_poll(&self->app, self->now_us);
+        (void)sys_poll(fds, watched, has_more ? 0 : 1000 * TICK_US);
     }
 }
 
@@ -968,6 +995,9 @@ void member_main(void) {
                          : self.is_app ? SANDBOX_APP
                                        : (uint8_t)(name[0] - 'A');
 
+    if (self.is_app)
+        start_forwarder(&self.forwarder);
+
     FILE *sockets = mounts_open_socket_list();
     /* This moves us into new namespaces, in which our next child is process 1. */
     const int packet_fd = sandbox_open(node, nodes, as_root, &info);
@@ -980,8 +1010,12 @@ void member_main(void) {
     (void)prctl(PR_SET_NAME, MEMBER_PROCESS_NAME);
     if (first > 0 && self.clock.is_adjustable)
         _exit(process_shell_status(member_clock_trace(&self.clock, first)));
-    if (first > 0)
-        _exit(sandbox_io_wait(first));
+    if (first > 0) {
+        const int status = sandbox_io_wait(first);
+        if (self.is_app)
+            forwarder_wait(&self.forwarder);
+        _exit(status);
+    }
     if (getpid() != 1)
         sandbox_io_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     /* Die with the parent.  The exit of PID 1 kills the whole sandbox. */

@@ -61,7 +61,7 @@ enum err members_save_logs(struct members *self, struct err_info *info);
 /* Returns the process of any sandbox. */
 struct process *members_process(struct members *self, uint8_t id);
 
-/* Sends a request line to the init process of a node or of CLIENT_EXTERNAL. */
+/* Sends a request line to the init process of any sandbox. */
 void members_send(struct members *self, uint8_t id, const char *line);
 
 /* Starts a sandbox and waits for its packet socket, which the caller then owns.  Needs no lock,

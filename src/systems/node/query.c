@@ -10,6 +10,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/leaders.h"
+#include "core/trace/term.h"
 #include "core/trace/voters.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
@@ -49,6 +50,30 @@ struct node_set query_with_role(const struct host *host, const char *role) {
 
 struct node_set query_leaders(const struct host *host) {
     return query_with_role(host, header_leader_role_name(&host->header));
+}
+
+/* Orders the nodes that claim to lead: by term, and then by the number of their followers. */
+static uint64_t rank_leader(const struct host *host, uint8_t leader) {
+    const uint32_t term = host->node[leader].reported.term;
+    uint64_t rank = term != TERM_NONE ? (uint64_t)term * NODES_MAX : 0;
+    for (struct node_set others = set_without(query_running(host), leader); !set_is_empty(others);)
+        rank += host->node[set_pop(&others)].reported.leader == leader;
+    return rank;
+}
+
+uint8_t query_current_leader(const struct host *host, struct node_set preferred) {
+    struct node_set leaders = query_leaders(host);
+    if (!set_is_empty(set_intersect(leaders, preferred)))
+        leaders = set_intersect(leaders, preferred);
+
+    uint8_t best = set_first(leaders);
+    while (!set_is_empty(leaders)) {
+        const uint8_t other = set_pop(&leaders);
+        if (rank_leader(host, other) > rank_leader(host, best))
+            best = other;
+    }
+
+    return best;
 }
 
 struct node_set query_without_role(const struct host *host) {

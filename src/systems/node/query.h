@@ -21,6 +21,9 @@ struct node_set query_with_role(const struct host *host, const char *role);
 
 /* Returns the running nodes that claim to be the leader. */
 struct node_set query_leaders(const struct host *host);
+/* Returns the one of query_leaders() that a client should use, or NODE_NONE: one of `preferred` if
+ * possible, with the highest term, and then with the most followers. */
+uint8_t query_current_leader(const struct host *host, struct node_set preferred);
 
 /* Returns the running nodes that are starting, or whose role is unknown. */
 struct node_set query_without_role(const struct host *host);

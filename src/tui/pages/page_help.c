@@ -28,7 +28,7 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 
-enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
+enum { HELP_COLS = 80, LABEL_COLS = 11, COMMAND_COLS = 29, COLUMN_COLS = 38 };
 
 /* Returns the first line of the section "[name: kind]", or else of the section "[name]".  Returns
  * NULL if neither exists. */
@@ -158,6 +158,21 @@ static const struct key_binding *take_binding(struct key_list *list,
     return key->help != NULL ? key : found;
 }
 
+static void add_legend(const struct dashboard *d, const char *section, struct sheet *sheet) {
+    struct help_line line;
+    for (const char *at = help_find_section(d, section); help_next_line(&at, &line);)
+        sheet_add(sheet, line.style, line.label, STYLE_PLAIN, line.text);
+}
+
+/* Adds the commands that lead into a running real cluster. */
+static void add_access(const struct dashboard *d, struct sheet *sheet) {
+    sheet->row++;
+    sheet_add_line(sheet, STYLE_TITLE, "From another terminal");
+    sheet->label_cols = COMMAND_COLS;
+    add_legend(d, "access", sheet);
+    sheet->label_cols = LABEL_COLS;
+}
+
 /* Adds the keys that work on `page`: those of its footer, then the others by group. */
 static void add_keys(const struct dashboard *d, const struct page *page, struct sheet *sheet) {
     struct key_list all, essential, others = { 0 };
@@ -175,6 +190,8 @@ static void add_keys(const struct dashboard *d, const struct page *page, struct 
         essential.key[i] = take_binding(&others, items[i].key);
 
     add_section(page, "Essential keys", &essential, sheet);
+    if (page == &main_page && d->view->header.programs.has_app_host)
+        add_access(d, sheet);
     if (others.count == 0)
         return;
 
@@ -187,12 +204,6 @@ static void add_keys(const struct dashboard *d, const struct page *page, struct 
 /* Returns the page below the help, which is always the top page. */
 static const struct page *page_below(const struct dashboard *d) {
     return d->overlay_count > 1 ? d->overlays[d->overlay_count - 2] : page_current_full(d);
-}
-
-static void add_legend(const struct dashboard *d, const char *section, struct sheet *sheet) {
-    struct help_line line;
-    for (const char *at = help_find_section(d, section); help_next_line(&at, &line);)
-        sheet_add(sheet, line.style, line.label, STYLE_PLAIN, line.text);
 }
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {

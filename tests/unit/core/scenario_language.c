@@ -717,7 +717,7 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
         "failover, wait-timeout, movable-clocks, switchover-first, max-lost, kinds, leaders, "
         "max-stale, store, "
         "store-nodes, works, begins, ends, idle, config, app, "
-        "request, every, max-lost-jobs, max-duplicate-jobs or job-timeout, not "
+        "request, every, max-lost-jobs, max-duplicate-jobs, job-timeout, publish or host-port, not "
         "`xyzzy`\n"
         "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
         "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"

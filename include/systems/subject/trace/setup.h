@@ -17,6 +17,7 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/component.h"
+#include "systems/subject/trace/port_list.h"
 
 enum { PATTERN_BYTES = 200, ADAPTER_ADVICE_BYTES = 256, LOG_DIR_BYTES = 512 };
 enum { APP_PROCESSES_MAX = 8 }; /* maximum number of --app options */
@@ -134,9 +135,10 @@ struct system_setup {
     /* The remaining members are not written to traces.  "" and 0 select the system's default. */
     char store[PROGRAM_BYTES]; /* --store: an adapter name or file, with options */
     char state_command[PROGRAM_BYTES], client_command[PROGRAM_BYTES]; /* --state and --client */
-    bool reports_settings;              /* the adapter has the verb `settings` */
-    char external_client[4], lookup[4]; /* the settings as specified: "yes" or "no" */
-    int64_t failover_us;                /* expected failover time; the time unit `P` of scenarios */
+    struct port_list published_ports, host_ports; /* --publish and --host-port */
+    bool reports_settings;                        /* the adapter has the verb `settings` */
+    char external_client[4], lookup[4];           /* the settings as specified: "yes" or "no" */
+    int64_t failover_us; /* expected failover time; the time unit `P` of scenarios */
     int64_t lease_us;
     /* Run the nodes under ptrace, so that the `clock` command works.  Implied by a scenario that
      * uses `clock`. */

@@ -289,7 +289,7 @@ static const struct catalog catalog = {
      * NATS --trace. */
     .reserved_options =
         " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
-        "--config --engine --seed --time --app --works --request ",
+        "--config --engine --seed --time --app --works --request --publish --host-port ",
     .help = find_help_text,
 };
 

@@ -4,6 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
@@ -15,6 +16,7 @@
 #include "systems/subject/session/systems.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/app_jobs.h"
+#include "systems/subject/trace/port_list.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/work.h"
 
@@ -90,6 +92,33 @@ static void print_store_nodes(const struct settings *settings, struct text *out)
     text_appendf(out, " %u", system_setup(settings)->store_node_count);
 }
 
+static bool read_ports(struct reader *in, bool allows_node_ports, struct port_list *out) {
+    struct err_info info;
+    const char *word = "";
+    const size_t length = reader_any_word(in, &word);
+    if (!port_list_parse(out, text_temp("%.*s", (int)length, word), allows_node_ports, &info))
+        return reader_failf(in, "%s", info.text);
+    return reader_end(in);
+}
+
+static bool read_published_ports(struct reader *in, struct settings *out) {
+    return read_ports(in, true, &system_setup(out)->published_ports);
+}
+
+static void print_published_ports(const struct settings *settings, struct text *out) {
+    text_append_char(out, ' ');
+    port_list_print(&system_setup(settings)->published_ports, out);
+}
+
+static bool read_host_ports(struct reader *in, struct settings *out) {
+    return read_ports(in, false, &system_setup(out)->host_ports);
+}
+
+static void print_host_ports(const struct settings *settings, struct text *out) {
+    text_append_char(out, ' ');
+    port_list_print(&system_setup(settings)->host_ports, out);
+}
+
 static const char *const yes_or_no[] = { "yes", "no", NULL };
 static const char *const short_or_default[] = { "short", "default", NULL };
 static const char *const one_or_many[] = { "one", "many", NULL };
@@ -101,6 +130,7 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 #define HEADING_APP "For your application on a real system (ringleader help applications)"
 #define APP_IN_FILE                                                                                \
     "an application must be specified on the command line: ringleader ... --app COMMAND"
+#define PORT_IN_FILE "a port can be forwarded only on the command line"
 #define PATTERN_IN_FILE                                                                            \
     "a pattern must be specified on the command line: ringleader ... --works REGEX"
 
@@ -216,6 +246,16 @@ static const struct setting_info rows[] = {
     [ROW(JOB_TIMEOUT)] = { "job-timeout", "DUR",
                            "how long to wait for its pending jobs after it recovers", VALUE_TIMER,
                            SETUP_MEMBER(job_timeout_us), .heading = HEADING_APP },
+    [ROW(PUBLISH)] = { "publish", "PORT",
+                       "forward 127.0.0.1:PORT to the leader; also PORT:NODE_PORT", VALUE_PORTS,
+                       SETUP_MEMBER(published_ports), .is_option = true, .heading = HEADING_SYSTEM,
+                       .read = read_published_ports, .print = print_published_ports,
+                       .unsupported_message = PORT_IN_FILE },
+    [ROW(HOST_PORT)] = { "host-port", "PORT",
+                         "let your application reach this machine's localhost:PORT", VALUE_PORTS,
+                         SETUP_MEMBER(host_ports), .is_option = true, .heading = HEADING_APP,
+                         .read = read_host_ports, .print = print_host_ports,
+                         .unsupported_message = PORT_IN_FILE },
     { .name = NULL },
 };
 
@@ -285,18 +325,25 @@ static void append_default(enum setting setting, bool is_replaced, struct text *
 
 /* ---- subject tables ---- */
 
+/* A published port belongs to one cluster, so a comparison or a rerun does not inherit it. */
+static void clear_published_ports(struct settings *settings) {
+    system_setup(settings)->published_ports.count = 0;
+}
+
 /* Recovers the user's settings from a trace header.  The header counts the store's nodes, but the
  * setting `nodes` does not.  The header's timers only define scenario time units, so the lease
  * comes from the setup. */
 static void restore_service_settings(struct settings *settings) {
+    clear_published_ports(settings);
     settings->nodes -= system_setup(settings)->store_node_count;
     settings->timers.lease_us = system_setup(settings)->lease_us;
 }
 
 /* A trace omits the application's command.  Without the command, the patterns would apply to the
  * nodes, so clear them. */
-static void clear_unknown_app_settings(struct settings *settings) {
+static void restore_system_settings(struct settings *settings) {
     struct system_setup *setup = system_setup(settings);
+    clear_published_ports(settings);
     if (setup->has_app && setup_count_app_commands(setup) == 0) {
         setup->works[0] = setup->begins[0] = setup->ends[0] = '\0';
         setup->idle_timeout_us = setup->job_timeout_us = 0;
@@ -309,7 +356,7 @@ const struct subject_settings system_settings = {
     .excluded = SETTINGS_OF_SERVICES,
     .usage = "real systems: -- NAME, or --state COMMAND -- START (ringleader help systems)",
     .append_default = append_default,
-    .adjust_from_header = clear_unknown_app_settings,
+    .adjust_from_header = restore_system_settings,
 };
 
 const struct subject_settings service_settings = {

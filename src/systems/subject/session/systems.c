@@ -36,6 +36,7 @@
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/port_list.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/system.h"
@@ -419,6 +420,33 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
     return err;
 }
 
+/* Checks --publish and --host-port against the system's ports, and completes the published ones. */
+static enum err choose_ports(const struct adapter_file *file, struct system_setup *setup,
+                             struct err_info *info) {
+    for (int i = 0; i < setup->published_ports.count; i++) {
+        struct forwarded_port *port = &setup->published_ports.ports[i];
+        if (port->node_port == 0)
+            port->node_port = (uint16_t)setup->client_port;
+        if (port->node_port == 0)
+            return err_describe(info, ERR_USAGE,
+                                "--publish: the port of this system is unknown; use --publish "
+                                "%u:NODE_PORT",
+                                port->number);
+    }
+
+    for (const char *at = adapter_file_value(file, "ports"); *at != '\0'; at += strspn(at, " ")) {
+        const unsigned long port = strtoul(at, NULL, 10);
+        if (port_list_has(&setup->host_ports, port))
+            return err_describe(info, ERR_USAGE,
+                                "--host-port: on the application's host, localhost:%lu already "
+                                "leads to the cluster",
+                                port);
+        at += strcspn(at, " ");
+    }
+
+    return ERR_NONE;
+}
+
 /* Fills in the settings that the user omitted from the adapter's defaults in `declared`. */
 static void apply_defaults(struct program_config *programs, struct program_config declared) {
     struct system_setup *setup = programs_setup(programs);
@@ -487,6 +515,8 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
         err = topology_read_config_counts(&file, system_setup(settings), info);
     if (err == ERR_NONE)
         err = read_defaults(&file, system_setup(settings), &declared, info);
+    if (err == ERR_NONE)
+        err = choose_ports(&file, system_setup(settings), info);
     if (err == ERR_NONE)
         err = programs_are_service(programs)
                   ? stores_add_nodes(&file, settings, info)

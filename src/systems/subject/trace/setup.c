@@ -30,7 +30,9 @@ uint8_t setup_count_app_commands(const struct system_setup *setup) {
 }
 
 bool header_has_app_host(const struct trace_header *header) {
-    return header->programs.has_app_host || system_setup(header)->has_app;
+    const struct system_setup *setup = system_setup(header);
+    return header->programs.has_app_host || setup->has_app || setup->published_ports.count > 0 ||
+           setup->host_ports.count > 0;
 }
 
 bool header_is_custom_system(const struct trace_header *header) {

@@ -38,6 +38,20 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
     [SYSTEM_EVENT_SERVER] = { STYLE_WARN, "»", 8, "server" },
 };
 
+void sandbox_add_access_status(const struct trace_header *header, struct strip *strip) {
+    const struct port_list *published = &system_setup(header)->published_ports;
+    if (published->count > 0) {
+        struct text text = strip_begin_item(strip, 14, STYLE_PLAIN);
+        text_append(&text, "published on 127.0.0.1:");
+        for (int i = 0; i < published->count; i++)
+            text_appendf(&text, "%s%u", i > 0 ? "," : "", published->ports[i].number);
+    }
+
+    /* A recording has no application's host. */
+    if (header->programs.has_app_host)
+        strip_add(strip, 7, STYLE_DIM, "shell: ringleader exec app");
+}
+
 /* ---- faults ---- */
 
 /* Offers the adapter's actions.  `resign` has its own statement. */

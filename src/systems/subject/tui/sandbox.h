@@ -5,10 +5,15 @@
 #include <stdbool.h>
 
 #include "core/trace/command.h"
+#include "core/trace/header.h"
 #include "runtime/io/builtin.h"
 #include "tui/draw/appearance.h"
+#include "tui/draw/strip.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/subject_tui.h"
+
+/* Adds the published ports of a running cluster to the status line, and how to get a shell. */
+void sandbox_add_access_status(const struct trace_header *header, struct strip *strip);
 
 /* These are members of struct subject_tui. */
 /* One element: the embedded assets/dashboard-help-systems.txt. */

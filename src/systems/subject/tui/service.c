@@ -92,6 +92,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     else
         strip_add(strip, 20, STYLE_LEADER, "★ %s works", compact_node_names(workers).data);
 
+    sandbox_add_access_status(&view->header, strip);
     if (idle_lock != NULL && !set_is_empty(workers))
         strip_add(strip, 17, STYLE_WARN, "no work under %s for %s", idle_lock->name,
                   panel_format_outage(idle_for_us(view, now_us, idle_lock)).data);

@@ -69,6 +69,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     if (system_setup(&view->header)->has_slow_timeouts)
         strip_add(strip, is_waiting && view->unexpected_violations == 0 ? 15 : 12, STYLE_DIM,
                   "--timeouts short is faster");
+    sandbox_add_access_status(&view->header, strip);
     if (system->app.has_outage)
         add_app_status(&system->app.evidence, strip);
     if (!system->has_clients)
