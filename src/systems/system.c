@@ -113,6 +113,16 @@ static void abort_run(struct system *self, enum err err, const struct err_info *
     self->base.has_failed = true;
 }
 
+/* Brings the next tick forward if the start or a health check waits for it.  With clients or work
+ * patterns, the ticks set the pace of the measurements, and stay regular. */
+static void hasten_tick(struct system *self) {
+    const bool is_awaited =
+        !self->startup.is_ready || !set_is_empty(workload_pending_statuses(&self->workload));
+    if (is_awaited && !self->setup->has_clients && !self->has_work_patterns)
+        self->next_tick_us =
+            time_min(self->next_tick_us, self->host.sim.network.now_us + US_PER_MS);
+}
+
 /* ---- frames and lines from the members ---- */
 
 /* Forwards some of a member's frames.  Returns true if there may be more. */
@@ -214,6 +224,7 @@ static bool receive(struct system *self, uint8_t id) {
 
         text_append_n(&text, line, length);
         on_line(self, id, text.data);
+        hasten_tick(self);
     }
 
     struct err_info info;
@@ -753,6 +764,7 @@ static void handle_system_command(struct network *network, const struct command 
         sync_links(network, command);
     else if (command_compares_members(command))
         workload_request_comparison(&system_of(network)->workload);
+    hasten_tick(system_of(network));
 }
 
 static void deliver(struct network *network, uint8_t id, const struct frame *frame) {

@@ -137,6 +137,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "config": " ".join(file_kinds(system, bool(system.user_proxy) and not system.config_files)),
         "check-options": True,
         "settings": True,
+        "replica-status": system.defines("check_replication"),
         "nodes": system.nodes,
         "minimum-nodes": system.minimum_nodes,
         "store-nodes": system.store_nodes,

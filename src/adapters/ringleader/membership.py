@@ -1,9 +1,9 @@
-"""Coordination between nodes at startup, and spares that join or leave later."""
+"""Coordination between nodes: at startup, when spares join or leave, and in health checks."""
 
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
-from ringleader.errors import Refused, UsageError, attempt, wait_until
+from ringleader.errors import Failed, Refused, UsageError, attempt, wait_until
 from ringleader.node import NODE, NODES, SHARED_DIR, SPARE, WAS_READY, Marker, write_lines
 from ringleader.options import Option
 from ringleader.server import START_REQUESTED, stop_server
@@ -80,3 +80,9 @@ def choose_successor(eligible: Iterable[str], target: str | None) -> str:
     if not eligible:
         raise Refused("no other node is able to take over")
     return target or eligible[0]
+
+
+def await_position(position: Callable[[], int], required: int, unit: str) -> None:
+    """Gives a replica a moment to reach the leader's position, and raises Failed if it does not."""
+    if not wait_until(lambda: position() >= required, timeout_s=2, every_s=0.02):
+        raise Failed(f"it has applied {unit} {position()} of {required}")

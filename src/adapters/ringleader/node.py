@@ -26,6 +26,7 @@ SHARED_DIR = Path(os.getenv("SHARED_DIR", "/nonexistent"))  # shared by all node
 RUN_DIR = Path("/run")  # cleared when the node goes down
 
 USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"
+HAS_CLIENTS = os.getenv("HAS_CLIENTS") != "no"  # if not, the database belongs to the user
 IS_SINGLE_NODE = len(NODES) == 1
 IS_EXTERNAL_CLIENT = NODE == "external"
 MEMBERS_LOCAL_FIRST = sorted(MEMBERS, key=lambda member: member != NODE)

@@ -292,7 +292,8 @@ class System(ABC):
 
     def check_replication(self) -> None:
         """Raises a failure unless the system's replication status shows that this member has caught
-        up. Override it instead of read_local() if the system has no local reads."""
+        up with the leader, and could take part in a failover now. Must not write, and must tolerate
+        peers that are down. Used if no clients run, or if there is no read_local()."""
         raise NotImplementedError
 
     def client(self) -> Client:

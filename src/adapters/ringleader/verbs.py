@@ -13,7 +13,17 @@ from ringleader import description, usage
 from ringleader.agent import Agent
 from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError, attempt, error_message, failures
-from ringleader.node import KIND, NODE, RUN_DIR, SPARE, WAS_READY, Marker, log, write_lines
+from ringleader.node import (
+    HAS_CLIENTS,
+    KIND,
+    NODE,
+    RUN_DIR,
+    SPARE,
+    WAS_READY,
+    Marker,
+    log,
+    write_lines,
+)
 from ringleader.options import parse_words
 from ringleader.process import WRAPPER_DIR
 from ringleader.server import exit_report
@@ -82,7 +92,7 @@ def print_numbers(numbers: Iterable[int]) -> None:
 def print_replica(system: System) -> None:
     if not system.holds_data():
         print("no-data")
-    elif system.defines("read_local"):
+    elif HAS_CLIENTS and system.defines("read_local"):
         print_numbers(system.read_local())
     else:
         system.check_replication()

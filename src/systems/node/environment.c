@@ -168,6 +168,7 @@ static void append_adapter_variables(const struct trace_header *header,
                                      struct text *out) {
     const char *arguments = system_setup(header)->config_paths;
     environment_append(out, "PATH", config->path);
+    environment_append(out, "HAS_CLIENTS", system_setup(header)->has_clients ? "yes" : "no");
     environment_append(out, "FIRST_NODE", node_name(set_first(header_system_nodes(header))));
 
     text_append(out, "CONFIG_FILES=");

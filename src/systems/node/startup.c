@@ -41,6 +41,10 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
     first_leader_init(&self->first_leader, programs_are_service(&header->programs)
                                                ? 0
                                                : header->elect.timers.vote_timeout_us);
+    /* A single node has no rival, and the replication status shows that all nodes agree. */
+    if (header->elect.nodes == 1 ||
+        (setup_checks_status_only(system_setup(header)) && !self->is_switchover_pending))
+        self->first_leader.required_us = 0;
 }
 
 bool startup_handle_line(struct startup *self, uint8_t id, const char *line) {

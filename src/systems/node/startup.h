@@ -1,6 +1,7 @@
 /* Decides when a cluster has started, and describes what it is still waiting for.
  *
  * A real system has started once every node has a role, a leader is stable, and writes succeed.
+ * Without clients, the members' replication status replaces the last two, if the system has one.
  * The user's application, if any, is then started and must succeed too.  For the user's service,
  * service.h decides.  All calls need the cluster's lock.  Times are measured from the start of the
  * run.

@@ -16,6 +16,7 @@
 
 #define RETRY_MIN_US (300 * US_PER_MS)
 #define RETRY_MAX_US (2 * US_PER_S)
+#define STATUS_RETRY_MAX_US (500 * US_PER_MS) /* a status costs less than reading all data */
 
 static struct event result_event(const struct comparison *self, uint8_t node,
                                  enum comparison_result result, const char *reason) {
@@ -42,7 +43,7 @@ void comparison_end_if_complete(struct comparison *self, struct node_set nodes) 
     self->is_active &= !set_is_empty(set_minus(nodes, self->matched));
 }
 
-void comparison_handle_role_change(struct comparison *self, uint8_t node) {
+static void withdraw_match(struct comparison *self, uint8_t node) {
     self->nodes[node].since_us = self->clients->now_us;
     if (!self->is_active || !set_has(self->matched, node))
         return;
@@ -50,6 +51,15 @@ void comparison_handle_role_change(struct comparison *self, uint8_t node) {
     const struct event event = result_event(self, node, COMPARISON_PENDING, "");
     self->matched = set_without(self->matched, node);
     self->clients->sink->put(self->clients->sink, &event);
+}
+
+void comparison_handle_role_change(struct comparison *self, uint8_t node) {
+    for (uint8_t other = 0; other < NODES_MAX; other++) {
+        if (self->is_by_status)
+            self->nodes[other].retry_us = 0;
+        if (self->is_by_status || other == node)
+            withdraw_match(self, other);
+    }
 }
 
 void comparison_handle_node_down(struct comparison *self, uint8_t node) {
@@ -166,6 +176,13 @@ static uint8_t reference_for(const struct comparison *self, const struct replica
     return best;
 }
 
+static int64_t retry_delay_us(const struct comparison *self, const struct compared_node *member) {
+    const int64_t now_us = self->clients->now_us;
+    if (self->is_by_status)
+        return time_min((now_us - member->since_us) / 8, STATUS_RETRY_MAX_US);
+    return time_min(RETRY_MIN_US + (now_us - self->requested_us) / 8, RETRY_MAX_US);
+}
+
 /* Reports the result of a finished read, unless that is out of date. */
 static void report(struct comparison *self, uint8_t node, struct node_set leaders) {
     struct compared_node *member = &self->nodes[node];
@@ -174,10 +191,11 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
     if (read->begun_us <= self->requested_us)
         return;
 
-    member->retry_us =
-        now_us + time_min(RETRY_MIN_US + (now_us - self->requested_us) / 8, RETRY_MAX_US);
+    member->retry_us = now_us + retry_delay_us(self, member);
     struct event event = result_event(self, node, read->result, read->error);
-    if (read->result == COMPARISON_PENDING) {
+    if (read->result == COMPARISON_PENDING && self->is_by_status) {
+        event = result_event(self, node, COMPARISON_FAILED, "expected `in-sync` or `no-data`");
+    } else if (read->result == COMPARISON_PENDING) {
         const uint8_t leader = reference_for(self, read, leaders);
         if (leader == NODE_NONE)
             return;
@@ -195,6 +213,7 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
     if (matches && (!has_current_read(member) || set_has(self->matched, node)))
         return;
 
+    text_copy(member->last_error, sizeof member->last_error, event.custom_text);
     self->matched = matches ? set_with(self->matched, node) : set_without(self->matched, node);
     self->clients->sink->put(self->clients->sink, &event);
 }
@@ -204,7 +223,7 @@ static bool is_due(const struct comparison *self, uint8_t node) {
     const int64_t since_us = time_max(self->nodes[node].since_us, self->leaderless_us);
     return !set_has(set_union(self->matched, self->reading), node) &&
            clients->now_us >= self->nodes[node].retry_us &&
-           (clients->newest_invoked_us >= since_us ||
+           (self->is_by_status || clients->newest_invoked_us >= since_us ||
             clients->now_us >= since_us + COMPARISON_WRITE_WAIT_US);
 }
 

@@ -4,6 +4,8 @@
  * The range of numbers to compare is fixed at a node's first read, so a node that merely lags
  * matches on a later attempt.  Writes that are in flight when a read begins are excluded.  Each
  * attempt reads the leader again, because a write that has timed out can still take effect.
+ *
+ * Without clients there are no numbers, and each node reports its replication status instead.
  */
 #pragma once
 
@@ -30,9 +32,10 @@ struct replica_read {
     char error[HEALTH_REASON_BYTES];
 };
 
-/* Initialize to zero and set `clients`. */
+/* Initialize to zero, and set `clients` and `is_by_status`. */
 struct comparison {
     struct clients *clients; /* borrowed; provides the writes, the time and the sink */
+    bool is_by_status;       /* the clients do not run */
     bool is_active;
     int64_t requested_us;
     int64_t leaderless_us;    /* the last time without a leader to compare with */
@@ -43,6 +46,7 @@ struct comparison {
         int64_t since_us; /* time of the request or of the last role change */
         int64_t retry_us;
         struct replica_read read;
+        char last_error[HEALTH_REASON_BYTES]; /* of the last reported read, or "" */
     } nodes[NODES_MAX];
 };
 
@@ -50,7 +54,8 @@ struct comparison {
 void comparison_request(struct comparison *self);
 /* Ends the comparison, and stops tracking role changes, if all `nodes` have matched. */
 void comparison_end_if_complete(struct comparison *self, struct node_set nodes);
-/* Withdraws the match of `node` and emits an event for that.  Call before reporting its new
+/* Withdraws the match of `node` and emits an event for that.  A replication status also describes
+ * the node's view of its peers, so it is withdrawn from all nodes.  Call before reporting the new
  * role. */
 void comparison_handle_role_change(struct comparison *self, uint8_t node);
 /* Drops the read of a node that has gone down. */

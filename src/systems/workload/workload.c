@@ -42,6 +42,9 @@ void workload_init(struct workload *self, struct members *members,
     self->network = network;
     self->clients.sink = sink;
     self->comparison.clients = &self->clients;
+    self->comparison.is_by_status = setup_checks_status_only(self->setup);
+    if (self->comparison.is_by_status)
+        comparison_request(&self->comparison); /* the start depends on it */
     self->clients.stores_nothing = self->setup->stores_nothing;
     self->clients.is_multi_primary = header_is_multi_primary(&self->host->header);
 }
@@ -55,6 +58,16 @@ void workload_close(struct workload *self) {
 static struct clients *clients_of(struct workload *self) {
     self->clients.now_us = self->host->sim.network.now_us;
     return &self->clients;
+}
+
+static struct node_set data_members(const struct host *host) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        if (health_role_holds_data(host->node[id].reported.role))
+            found = set_with(found, id);
+    }
+
+    return set_minus(found, kinds_non_members(&host->header.programs.kinds));
 }
 
 void workload_handle_node_down(struct workload *self, uint8_t id) {
@@ -211,8 +224,16 @@ static uint8_t failing_client(const struct workload *self) {
     return NODE_NONE;
 }
 
+struct node_set workload_pending_statuses(const struct workload *self) {
+    const struct comparison *comparison = &self->comparison;
+    return comparison->is_by_status && comparison->is_active
+               ? set_minus(data_members(self->host), comparison->matched)
+               : SET_EMPTY;
+}
+
 bool workload_has_started(const struct workload *self) {
-    return writes_succeed(self, newest_at_start_us(self));
+    return writes_succeed(self, newest_at_start_us(self)) &&
+           set_is_empty(set_intersect(workload_pending_statuses(self), query_running(self->host)));
 }
 
 bool workload_has_startup_error(const struct workload *self) {
@@ -221,6 +242,14 @@ bool workload_has_startup_error(const struct workload *self) {
 
 uint8_t workload_describe_startup_delay(const struct workload *self, struct text *out) {
     const uint8_t failing = failing_client(self);
+    const uint8_t unhealthy = set_first(workload_pending_statuses(self));
+    if (unhealthy != NODE_NONE) {
+        const char *reason = self->comparison.nodes[unhealthy].last_error;
+        text_appendf(out, "%s has not passed the replica check%s%s", node_name(unhealthy),
+                     reason[0] != '\0' ? ": " : "", reason);
+        return unhealthy;
+    }
+
     if (self->setup->has_external_client && self->clients.newest_invoked_us != 0) {
         text_append(out,
                     "the external client cannot write (--set external-client=no runs without it)");
@@ -244,16 +273,6 @@ uint8_t workload_describe_startup_delay(const struct workload *self, struct text
 static struct comparison *comparison_of(struct workload *self) {
     (void)clients_of(self);
     return &self->comparison;
-}
-
-static struct node_set data_members(const struct host *host) {
-    struct node_set found = SET_EMPTY;
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
-        if (health_role_holds_data(host->node[id].reported.role))
-            found = set_with(found, id);
-    }
-
-    return set_minus(found, kinds_non_members(&host->header.programs.kinds));
 }
 
 /* Returns the leader and the running nodes with working links to it in both directions, or the

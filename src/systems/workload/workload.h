@@ -57,14 +57,18 @@ void workload_emit_events(struct workload *self);
  * wait for `is_ready`, because reads have no guarantees before the cluster has started. */
 void workload_drive_client(struct workload *self, uint8_t client, bool is_ready);
 
-/* Returns true if writes succeed well enough for the cluster to count as started. */
+/* Returns the members whose replication status is awaited in a run without clients. */
+struct node_set workload_pending_statuses(const struct workload *self);
+
+/* Returns true if writes succeed well enough for the cluster to count as started.  Without clients,
+ * the running members must have passed the check of their replication status, if there is one. */
 bool workload_has_started(const struct workload *self);
 
 /* Returns true if a client has reported an error and no write has succeeded yet.  If there is an
  * external client, only its writes count. */
 bool workload_has_startup_error(const struct workload *self);
 
-/* Appends why writes do not succeed yet.  Returns the node whose log may explain it, or
+/* Appends why workload_has_started() is false.  Returns the node whose log may explain it, or
  * NODE_NONE. */
 uint8_t workload_describe_startup_delay(const struct workload *self, struct text *out);
 

@@ -137,6 +137,36 @@ TEST(a_word_replaces_the_numbers) {
     assert_true(set_equal(comparison.matched, set_all(3)));
 }
 
+/* All three are being read, although nothing was written. */
+static void begin_without_clients(void) {
+    begin(set_of(A));
+    clients = (struct clients){ .sink = clients.sink };
+    comparison = (struct comparison){ .clients = &clients, .is_by_status = true };
+    comparison_request(&comparison);
+    assert_true(set_equal(step(1), set_all(3)));
+}
+
+TEST(without_clients_only_a_status_matches) {
+    begin_without_clients();
+    comparison_handle_line(&comparison, A, "in-sync");
+    comparison_handle_line(&comparison, B, "in-sync");
+    reply_all("", "", "1");
+    assert_true(set_equal(comparison.matched, set_all(2)));
+    assert_non_null(strstr(result[C], "expected `in-sync`"));
+}
+
+TEST(without_clients_a_change_of_role_withdraws_every_match) {
+    begin_without_clients();
+    for (uint8_t node = A; node <= C; node++)
+        comparison_handle_line(&comparison, node, "in-sync");
+    reply_all("", "", "");
+    assert_true(set_equal(comparison.matched, set_all(3)));
+
+    comparison_handle_role_change(&comparison, C);
+    assert_true(set_is_empty(comparison.matched));
+    assert_true(set_equal(step(1), set_all(3)));
+}
+
 TEST(a_read_from_before_the_request_does_not_count) {
     begin(set_of(A));
     comparison_request(&comparison);

@@ -94,7 +94,8 @@ struct system_setup {
     bool has_clients;         /* each node of header_client_nodes() runs a client that writes */
     bool has_external_client; /* an additional client runs outside the cluster */
     bool has_lookups;         /* the clients also read, to detect stale reads */
-    /* The adapter's verb `replica` can compare each member's data with the leader's. */
+    /* The adapter's verb `replica` can check each member: by its data, or by its replication
+     * status. */
     bool compares_members;
     struct loss_limit max_lost;
     bool has_custom_client; /* the clients run the command of --client */
@@ -204,6 +205,8 @@ void timers_from_failover(int64_t failover_us, struct timers *out);
 /* Returns the resource usage of the whole cluster.  The user's programs are assumed to be small. */
 struct resources header_resource_usage(const struct trace_header *header);
 
+/* Returns true if no client runs, and the members are checked by their replication status. */
+bool setup_checks_status_only(const struct system_setup *setup);
 bool header_checks_lost_writes(const struct trace_header *header);
 /* Returns true if a --config file configures the system's servers, and not just its proxy. */
 bool setup_has_server_config(const struct system_setup *setup);

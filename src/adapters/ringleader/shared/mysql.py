@@ -16,7 +16,7 @@ from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import Setting, as_lines, filter_setting, option_file, parse
 from ringleader.membership import activate_spare, become_spare, spare_option
 from ringleader.network import Reconnector
-from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
+from ringleader.node import HAS_CLIENTS, NODE, NODE_DIR, RUN_DIR, write_lines
 from ringleader.process import add_wrapper, require_program, run_program
 from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check, port_of
@@ -43,12 +43,15 @@ CONFIG_ERROR = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
 
 DATABASE = "test"  # for applications
 TABLE = "ringleader.writes"
+_CLIENT_SCHEMA = (
+    "create database ringleader;",
+    f"create table {TABLE} (id bigint auto_increment primary key, number bigint, key (number));",
+)
 SCHEMA = (
     "flush privileges;",
     "create user root;",
     "grant all on *.* to root with grant option;",
-    "create database ringleader;",
-    f"create table {TABLE} (id bigint auto_increment primary key, number bigint, key (number));",
+    *(_CLIENT_SCHEMA if HAS_CLIENTS else ()),
     f"create database {DATABASE};",
     f"use {DATABASE};",
 )

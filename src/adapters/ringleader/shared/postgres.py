@@ -16,8 +16,11 @@ from ringleader.client import PrimaryClient
 from ringleader.config import Reason
 from ringleader.errors import attempt
 from ringleader.formats.postgres import HBA_FILE, HBA_LINES, program, psycopg2, write_settings
+from ringleader.membership import await_position
 from ringleader.network import Reconnector
 from ringleader.node import (
+    HAS_CLIENTS,
+    IP,
     MEMBERS,
     MEMBERS_LOCAL_FIRST,
     NODE,
@@ -49,8 +52,9 @@ REPORTED_PARAMETERS = ("synchronous_commit", "synchronous_standby_names", "fsync
 PROXY_CHECK = r"pgsql-check|:6432\b|(httpchk|uri) .*/(primary|master|leader|read-|replica)"
 
 TABLE = "ringleader.writes"
-SCHEMA = f"""create schema ringleader;
+_CLIENT_SCHEMA = f"""create schema ringleader;
     create table {TABLE} (number bigint); create index on {TABLE} (number)"""
+SCHEMA = _CLIENT_SCHEMA if HAS_CLIENTS else ";"
 _READ_ONLY = "25006"  # an SQLSTATE
 _ROLE_QUERY = """
     select pg_is_in_recovery(), sender_host, case when pg_is_in_recovery() then received_tli
@@ -333,6 +337,26 @@ class PostgresBase(System):
     def role(self) -> Role:
         with self.local as session:
             return session.role()
+
+    def check_replication(self) -> None:
+        local = self.connect(NODE)
+        if (role := local.role()).name == "leader":
+            return
+        if not role.leader:
+            raise Failed("it streams no WAL")
+
+        # A standby streams from a sender that has lost power until a timeout, so ask both ends.
+        sender = self.connect(role.leader)
+        query = "select 1 from pg_stat_replication where state = 'streaming' and client_addr = %s"
+        if not sender.rows(query, IP):
+            raise Failed(f"{role.leader} does not stream WAL to it")
+
+        root = sender.role()
+        for _ in MEMBERS:  # a standby may replicate through others
+            root = self.connect(root.leader).role() if root.leader else root
+        if root.name != "leader" or root.term != role.term:
+            raise Failed(f"its timeline {role.term} does not come from a primary")
+        await_position(lambda: local.role().position or 0, root.position or 0, "WAL position")
 
     def read_parameters(self, *extra_names: str) -> dict[str, object]:
         session = self.admin_session()

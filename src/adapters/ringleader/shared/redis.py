@@ -20,7 +20,8 @@ from ringleader.formats.redis import (
     filter_directives,
     value_of,
 )
-from ringleader.node import NODE, NODES, RUN_DIR, USE_SHORT_TIMEOUTS, WAS_READY, write_lines
+from ringleader.membership import await_position
+from ringleader.node import IP, NODE, NODES, RUN_DIR, USE_SHORT_TIMEOUTS, WAS_READY, write_lines
 from ringleader.process import add_wrapper, run_program
 from ringleader.proxy import port_of
 from ringleader.server import raise_config_error
@@ -30,6 +31,7 @@ redis = Library("redis", errors=("RedisError",), title="redis-py")
 
 PORT = 6379
 KEY = "writes"  # a hash from each number to its write count
+PROBE_KEY = f"{{{KEY}}}ringleader-probe"  # never exists; in the same hash slot
 USER = "ringleader"  # added if the user's files restrict access
 OPERATOR_TIMEOUT_S = 10
 SYNC_ERROR = RUN_DIR / "sync.error"
@@ -267,7 +269,7 @@ class RedisBase(System):
 
     def master_role(self) -> str:
         try:
-            self.connection().hdel(KEY, "nothing")  # a no-op write
+            self.connection().delete(PROBE_KEY)  # a no-op write
         except redis.ResponseError:
             return "refusing"
         return "leader"
@@ -296,9 +298,34 @@ class RedisBase(System):
             self._is_syncing = False
             attempt(write_lines, SYNC_ERROR, [line.partition(" # ")[2].strip()])
 
-    def read_local(self) -> Iterable[int]:
-        server = self.admin_connection()
-        if server.info("replication").get("master_link_status") == "down":
+    def _replication_info(self) -> Any:
+        """Returns INFO replication. Raises Failed on a replica without a link."""
+        info = self.admin_connection().info("replication")
+        if info.get("master_link_status") == "down":
             error = attempt(SYNC_ERROR.read_text)
             raise Failed("its link to the master is down" + (f": {error}" if error else ""))
-        return RedisConnection(server).numbers()
+        return info
+
+    def read_local(self) -> Iterable[int]:
+        self._replication_info()
+        return RedisConnection(self.admin_connection()).numbers()
+
+    def check_replication(self) -> None:
+        local = self._replication_info()
+        if local["role"] == "master":
+            return
+
+        # A link stays `up` for a minute after the master has lost it, so ask both ends.
+        host = local["master_host"]
+        master = self.connection(host).info("replication")
+        if master["role"] != "master" or master["master_replid"] != local["master_replid"]:
+            raise Failed(f"it does not have the history of a master at {host}")
+        replicas = (item for item in master.values() if isinstance(item, dict))
+        if not any(item["ip"] == IP and item["state"] == "online" for item in replicas):
+            raise Failed("the master does not list it as online")
+
+        await_position(
+            lambda: self._replication_info().get("slave_repl_offset", 0),
+            master["master_repl_offset"],
+            "offset",
+        )

@@ -34,6 +34,7 @@ from ringleader.formats.etcd import (
 )
 from ringleader.membership import (
     activate_spare,
+    await_position,
     become_spare,
     choose_successor,
     register_as,
@@ -103,10 +104,10 @@ def environment(settings: Mapping[str, object]) -> dict[str, str]:
     }
 
 
-def raft_status() -> Any:
+def raft_status(host: str = NODE) -> Any:
     """Returns Raft's status. `etcdctl endpoint status` omits candidates, and blocks on a hung
     disk."""
-    return http_request(NODE, CLIENT_PORT, "/debug/vars")["raft.status"]
+    return http_request(host, CLIENT_PORT, "/debug/vars")["raft.status"]
 
 
 def members(host: str = NODE) -> dict[str, Tree]:
@@ -295,6 +296,19 @@ class Etcd(System):
         first, end = (b64encode(key.encode()).decode() for key in (PREFIX, f"{PREFIX}~"))
         reply = gateway_request(NODE, "kv/range", key=first, range_end=end, serializable=True)
         return numbers_in((b64decode(kv["key"]), int(kv["version"])) for kv in reply.get("kvs", ()))
+
+    def check_replication(self) -> None:
+        local = raft_status()
+        nodes = {f"{member['id']:x}": node for node, member in members().items()}
+        if local["lead"] not in nodes:
+            raise Failed("it knows no leader")
+
+        leader = raft_status(nodes[local["lead"]])
+        if leader["raftState"] != "StateLeader" or leader["term"] != local["term"]:
+            raise Failed(f"{nodes[local['lead']]} does not lead in its term {local['term']}")
+        if leader["progress"].get(local["id"], {}).get("state") != "StateReplicate":
+            raise Failed("the leader does not stream its log to it")
+        await_position(lambda: raft_status()["applied"], leader["commit"], "Raft index")
 
     def running_version(self) -> str:
         return f"etcd {http_request(NODE, CLIENT_PORT, '/version', timeout_s=5)['etcdserver']}"

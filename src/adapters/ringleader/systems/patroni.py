@@ -455,6 +455,25 @@ class Patroni(PostgresCluster):
         running = [member for member in members if member["state"] in ("running", "streaming")]
         return len(running) == len(initial_members) and not self._needs_synchronous_standby(members)
 
+    def check_replication(self) -> None:
+        super().check_replication()
+        if NODE in self._etcd_nodes():
+            http_request(NODE, etcd.CLIENT_PORT, "/health", timeout_s=2)  # raises without a quorum
+        if (state := patroni_request("/patroni", timeout_s=2)["state"]) != "running":
+            raise Failed(f"Patroni reports PostgreSQL as {state}")
+
+        cluster = patroni_request("/cluster", timeout_s=2)
+        members = cluster.get("members", [])
+        entry = next((item for item in members if item.get("host") == IP), None)
+        if not entry or entry["state"] not in ("running", "streaming"):
+            raise Failed("Patroni has not registered it as running")
+        if (entry["role"] == "leader") != self.connect(NODE).is_primary():
+            raise Failed(f"Patroni has registered it as a {entry['role']}")
+        if cluster.get("pause"):
+            raise Failed("Patroni's automatic failover is paused")
+        if self._needs_synchronous_standby(members):
+            raise Failed("there is no synchronous standby yet")
+
     def read_settings(self) -> Mapping[str, object]:
         """Reads the applied settings. GET /config only shows those stored in etcd."""
         if KIND == "witness":

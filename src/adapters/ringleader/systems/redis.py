@@ -7,6 +7,7 @@ import time
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
@@ -69,7 +70,10 @@ SHORT_SETTINGS = {"down-after-milliseconds": 1000, "failover-timeout": 2000}
 SHORT_TILT_MS = 1000
 ELECTION_S = 10  # Sentinel's election timeout
 
+PING_PERIOD_MS = 1000
+
 SENTINEL_STARTED = Marker("sentinel-started", RUN_DIR)
+VOTE_AT_START = RUN_DIR / "sentinel.vote"  # the leader-epoch that the running Sentinel began with
 
 
 def has_sentinel(node: str) -> Marker:
@@ -100,6 +104,19 @@ def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
 
     last = next(line for line in reversed(monitors) if line.words[0] not in others)
     return [last, *filter(is_retained, lines)]
+
+
+def stored_epoch(name: str) -> int:
+    """Returns an epoch that this node's Sentinel has written to its file, or 0."""
+    text = (NODE_DIR / "sentinel.conf").read_text(errors="replace")
+    match = re.search(rf"^sentinel {name} \S+ (\d+)$", text, re.MULTILINE)
+    return int(match[1]) if match else 0
+
+
+def is_responsive(instance: Mapping[str, Any]) -> bool:
+    """Returns true if a Sentinel has a working link to an instance, and no failover involves it."""
+    flags = set(instance["flags"].split(",")) - {"master", "slave", "sentinel", "master_down"}
+    return not flags and instance["last-ping-sent"] < PING_PERIOD_MS
 
 
 def wait_for_listener(process: Process, port: int) -> bool:
@@ -368,6 +385,7 @@ class Redis(RedisBase):
 
     def _tune(self, sentinel: Process) -> None:
         """Shortens the 30 s TILT period that follows a pause. Redis 6 cannot change it."""
+        write_lines(VOTE_AT_START, [stored_epoch("leader-epoch")])
         if wait_for_listener(sentinel, SENTINEL_PORT) and USE_SHORT_TIMEOUTS:
             attempt(self.sentinel_request, NODE, "DEBUG", "tilt-period", SHORT_TILT_MS)
 
@@ -412,6 +430,51 @@ class Redis(RedisBase):
             and all(item["flags"] in ("slave", "sentinel") for item in known)
             and states.count("online") == replicas
         )
+
+    def _check_sentinel(self, node: str, master_ip: str) -> None:
+        """Raises Failed unless a node's Sentinel is ready to replace the master."""
+        sentinel, name = self.connection(node, SENTINEL_PORT), f"the Sentinel on {node}"
+        master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
+        if master["ip"] != master_ip:
+            raise Failed(f"{name} names {master['ip']} as the master")
+        if not is_responsive(master):
+            raise Failed(f"{name} awaits a reply or a failover of the master ({master['flags']})")
+        if sentinel.info("sentinel")["sentinel_tilt"]:
+            raise Failed(f"{name} is in TILT mode")
+
+        known = sentinel.sentinel_slaves(self.master_name)
+        known += sentinel.execute_command("SENTINEL SENTINELS", self.master_name)
+        linked = {(item["ip"], item["port"]) for item in known if is_responsive(item)}
+        linked |= {(master_ip, PORT), (address_of(node), SENTINEL_PORT)}
+        expected = [(peer, PORT) for peer in MEMBERS]
+        expected += [(peer, SENTINEL_PORT) for peer in self._sentinels_by_id().values()]
+        for peer, port in expected:
+            if (address_of(peer), port) not in linked and is_listening(peer, port):
+                raise Failed(f"{name} has no link to {peer}:{port}")
+
+    def _check_backoff(self) -> None:
+        """After a vote that led to no new master, a Sentinel starts no failover for a while. No
+        command shows that, but it rewrites its file when it votes. A restart ends the wait."""
+        settled = max(stored_epoch("config-epoch"), int(VOTE_AT_START.read_text()))
+        if stored_epoch("leader-epoch") <= settled:
+            return
+
+        VOTE_AT_START.touch()  # file times are not affected by a step of the node's clock
+        age_s = VOTE_AT_START.stat().st_mtime - (NODE_DIR / "sentinel.conf").stat().st_mtime
+        if (left_s := self.retry_s() + 1 - age_s) > 0:  # Sentinel adds up to 1 s at random
+            raise Failed(f"its Sentinel starts no failover for {left_s:.0f} s, after a failed one")
+
+    def check_replication(self) -> None:
+        super().check_replication()
+        master_ip = address_of(self.connection().info("replication").get("master_host", IP))
+        if self.runs_sentinel:
+            self._check_sentinel(NODE, master_ip)
+            self._check_backoff()
+
+        # Only members are checked, so the master answers for the monitors.
+        for node in sentinel_nodes() if master_ip == IP else ():
+            if node not in MEMBERS and is_listening(node, SENTINEL_PORT):
+                self._check_sentinel(node, master_ip)
 
     def _voters(self) -> list[str]:
         """Returns the nodes with a Sentinel, including monitors, or [] if that was always all

@@ -15,6 +15,7 @@ from ringleader.membership import (
     registered_as,
     spare_option,
 )
+from ringleader.network import is_listening
 from ringleader.node import (
     CLIENT_HOSTS,
     NODE,
@@ -41,6 +42,7 @@ class Entry:
     def __init__(self, line: str, host: str) -> None:
         self.id, address, flags, self.master_id, _, _, self.epoch, _, *slots = line.split()
         self.flags = flags.split(",")
+        self.is_failing = bool({"fail", "fail?"} & {*self.flags})
         self.node = host if "myself" in self.flags else node_at(address.partition(":")[0])
 
         bounds = [word.split("-") for word in slots if not word.startswith("[")]
@@ -229,6 +231,22 @@ class RedisCluster(RedisBase):
         # Otherwise a replica would redirect to its master.
         self.admin_connection().execute_command("READONLY")
         return super().read_local()
+
+    def check_replication(self) -> None:
+        super().check_replication()
+        if "cluster_state:ok" not in self.cluster("INFO"):
+            raise Failed("its cluster_state is not ok")
+
+        # A master votes only for a node that it knows as a replica of the failed master.
+        myself, *others = self.table()
+        for peer in others:
+            if not peer.node or not is_listening(peer.node, PORT):
+                continue
+            seen = next((item for item in self.table(peer.node) if item.id == myself.id), None)
+            if not seen or seen.master_id != myself.master_id or seen.is_failing:
+                raise Failed(f"{peer.node} does not know its current state")
+            if peer.is_failing:
+                raise Failed(f"it regards {peer.node} as failed")
 
     def client(self) -> Client:
         return SlotClient(self)

@@ -409,11 +409,18 @@ class Repmgr(PostgresCluster):
     def holds_data(self) -> bool:
         return not seconds(self.parameters.get(APPLY_DELAY))
 
-    def read_local(self) -> Iterable[int]:
+    def _require_repmgrd(self) -> None:
         """A member without repmgrd is not healthy, since it takes no part in a failover."""
         if not self._repmgrd_pid():
             raise Failed("repmgrd is not running")
+
+    def read_local(self) -> Iterable[int]:
+        self._require_repmgrd()
         return super().read_local()
+
+    def check_replication(self) -> None:
+        self._require_repmgrd()
+        super().check_replication()
 
     def is_complete(self) -> bool:
         query = "select count(distinct node_id) from repmgr.events where event = 'repmgrd_start'"

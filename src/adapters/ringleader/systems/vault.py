@@ -28,6 +28,7 @@ from ringleader.errors import attempt, wait_until
 from ringleader.formats.vault import NODE_ID, SERVER_FILE, filter_settings, merge_layers, storage_of
 from ringleader.membership import (
     activate_spare,
+    await_position,
     become_spare,
     register_as,
     registered_as,
@@ -219,8 +220,7 @@ def check_raft() -> None:
         return int(Api().request("sys/leader").get("raft_applied_index", 0))
 
     required = leader.request("sys/leader")["raft_applied_index"]
-    if not wait_until(lambda: applied() >= required, timeout_s=2):
-        raise Failed(f"it has applied Raft index {applied()} of {required}")
+    await_position(applied, required, "Raft index")
 
 
 def check_consul() -> None:

@@ -90,7 +90,8 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
         "lookup",         "optional-target", "required-target",  "config",
         "settings",       "check-options",   "client-timeout",   "stores-data",
         "durable-terms",  "detector",        "detector-timeout", "replica",
-        "failover-retry", "quorum",          "preempts",         "cost"
+        "failover-retry", "quorum",          "preempts",         "cost",
+        "replica-status"
     };
     static bool has_warned;
     if (has_warned || file->is_class)

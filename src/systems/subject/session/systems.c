@@ -222,9 +222,9 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
     if (err != ERR_NONE || programs_are_service(&settings->programs))
         return err;
 
-    setup->compares_members = setup->has_clients && !setup->has_custom_client &&
-                              !setup->stores_nothing &&
-                              text_equal(adapter_file_value(file, "replica"), "yes");
+    const char *check = setup->has_clients ? "replica" : "replica-status";
+    setup->compares_members = !setup->has_custom_client && !setup->stores_nothing &&
+                              text_equal(adapter_file_value(file, check), "yes");
     err = choose_client_option(file, settings, SETTING_EXTERNAL_CLIENT, &setup->has_external_client,
                                info);
     if (err == ERR_NONE)
@@ -625,8 +625,9 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
         err = adapter_file_copy_value(&file, "ports", config.ports, sizeof config.ports, info);
 
     /* The user's client handles several jobs, and gets the verb as an argument. */
-    for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
-        if ((i == JOB_AGENT && !file.is_class) || (i == JOB_STATE && setup->has_roles_by_work) ||
+    for (int i = 0; err == ERR_NONE && i < JOB_COUNT; i++) {
+        if (((i == JOB_WRITE || i == JOB_READ) && !setup->has_clients) ||
+            (i == JOB_AGENT && !file.is_class) || (i == JOB_STATE && setup->has_roles_by_work) ||
             (i == JOB_SETTINGS && !setup->reports_settings) ||
             (i == JOB_LOOKUP && !setup->has_lookups) ||
             (i == JOB_REPLICA && !setup->compares_members))

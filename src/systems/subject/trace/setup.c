@@ -99,6 +99,10 @@ struct resources header_resource_usage(const struct trace_header *header) {
     return total;
 }
 
+bool setup_checks_status_only(const struct system_setup *setup) {
+    return setup->compares_members && !setup->has_clients;
+}
+
 bool header_checks_lost_writes(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     return setup->has_clients && (setup->store_node_count == 0 || setup->max_lost.is_specified);
