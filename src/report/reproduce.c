@@ -71,8 +71,8 @@ static void print_settings(FILE *out, const struct settings *settings) {
 /* Returns true if the line has an effect in a non-interactive run.  Other lines only take time. */
 static bool is_executed(const struct scenario_line *line) {
     const enum statement_kind kind = line->statement.kind;
-    return kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_ASK ||
-           kind == STATEMENT_WAIT || kind == STATEMENT_END;
+    return kind == STATEMENT_COMMAND || statement_is_expectation(&line->statement) ||
+           kind == STATEMENT_ASK || kind == STATEMENT_WAIT || kind == STATEMENT_END;
 }
 
 static bool takes_time(const struct scenario_line *line) {

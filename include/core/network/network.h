@@ -87,10 +87,6 @@ void network_init(struct network *self, const struct elect_config *config);
 
 /* ---- for drivers ---- */
 
-/* Returns a command that targets `nodes`.  A link command targets all links. */
-static inline struct command command_for(enum command_kind kind, struct node_set nodes) {
-    return (struct command){ .kind = kind, .nodes = nodes, .from = NODE_NONE, .to = NODE_NONE };
-}
 /* Emits and applies a command.  `kill` and `revive` may block on a thread, so the driver completes
  * them with network_kill() or network_start(). */
 void network_command(struct network *self, const struct command *command);

@@ -70,6 +70,7 @@ struct runner {
     int64_t satisfied_us; /* when the wait was satisfied; TIME_NEVER until then */
     struct condition_watch watch;
     struct command submitted;
+    int repair_step;               /* STATEMENT_REPAIR: see repair_next_command() */
     int pending_commands;          /* STAGE_EFFECT: commands whose EVENT_COMMAND is outstanding */
     struct node_set awaited_nodes; /* STAGE_EFFECT: nodes whose event is outstanding */
     struct node_set responding_nodes; /* STAGE_EFFECT: nodes expected to respond to the command */
@@ -101,6 +102,12 @@ static inline const struct statement *runner_statement(const struct runner *self
  * at EVENT_READY (the end of warm-up). */
 void runner_start(struct runner *self, const struct scenario_line *lines, int count,
                   const struct state *state, int64_t now_us);
+
+/* Starts a runner for a RUNNER_BACKGROUND action of `parent`, whose selectors it shares.  Copies
+ * `line` to *copy, which the runner borrows. */
+void runner_start_background(struct runner *self, struct scenario_line *copy,
+                             const struct scenario_line *line, const struct runner *parent,
+                             int64_t now_us);
 
 /* Advances the runner's time.  Call before an event is applied to the state. */
 void runner_handle_time(struct runner *self, int64_t now_us);

@@ -21,6 +21,7 @@
 enum statement_kind {
     STATEMENT_COMMAND,
     STATEMENT_EXPECT,
+    STATEMENT_REPAIR, /* ends every fault, and then acts as `expect ready` */
     /* The remaining kinds are for lessons, and need no leading time. */
     STATEMENT_SAY,
     STATEMENT_ASK,
@@ -41,12 +42,17 @@ struct statement {
     enum statement_kind kind;
     struct command command;           /* COMMAND, ASK */
     struct unresolved_args selectors; /* the parts of the command that are resolved at run time */
-    struct condition condition;       /* EXPECT, WAIT, RIDDLE */
+    struct condition condition;       /* EXPECT, REPAIR, WAIT, RIDDLE */
     char text[NOTE_BYTES];            /* SAY, CHOICE, HIDE: the text; KEY: the key's name */
     int correct_choice;               /* ANSWER: 1-based */
     int slow_factor;                  /* SLOW */
     uint16_t name_column[NODES_MAX];  /* 1-based column of each node's first mention, or 0 */
 };
+
+/* Returns true if the statement ends with an EVENT_EXPECT, which may fail the run. */
+static inline bool statement_is_expectation(const struct statement *self) {
+    return self->kind == STATEMENT_EXPECT || self->kind == STATEMENT_REPAIR;
+}
 
 /* Parses one statement, without its time, for a cluster of `nodes` nodes.  `text` need not be
  * NUL-terminated. */

@@ -184,6 +184,10 @@ struct command {
     };
 };
 
+/* Returns a command that targets `nodes`.  A link command targets all links. */
+static inline struct command command_for(enum command_kind kind, struct node_set nodes) {
+    return (struct command){ .kind = kind, .nodes = nodes, .from = NODE_NONE, .to = NODE_NONE };
+}
 /* Returns true for `pause before-write` and `kill mid-answer`, which take effect later. */
 static inline bool command_is_deferred(const struct command *command) {
     return (command->kind == COMMAND_PAUSE && command->before_write) ||

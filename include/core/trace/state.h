@@ -144,10 +144,13 @@ struct state {
     int32_t drift_ppm[NODES_MAX];
     int64_t clock_offset_us[NODES_MAX];     /* wall clock offsets, set by `clock` */
     struct node_set hung_disks, full_disks; /* these survive a kill */
+    struct node_set faulty_disks;           /* also those that are slow or fail */
     /* Effects of subject-defined faults; set by subject_trace.apply_event. */
     struct node_set obstructed; /* nodes with some traffic blocked, until `heal` */
     /* Running nodes with a process that needs `revive` or `resume`. */
     struct node_set partly_down, partly_paused;
+    /* The next operator procedure that earlier faults require; names no node if there is none. */
+    struct command due_procedure;
     struct node_set members, joining, leaving; /* the membership, and queued changes */
     uint32_t membership_version;
     struct voters voters; /* as reported by the nodes; see state_voters() */
@@ -157,7 +160,7 @@ struct state {
     uint64_t rejected_writes;                  /* at the shared resource */
     uint64_t violation_counts[PROPERTY_COUNT]; /* including expected violations */
     struct busy busy;
-    PRIVATE_STORAGE(45 * 1024);
+    PRIVATE_STORAGE(46 * 1024);
     /* Set if only checkers read the state.  Skips tracking messages in flight and the node fields
      * derived from them: awaited_replies, collected_votes, last_sender,
      * heartbeat_us, heartbeat_sent_us, pre_vote_us, last_attempt_us and stepped_down. */

@@ -16,6 +16,7 @@
 #include "core/election/timers.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
+#include "core/scenario/repair.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/statement.h"
 #include "core/scenario/subject_scenario.h"
@@ -118,6 +119,17 @@ void runner_start(struct runner *self, const struct scenario_line *lines, int co
     condition_watch_init(&self->watch, state);
 }
 
+void runner_start_background(struct runner *self, struct scenario_line *copy,
+                             const struct scenario_line *line, const struct runner *parent,
+                             int64_t now_us) {
+    *copy = *line;
+    copy->is_relative = true;
+    copy->time = (struct duration){ .amount = 0 };
+    runner_start(self, copy, 1, parent->state, now_us);
+    self->in_background = true; /* otherwise it would request another runner for the same line */
+    self->watch.anchor = parent->watch.anchor;
+}
+
 void runner_interrupt(struct runner *self) {
     self->is_interrupted = true;
 }
@@ -138,7 +150,7 @@ static int64_t deadline_us(const struct runner *self) {
         return end_us + length_us(self, condition->limit) + wait_timeout_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
         return TIME_NEVER - 1;
-    if (runner_statement(self)->kind == STATEMENT_EXPECT)
+    if (statement_is_expectation(runner_statement(self)))
         return end_us;
 
     /* The user can skip a `wait` or a `riddle`, so only non-interactive runs need a limit. */
@@ -286,10 +298,15 @@ static void add_reason(struct runner_action *failure, const char *reason) {
 }
 
 /* Appends the current statement.  Trace readers convert `2P` with the header's timers, so it is
- * converted here if the timers have changed. */
+ * converted here if the timers have changed.  The commands of a `repair` are in the trace already,
+ * so it appears as the expectation that remains. */
 static void print_statement(const struct runner *self, struct text *out) {
     struct text written = text_local(EVENT_TEXT_BYTES);
-    statement_print(runner_statement(self), &written);
+    struct statement statement = *runner_statement(self);
+    if (statement.kind == STATEMENT_REPAIR)
+        statement.kind = STATEMENT_EXPECT;
+
+    statement_print(&statement, &written);
     if (self->state->has_new_timers)
         event_append_statement(written.data, &self->state->elect.timers, out);
     else
@@ -305,7 +322,7 @@ static bool report_result(struct runner *self, bool is_met, int64_t now_us, int6
     is_met = is_met && !condition_is_vacuous(condition, &self->watch, self->state, now_us);
     out->kind = RUNNER_EXPECT;
     out->is_met = is_met;
-    out->is_unexecutable = !is_met && runner_statement(self)->kind != STATEMENT_EXPECT;
+    out->is_unexecutable = !is_met && !statement_is_expectation(runner_statement(self));
     out->line = self->lines[self->line_index].line;
     print_statement(self, &text);
     if (!is_met && condition->has_within && condition->has_default_duration)
@@ -393,7 +410,7 @@ static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner
 static bool advance_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
     poll_condition(self, now_us);
     const struct condition *condition = &runner_statement(self)->condition;
-    const bool is_expect = runner_statement(self)->kind == STATEMENT_EXPECT,
+    const bool is_expect = statement_is_expectation(runner_statement(self)),
                is_met = self->satisfied_us != TIME_NEVER;
     /* A condition with `for` must have held continuously since the line began. */
     const bool has_failed =
@@ -481,11 +498,31 @@ static bool targets_only_down_nodes(const struct runner *self, const struct comm
            set_is_empty(set_intersect(command->nodes, state_live(self->state)));
 }
 
-/* Sets *out to the commands of the current line, and records which events will confirm them.  If
- * they need a leader and there is none, waits as long as an election may take, and then fails. */
-static bool submit(struct runner *self, int64_t now_us, struct runner_action *out) {
+/* Submits the commands in *out, and records which events will confirm them.  Always returns
+ * true. */
+static bool await_effect(struct runner *self, int64_t now_us, struct runner_action *out) {
     const struct state *state = self->state;
     const struct subject_scenario *hooks = subject_scenario_of(state->subject);
+    out->kind = RUNNER_SUBMIT;
+    self->stage = STAGE_EFFECT;
+    self->start_us = now_us;
+    self->pending_commands = out->command_count;
+    /* All commands of a line have the same kind.  Only link commands come in groups, and those
+     * await no node, so the first is representative. */
+    self->submitted = out->commands[0];
+    self->responding_nodes = hooks->responding_nodes != NULL
+                                 ? hooks->responding_nodes(&self->submitted, state)
+                                 : SET_EMPTY;
+    self->awaited_nodes =
+        set_union(self->responding_nodes, affected_nodes(&self->submitted, state));
+    self->watch.rejected_writes = state->rejected_writes;
+    return true;
+}
+
+/* Sets *out to the commands of the current line.  If they need a leader and there is none, waits as
+ * long as an election may take, and then fails. */
+static bool submit(struct runner *self, int64_t now_us, struct runner_action *out) {
+    const struct state *state = self->state;
     const uint8_t leader = anchor_leader(&self->watch.anchor, state, now_us);
     update_anchor(self, leader);
     out->command_count = commands_of(self, leader, out->commands);
@@ -516,20 +553,17 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
         return true;
     }
 
-    out->kind = RUNNER_SUBMIT;
-    self->stage = STAGE_EFFECT;
+    return await_effect(self, now_us, out);
+}
+
+/* Submits the next command of a `repair`, or starts watching for `ready` after the last. */
+static bool advance_repair(struct runner *self, int64_t now_us, struct runner_action *out) {
+    out->command_count = 1;
+    if (repair_next_command(self->state, &self->repair_step, out->commands))
+        return await_effect(self, now_us, out);
+
     self->start_us = now_us;
-    self->pending_commands = out->command_count;
-    /* All commands of a line have the same kind.  Only link commands come in groups, and those
-     * await no node, so the first is representative. */
-    self->submitted = out->commands[0];
-    self->responding_nodes = hooks->responding_nodes != NULL
-                                 ? hooks->responding_nodes(&self->submitted, state)
-                                 : SET_EMPTY;
-    self->awaited_nodes =
-        set_union(self->responding_nodes, affected_nodes(&self->submitted, state));
-    self->watch.rejected_writes = state->rejected_writes;
-    return true;
+    return begin_watch(self, now_us, out);
 }
 
 /* Advances an `ask`, a `wait key` or a question, once the user has acted or pressed a key. */
@@ -562,6 +596,9 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
     switch (statement->kind) {
     case STATEMENT_COMMAND:
         return submit(self, now_us, out);
+    case STATEMENT_REPAIR:
+        self->repair_step = 0;
+        return advance_repair(self, now_us, out);
     case STATEMENT_WAIT:
         return begin_watch(self, now_us, out);
     case STATEMENT_RIDDLE:
@@ -716,10 +753,12 @@ void runner_next(struct runner *self, int64_t now_us, struct runner_action *out)
             has_action = await_user(self, now_us, out);
             break;
         case STAGE_EFFECT:
-            if (self->pending_commands <= 0 && set_is_empty(self->awaited_nodes))
-                has_action = next_line(self, now_us);
-            else
+            if (self->pending_commands > 0 || !set_is_empty(self->awaited_nodes))
                 has_action = wait_until(TIME_NEVER, out);
+            else if (runner_statement(self)->kind == STATEMENT_REPAIR)
+                has_action = advance_repair(self, now_us, out);
+            else
+                has_action = next_line(self, now_us);
         }
     }
 }
@@ -796,7 +835,7 @@ enum runner_wait_limit runner_wait_limit(const struct runner *self) {
         return LIMIT_FIXED;
 
     const struct condition *condition = &runner_statement(self)->condition;
-    if (runner_statement(self)->kind != STATEMENT_EXPECT ||
+    if (!statement_is_expectation(runner_statement(self)) ||
         (condition->has_default_duration && !condition->has_within))
         return LIMIT_WAIT_TIMEOUT;
     if (condition->kind == CONDITION_OUTAGE)
@@ -824,7 +863,7 @@ bool runner_handle_key(struct runner *self, const char *name) {
         self->keeps_page_open = false;
         return true;
     case STAGE_WATCH:
-        if (!enter || runner_statement(self)->kind == STATEMENT_EXPECT)
+        if (!enter || statement_is_expectation(runner_statement(self)))
             return false;
         self->is_key_pressed = true;
         self->is_page_read = true;

@@ -67,7 +67,7 @@ bool runner_page_get(const struct runner *self, int64_t now_us, struct runner_pa
         const struct condition *condition = &runner_statement(self)->condition;
         out->awaits = runner_is_in_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
 
-        out->is_automatic = runner_statement(self)->kind == STATEMENT_EXPECT;
+        out->is_automatic = statement_is_expectation(runner_statement(self));
         if (self->stage == STAGE_LEADER)
             text_append(&text, "leader");
         else

@@ -205,7 +205,8 @@ static bool read_loop_line(struct reader *in, uint32_t line, uint8_t node, struc
     struct scenario_line *added = &out->line[out->count - 1];
     const enum statement_kind kind = added->statement.kind;
     added->iteration = (uint8_t)(node == NODE_NONE ? 0 : node + 1);
-    if (kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_WAIT)
+    if (kind == STATEMENT_COMMAND || kind == STATEMENT_WAIT ||
+        statement_is_expectation(&added->statement))
         return true;
 
     out->count--;
@@ -559,7 +560,7 @@ int scenario_count_expectations(const struct scenario_line *lines, int count,
                                 const struct subject *subject, uint8_t nodes) {
     int found = 0;
     for (int i = 0; i < count; i++) {
-        found += lines[i].statement.kind == STATEMENT_EXPECT && !is_skipped(&lines[i], subject) &&
+        found += statement_is_expectation(&lines[i].statement) && !is_skipped(&lines[i], subject) &&
                  scenario_line_applies(&lines[i], nodes);
     }
 

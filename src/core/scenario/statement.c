@@ -27,17 +27,12 @@
 #include "core/trace/voters.h"
 
 static const char *const keywords[STATEMENT_KIND_COUNT] = {
-    [STATEMENT_EXPECT] = "expect",
-    [STATEMENT_SAY] = "say",
-    [STATEMENT_ASK] = "ask",
-    [STATEMENT_WAIT] = "wait",
-    [STATEMENT_KEY] = "wait key",
-    [STATEMENT_CHOICE] = "choice",
-    [STATEMENT_ANSWER] = "answer",
-    [STATEMENT_RIDDLE] = "riddle",
-    [STATEMENT_STOP_CLOCK] = "stop-clock",
-    [STATEMENT_SLOW] = "slow",
-    [STATEMENT_HIDE] = "hide",
+    [STATEMENT_EXPECT] = "expect", [STATEMENT_REPAIR] = "repair",
+    [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
+    [STATEMENT_WAIT] = "wait",     [STATEMENT_KEY] = "wait key",
+    [STATEMENT_CHOICE] = "choice", [STATEMENT_ANSWER] = "answer",
+    [STATEMENT_RIDDLE] = "riddle", [STATEMENT_STOP_CLOCK] = "stop-clock",
+    [STATEMENT_SLOW] = "slow",     [STATEMENT_HIDE] = "hide",
     [STATEMENT_END] = "end",
 };
 
@@ -49,6 +44,9 @@ const char *const statement_help[][2] = {
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
     { "expect outage below D",
       "fails if an outage lasted D or longer; during an outage, it waits for the result" },
+    { "repair [within D]",
+      "ends every fault, runs the operator procedures that a real system needs after them, and "
+      "then acts as `expect ready`" },
     { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter" },
     { "ask COMMAND", "asks the reader to issue this command; `run` issues it automatically" },
     { "wait CONDITION [for D]",
@@ -128,6 +126,11 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     switch (out->kind) {
     case STATEMENT_EXPECT:
         return condition_read(in, CONDITION_IN_EXPECT, &out->condition);
+    case STATEMENT_REPAIR:
+        out->condition = (struct condition){ .kind = CONDITION_READY, .has_within = true };
+        out->condition.has_default_duration = !reader_word(in, "within");
+        return out->condition.has_default_duration ||
+               reader_symbolic_duration(in, &out->condition.duration);
     case STATEMENT_SAY:
         return !reader_has_word(in) || reader_rest_of_line(in, text, NOTE_BYTES);
     case STATEMENT_ASK:
@@ -211,6 +214,7 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
 
 void statement_print(const struct statement *self, struct text *out) {
     const struct condition *condition = &self->condition;
+    const bool has_condition = condition->kind != CONDITION_NONE && self->kind != STATEMENT_REPAIR;
     if (self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK) {
         if (self->kind == STATEMENT_ASK)
             text_append(out, "ask ");
@@ -223,15 +227,15 @@ void statement_print(const struct statement *self, struct text *out) {
         text_appendf(out, " %d", self->correct_choice);
     if (self->kind == STATEMENT_SLOW)
         text_appendf(out, " %d", self->slow_factor);
-    if (self->text[0] != '\0' || condition->kind != CONDITION_NONE)
+    if (self->text[0] != '\0' || has_condition)
         text_append_char(out, ' ');
 
     text_append(out, self->text);
-    if (condition->kind != CONDITION_NONE)
+    if (has_condition)
         condition_print(condition, out);
 
     /* condition_print() has written any `for D`, and `outage below D` has no deadline. */
-    if (self->kind == STATEMENT_EXPECT && !condition->is_sustained &&
+    if (statement_is_expectation(self) && !condition->is_sustained &&
         !condition->has_default_duration && condition->kind != CONDITION_OUTAGE)
         text_appendf(out, " within %s", short_symbolic_duration(condition->duration).data);
 }

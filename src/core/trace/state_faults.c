@@ -123,6 +123,9 @@ void state_apply_command(struct state *self, const struct command *command) {
     if (command_is_note(command, NOTE_SEPARATED))
         self->separated_us = self->now_us;
     if (command->kind == COMMAND_DISK) {
+        self->faulty_disks = command_is_repair(command)
+                                 ? set_minus(self->faulty_disks, command->nodes)
+                                 : set_union(self->faulty_disks, command->nodes);
         self->hung_disks = command->hangs ? set_union(self->hung_disks, command->nodes)
                                           : set_minus(self->hung_disks, command->nodes);
         self->full_disks = command->is_full ? set_union(self->full_disks, command->nodes)

@@ -34,7 +34,7 @@ static const char *const names[TEST_SCENARIO_COUNT] = {
 /* Replaces an optional requirement by a wait, and gives any other expectation at least limit_us. */
 static void relax_expectation(struct scenario_line *line, int64_t limit_us) {
     struct condition *condition = &line->statement.condition;
-    if (line->statement.kind != STATEMENT_EXPECT)
+    if (!statement_is_expectation(&line->statement))
         return;
 
     if (line->extra_index > 0) {

@@ -23,6 +23,7 @@
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/procedures.h"
 #include "systems/subject/trace/writes.h"
 
 extern const struct subject_trace system_trace, service_trace;
@@ -59,6 +60,7 @@ struct system_state {
     struct log_quotes quotes;
     struct server_settings settings;
     struct last_call last_call;
+    struct procedures procedures;
     struct app app;
     struct work work; /* only with has_work */
     struct tokens tokens;

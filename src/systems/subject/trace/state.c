@@ -28,6 +28,7 @@
 #include "systems/subject/trace/work_summary.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/procedures.h"
 #include "core/trace/leaders.h"
 
 /* ---- events ---- */
@@ -58,6 +59,7 @@ static void init_system(struct state *state, const struct trace_header *header) 
         .read_back_until_us = TIME_DISTANT_PAST,
     };
     system->health.compares_data = system_setup(header)->compares_members;
+    procedures_init(&system->procedures, header);
     app_init(state, header);
     work_init(&system->work, header);
     jobs_init(&system->jobs, header);
@@ -202,6 +204,7 @@ static void fold_system(struct state *state, const struct event *event) {
     health_handle_event(state, event);
     app_handle_event(state, event);
     last_call_handle_event(&system->last_call, event);
+    procedures_handle_event(state, event);
     server_settings_handle_event(&system->settings, event);
     if (system->has_clients)
         stale_handle_event(&system->stale, event);
