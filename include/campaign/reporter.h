@@ -18,7 +18,13 @@
 #include "core/base/range.h"
 #include "report/files.h"
 
-enum results_format { RESULTS_TEXT, RESULTS_JSON, RESULTS_JUNIT, RESULTS_TAP };
+enum results_format {
+    RESULTS_TEXT,
+    RESULTS_JSON,
+    RESULTS_JUNIT,
+    RESULTS_TAP,
+    RESULTS_FILES_ONLY, /* print only where they were saved */
+};
 
 /* The pointers are borrowed. */
 struct reporter_request {

@@ -48,6 +48,7 @@ struct run_spec {
     uint64_t required_properties;
     bool collects_details; /* fill in run_result.details */
     bool skips_messages;   /* do not track messages, for speed; see struct state */
+    long control_id;       /* see control_options.required_id */
 
     const char *trace_path; /* the user's trace file; a write error ends the run */
     struct overwrite_policy overwrite;

@@ -87,6 +87,9 @@ enum { JOBS_MAX = 256 };
     { "report", "FILE", \
       "write a report with a timeline: FILE.html or FILE.md", \
       .needs = NEEDS(FILES), .is_repeatable = true }
+#define RUN_OPTION \
+    { "run", "ID", "select the cluster, if several are running", TAKES_NUMBER, .min = 1, \
+      .max = INT32_MAX }
 /* clang-format on */
 
 /* Returns choice `i` of --require: "all", then each property name, then NULL. */

@@ -49,7 +49,7 @@ struct options {
     struct parsed_option given[PARSED_OPTIONS_MAX];
     int operand_count;
     char *const *operands;
-    char *const *program; /* the arguments after `--` (also stored in `settings`), or NULL */
+    char *const *program; /* the arguments after `--`, or NULL */
 };
 
 /* Adds an option value, replacing any with the same name. */

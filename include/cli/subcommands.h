@@ -18,6 +18,8 @@ enum operand_trait {
     OPERANDS_STDIN = 1 << 5,     /* the default is "-" if stdin has input */
 };
 
+enum { EXIT_WRAPPER_FAILED = 125 }; /* as for timeout(1) and env(1) */
+
 struct subcommand {
     const char *name;        /* "" for the dashboard */
     const char *operands;    /* as shown by --help, such as "[FILE...]" */
@@ -31,7 +33,10 @@ struct subcommand {
         unsigned needs;
     } restricted;
     bool takes_program; /* accepts a program after `--` */
-    bool has_verdict;   /* --help lists the exit codes */
+    /* Runs the command after `--`, and exits with its code.  Its own errors, including those of the
+     * command line, are EXIT_WRAPPER_FAILED. */
+    bool wraps_command;
+    bool has_verdict; /* --help lists the exit codes */
     /* Description and example of the operands, for the error message when they are missing.  If
      * operands_help is NULL, `operands` is shown. */
     const char *operands_help, *example;
@@ -45,7 +50,7 @@ struct subcommand {
 };
 
 /* The commands of the minimal build (`make run`). */
-extern const struct subcommand cmd_dashboard, cmd_run, cmd_course, cmd_help;
+extern const struct subcommand cmd_dashboard, cmd_run, cmd_do, cmd_course, cmd_help;
 
 /* The commands of one build.  The linker drops commands that are not listed. */
 struct command_set {

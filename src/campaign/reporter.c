@@ -177,6 +177,8 @@ static void print_results(struct reporter *self) {
     case RESULTS_TAP:
         results_write_tap(results, out);
         break;
+    case RESULTS_FILES_ONLY:
+        break;
     }
 
     (void)fflush(out);

@@ -68,7 +68,7 @@ static void classify_expectation(struct run *self, struct run_failure *failure) 
         return;
 
     failure->column = line->column;
-    if (line->statement.kind != STATEMENT_EXPECT) {
+    if (!statement_is_expectation(&line->statement)) {
         failure->cause = CAUSE_UNEXECUTABLE;
     } else if (line->extra_index > 0 && !self->spec->header.subject->has_known_rules) {
         failure->cause = CAUSE_EXTRA_REQUIREMENT;
@@ -269,7 +269,10 @@ static enum err open_session(struct session *session, const struct run_spec *spe
                                              .min_duration_us = spec->min_duration_us,
                                              .waits_for_leader = spec->waits_for_leader,
                                              .skips_member_check = spec->skips_member_check,
-                                             .observes_last_fault = spec->observes_last_fault };
+                                             .observes_last_fault = spec->observes_last_fault,
+                                             .control = { .is_enabled =
+                                                              spec->header.engine == ENGINE_THREADS,
+                                                          .required_id = spec->control_id } };
     if (session_open(session, &options) != ERR_NONE)
         return session->err;
 

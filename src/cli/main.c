@@ -8,8 +8,8 @@
 #include "core/base/error.h"
 #include "core/trace/subject.h"
 
-static const struct subcommand *const commands[] = { &cmd_dashboard, &cmd_run, &cmd_course,
-                                                     &cmd_help, NULL };
+static const struct subcommand *const commands[] = { &cmd_dashboard, &cmd_run,  &cmd_do,
+                                                     &cmd_course,    &cmd_help, NULL };
 
 static const struct subject *const subjects[] = { MINIMAL_SUBJECTS };
 

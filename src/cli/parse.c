@@ -535,17 +535,20 @@ static enum err set_program(struct options *self, char *const *arguments, int co
     return check_entry_options(arguments, count, info);
 }
 
-/* Uses the arguments after `--`, if any, as the program, and reduces *argc to exclude them. */
-static enum err parse_program(struct options *self, int *argc, char **argv, struct err_info *info) {
+/* Uses the arguments after `--`, if any, as the program, and reduces *argc to exclude them.  A
+ * wrapped command is not a setting of the run. */
+static enum err parse_program(struct options *self, const struct subcommand *command, int *argc,
+                              char **argv, struct err_info *info) {
     int dashes = 1;
     while (dashes < *argc && !text_equal(argv[dashes], "--"))
         dashes++;
-    if (dashes >= *argc)
+    if (dashes >= *argc || !(command->takes_program || command->wraps_command))
         return ERR_NONE;
 
     const int count = *argc - dashes - 1;
     *argc = dashes;
-    return set_program(self, argv + dashes + 1, count, info);
+    self->program = argv + dashes + 1;
+    return command->takes_program ? set_program(self, self->program, count, info) : ERR_NONE;
 }
 
 /* Returns true if the program is a catalog entry with --help among its options. */
@@ -767,6 +770,7 @@ static enum err check_command_line(struct options *self, const struct subcommand
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
     /* getopt treats the command name as argv[0]. */
     const struct subcommand *command = &cmd_dashboard;
+    self->command = command->name;
     if (argc > 1 && argv[1][0] != '\0' && subcommand_find(argv[1]) != NULL) {
         command = subcommand_find(*++argv);
         argc--;
@@ -783,8 +787,8 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
 
     *self = (struct options){ .command = command->name };
     settings_init(&self->settings);
-    enum err err = command->takes_program ? parse_program(self, &argc, argv, info) : ERR_NONE;
-    if (err == ERR_NONE && requests_entry_help(self->program)) {
+    enum err err = parse_program(self, command, &argc, argv, info);
+    if (err == ERR_NONE && command->takes_program && requests_entry_help(self->program)) {
         self->command = "help";
         self->operands = self->program;
         self->operand_count = 1;

@@ -61,8 +61,10 @@ int start_run_command(int argc, char **argv) {
     sigaction(SIGXFSZ, &ignore, NULL);
 
     const enum err err = options_parse(&options, argc, argv, &info);
-    if (err != ERR_NONE)
-        return diagnostics_report(err, &info);
+    if (err != ERR_NONE) {
+        const int code = diagnostics_report(err, &info);
+        return subcommand_find(options.command)->wraps_command ? EXIT_WRAPPER_FAILED : code;
+    }
 
     const int code = subcommand_run(&options);
     /* The launcher is shared by all runs, so it is closed only here. */

@@ -8,6 +8,7 @@
 #include "core/base/error.h"
 #include "core/base/time.h"
 #include "runtime/io/interrupt.h"
+#include "runtime/session/control.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
@@ -155,7 +156,8 @@ static int wait_ms(const struct dashboard *d) {
         due_us = time_min(due_us, d->last_draw_us + FRAME_MIN_US);
     if (d->is_live && !d->has_ended) { /* even when paused, since a step produces events */
         /* A running scenario's lines must be executed on time. */
-        const bool has_scenario = !d->is_paused && d->session->runner.line_count > 0;
+        const bool has_scenario = !d->is_paused && (d->session->runner.line_count > 0 ||
+                                                    control_is_busy(d->session->control));
         due_us = time_min(due_us, d->last_poll_us + (has_scenario ? SCENARIO_US : frame_us));
     }
 
@@ -171,7 +173,7 @@ static int wait_ms(const struct dashboard *d) {
 }
 
 static void iterate(struct dashboard *d) {
-    const bool keys = display_wait(wait_ms(d));
+    const bool keys = display_wait(wait_ms(d), control_wake_fds(d->session->control));
     d->real_now_us = clock_now_us();
 
     const struct display_signals signals = display_take_signals();

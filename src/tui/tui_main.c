@@ -201,12 +201,14 @@ static int show_session(const char *warning, struct asciicast *cast) {
 static int show_run(const struct scenario *scenario, const char *warning, struct asciicast *cast) {
     const struct tui_options *command_line = next.command_line;
     const bool replay = command_line->is_replay;
-    const struct session_options open_options = { .header = &next.header,
-                                                  .trace_path =
-                                                      replay ? command_line->sources[0] : NULL,
-                                                  .scenario = scenario,
-                                                  .clock = CLOCK_PACED,
-                                                  .interactive = true };
+    const struct session_options open_options = {
+        .header = &next.header,
+        .trace_path = replay ? command_line->sources[0] : NULL,
+        .scenario = scenario,
+        .clock = CLOCK_PACED,
+        .interactive = true,
+        .control = { .is_enabled = true, .is_read_only = command_line->readonly }
+    };
     diagnostics_print(&next.diagnostics); /* only warnings are left */
     /* Catch signals, so that running nodes are cleaned up. */
     if (!replay)

@@ -3,9 +3,9 @@
 WEB := build/web
 WEB_CC ?= clang
 # The page is the dashboard-only program, with these objects replaced by src/web.
-WEB_MAIN_REPLACES := cli/main.o cli/start.o cli/pager.o
+WEB_MAIN_REPLACES := cli/main.o cli/start.o cli/pager.o cli/cmd_do.o
 WEB_DISPLAY_REPLACES := $(patsubst %,tui/terminal/%.o,display keyboard output_queue signal_pipe terminfo tty)
-WEB_SYSTEM_REPLACES := runtime/threads/sys.o
+WEB_SYSTEM_REPLACES := runtime/threads/sys.o runtime/session/control_socket.o
 WEB_PROGRAMS_REPLACES := runtime/program/launcher.o runtime/program/pool.o runtime/program/process.o runtime/program/procfs.o \
     runtime/session/programs.o runtime/io/example_programs.table.o
 WEB_REPLACED := $(WEB_MAIN_REPLACES) $(WEB_DISPLAY_REPLACES) $(WEB_SYSTEM_REPLACES) $(WEB_PROGRAMS_REPLACES)

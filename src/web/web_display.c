@@ -296,7 +296,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     return true;
 }
 
-bool display_wait(int ms) {
+bool display_wait(int ms, struct wake_fds others) {
     page_wait(ms);
     return true;
 }

@@ -5,6 +5,7 @@
 
 #include "core/base/require.h"
 #include "core/base/time.h"
+#include "runtime/session/control_socket.h"
 #include "runtime/threads/sys.h"
 #include "web/page.h"
 
@@ -72,6 +73,17 @@ bool sys_read_file(const char *path, char *out, size_t bytes) {
     out[0] = '\0';
     return false;
 }
+
+enum err control_socket_listen(struct control_listener *self, long first_id,
+                               struct err_info *info) {
+    return err_describe(info, ERR_UNSUPPORTED, "the browser version has no sockets");
+}
+
+int control_socket_accept(const struct control_listener *self) {
+    return -1;
+}
+
+void control_socket_close(struct control_listener *self) {}
 
 /* ---- Asyncify ---- */
 

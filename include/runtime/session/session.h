@@ -17,6 +17,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "runtime/session/control.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/trace_file.h"
 #include "runtime/threads/cluster.h"
@@ -34,8 +35,9 @@ struct session_options {
     /* Wait for a single leader before ending.  Applies only if the system under test has a startup
      * phase (subject.has_startup). */
     bool waits_for_leader;
-    bool observes_last_fault; /* see session_observation_end_us() */
-    bool skips_member_check;  /* see struct pending_work */
+    bool observes_last_fault;       /* see session_observation_end_us() */
+    bool skips_member_check;        /* see struct pending_work */
+    struct control_options control; /* unused with a trace */
 };
 
 struct session {
@@ -45,6 +47,7 @@ struct session {
     struct trace_header header;
     struct engine engine;
     struct runner runner;
+    struct control *control;         /* owned; NULL if the run has no control socket */
     const struct scenario *scenario; /* as passed to session_open() */
     int expect_count;
     struct trace_file trace;
@@ -137,8 +140,8 @@ int64_t session_latest_end_us(const struct session *self);
  * this run. */
 bool session_set_scenario(struct session *self, const struct scenario *scenario,
                           struct err_info *info);
-/* Starts checking an `expect` statement, whose result will be an EVENT_EXPECT with scenario line 0.
- * Not allowed if the session reads a trace.  On failure, returns false and sets *info. */
+/* Starts an `expect` or `repair` statement, whose result will be an EVENT_EXPECT with scenario line
+ * 0. Not allowed if the session reads a trace.  On failure, returns false and sets *info. */
 bool session_start_expectation(struct session *self, const struct statement *statement,
                                struct err_info *info);
 /* Records the result of the caller's own check as an EVENT_EXPECT with scenario line 0.  A failure

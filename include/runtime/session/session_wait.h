@@ -31,6 +31,8 @@ struct pending_work session_pending_work(const struct session *self);
  * if that is later.  Returns TIME_NEVER if the cluster has a single leader, has not finished
  * starting, or has no startup phase. */
 int64_t session_unstable_since_us(const struct session *self);
+/* Returns how long a command may take to have its effect. */
+int64_t session_command_timeout_us(const struct session *self);
 /* Returns when the run stops waiting for the nodes to finish a command of the scenario, or
  * TIME_NEVER if it waits for none. */
 int64_t session_command_deadline_us(const struct session *self);

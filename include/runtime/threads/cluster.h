@@ -20,6 +20,7 @@
 #include "core/trace/event.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster_clock.h"
+#include "runtime/threads/sys.h"
 
 /* A thread of a cluster.  It repeatedly calls work() in a step, then waits in poll(). */
 struct task {
@@ -51,11 +52,12 @@ struct cluster {
     bool has_failed;      /* no more steps; see `failure` */
     enum err failure;     /* the cause of has_failed; ERR_NONE means out of memory */
     struct err_info failure_info;
-    int step_events;         /* queued by the current step */
-    struct buffer queue;     /* events not yet returned */
-    int owner_wake_pipe[2];  /* readable when cluster_next_event() may have a result */
-    bool is_owner_waiting;   /* the queue was empty, so the next event must wake the owner */
-    struct task housekeeper; /* does the work that belongs to no node's thread */
+    int step_events;                /* queued by the current step */
+    struct buffer queue;            /* events not yet returned */
+    int owner_wake_pipe[2];         /* readable when cluster_next_event() may have a result */
+    struct wake_fds owner_wake_fds; /* set by the owner, for cluster_wait() */
+    bool is_owner_waiting;          /* the queue was empty, so the next event must wake the owner */
+    struct task housekeeper;        /* does the work that belongs to no node's thread */
     struct task node_tasks[NODES_MAX]; /* unused unless each node has its own thread */
     struct load_monitor *load_monitor; /* owned, or NULL */
     bool paused;                       /* as requested by the owner, even before the start */

@@ -45,6 +45,14 @@ void sys_close(int *fd);
 /* Calls poll() with a timeout in nanoseconds (negative: none).  Returns false, with no descriptor
  * marked ready, after a signal or a transient error. */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
+
+/* Descriptors that also end a wait when they become readable. */
+enum { WAKE_FDS_MAX = 8 };
+struct wake_fds {
+    unsigned count;
+    struct pollfd fds[WAKE_FDS_MAX];
+};
+
 /* Starts a thread with signals blocked.  On error, returns false and sets errno. */
 bool sys_start_thread(pthread_t *out, void *(*run)(void *), void *argument);
 

@@ -10,6 +10,7 @@
 #include <stddef.h>
 
 #include "core/base/error.h"
+#include "runtime/threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/themes.h"
@@ -58,9 +59,9 @@ bool display_draw(const struct cells *cells, enum theme theme);
 /* Forces a full redraw of the next frame. */
 void display_invalidate(void);
 
-/* Waits up to timeout_ms (-1: forever) for a key or signal.  Returns true if keys are ready.  If
- * real time is simulated, advances the clock instead of sleeping. */
-bool display_wait(int timeout_ms);
+/* Waits up to timeout_ms (-1: forever) for a key, a signal or one of `others`.  Returns true if
+ * keys are ready.  If real time is simulated, advances the clock instead of sleeping. */
+bool display_wait(int timeout_ms, struct wake_fds others);
 /* Returns the next key.  Its code is CODE_NONE if no key is waiting. */
 struct term_key display_read_key(void);
 

@@ -52,6 +52,8 @@
     X(run)                                                                                         \
     X(test)                                                                                        \
     X(survey)                                                                                      \
+    X(with)                                                                                        \
+    X(do)                                                                                          \
     X(exec)                                                                                        \
     X(explain)                                                                                     \
     X(course)                                                                                      \

@@ -89,7 +89,7 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, 0, word, help);
     if ((command->operand_traits & OPERANDS_SCENARIOS) != 0)
         offer_builtins(typed, builtins, builtin_count);
-    if (command->takes_program)
+    if (command->takes_program || command->wraps_command)
         offer_builtins(typed, systems, system_count);
 
     return (command->operand_traits & OPERANDS_FILES) != 0 ? COMPLETE_FILES : COMPLETE_NOTHING;
@@ -111,7 +111,8 @@ enum completion completion_print(const char *line) {
         if (*word == '\0' && rest != NULL)
             continue;
         /* `previous` is still two words before `word` here. */
-        in_program |= command->takes_program && text_equal(previous, "--");
+        in_program |=
+            (command->takes_program || command->wraps_command) && text_equal(previous, "--");
         previous = typed;
         typed = word;
         /* The second word selects the command, once it is complete. */
@@ -121,6 +122,8 @@ enum completion completion_print(const char *line) {
 
     if (in_program)
         return COMPLETE_FILES;
+    if (command->wraps_command && text_equal(previous, "--"))
+        return COMPLETE_COMMANDS;
     /* The first word after `--` is an example program, a real system, or any command. */
     if (command->takes_program && text_equal(previous, "--")) {
         offer_builtins(typed, example_programs, example_program_count - HIDDEN_EXAMPLE_PROGRAMS);

@@ -31,6 +31,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "runtime/io/interrupt.h"
+#include "runtime/session/control.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/session_wait.h"
 #include "runtime/session/trace_file.h"
@@ -100,12 +101,16 @@ static void process_event(struct session *self, const struct event *event) {
     runner_handle_time(&self->runner, event->t_us);
     for (int i = 0; i < self->expect_count; i++)
         runner_handle_time(&self->expects[i].runner, event->t_us);
+    if (self->control != NULL)
+        control_handle_time(self->control, event->t_us);
 
     check_event(self, event);
 
     runner_handle_event(&self->runner, event);
     for (int i = 0; i < self->expect_count; i++)
         runner_handle_event(&self->expects[i].runner, event);
+    if (self->control != NULL)
+        control_handle_event(self->control, event);
 }
 
 /* ---- running a scenario ---- */
@@ -154,18 +159,7 @@ static struct runner *open_expect(struct session *self, const struct scenario_li
         self->expect_count++;
 
     struct session_expect *expect = &self->expects[slot];
-    expect->line = *line;
-
-    expect->line.is_relative = true;
-    expect->line.time = (struct duration){ .amount = 0 };
-    runner_start(&expect->runner, &expect->line, 1, &self->monitor.state, self->now_us);
-
-    /* Otherwise it would request another runner for the same line. */
-    expect->runner.in_background = true;
-
-    /* In a scenario line, selectors such as `others` resolve as in the surrounding lines. */
-    if (line->line > 0)
-        expect->runner.watch.anchor = self->runner.watch.anchor;
+    runner_start_background(&expect->runner, &expect->line, line, &self->runner, self->now_us);
     return &expect->runner;
 }
 
@@ -202,6 +196,31 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
     /* Call the runner again before time advances. */
     *until_us = self->now_us;
     return true;
+}
+
+/* Serves the control socket, and executes the actions of its callers until they all wait or one has
+ * a result.  Returns the time of the next action. */
+static int64_t advance_callers(struct session *self) {
+    struct runner_action action;
+    if (self->control == NULL || self->engine.stopped)
+        return TIME_NEVER;
+
+    control_receive(self->control, &self->engine);
+    if (self->engine.cluster != NULL)
+        self->engine.cluster->owner_wake_fds = control_wake_fds(self->control);
+
+    for (;;) {
+        control_next(self->control, self->now_us, session_command_timeout_us(self), &action);
+        if (action.kind != RUNNER_SUBMIT)
+            break;
+        engine_submit(&self->engine, action.commands, action.command_count);
+    }
+
+    if (action.kind == RUNNER_WAIT)
+        return action.until_us;
+
+    report_expectation(self, &action);
+    return self->now_us;
 }
 
 /* ---- timeouts ---- */
@@ -423,15 +442,17 @@ bool session_set_scenario(struct session *self, const struct scenario *scenario,
 
 bool session_start_expectation(struct session *self, const struct statement *statement,
                                struct err_info *info) {
-    REQUIRE(statement->kind == STATEMENT_EXPECT && !self->reads_trace);
+    REQUIRE(statement_is_expectation(statement) && !self->reads_trace);
 
     struct runner *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
         return err_describe(info, false,
                             "too many expectations are pending: wait for one to finish");
 
-    /* An interactive expectation covers the whole run: outages count from time 0, including the
-     * longest so far.  Then register its expected violations and exits with the monitor. */
+    /* An interactive expectation is not part of the scenario.  It covers the whole run: outages
+     * count from time 0, including the longest so far.  Then register its expected violations and
+     * exits with the monitor. */
+    expect->watch.anchor = (struct anchor){ 0 };
     condition_reset_outages(&expect->watch, 0);
     expect->watch.outage = self->monitor.state.availability.longest_outage;
     self->monitor.expected_violations |= condition_expected_violations(&statement->condition);
@@ -468,7 +489,9 @@ enum err session_open(struct session *self, const struct session_options *option
         self->err = engine_open_trace(&self->engine, options->trace_path, &self->header);
     } else {
         self->header = *options->header;
-        self->err = engine_open(&self->engine, &self->header, options->clock);
+        self->err = control_open(&options->control, &self->control, &self->engine.info);
+        if (self->err == ERR_NONE)
+            self->err = engine_open(&self->engine, &self->header, options->clock);
     }
 
     if (self->err != ERR_NONE) {
@@ -480,6 +503,8 @@ enum err session_open(struct session *self, const struct session_options *option
 
     monitor_init(&self->monitor, &self->header, &self->sink);
     start_scenario(self, self->scenario);
+    if (self->control != NULL)
+        control_attach(self->control, &self->monitor);
     return ERR_NONE;
 }
 
@@ -513,6 +538,7 @@ void session_count_unreached(struct session *self) {
 static enum engine_status finish(struct session *self, enum engine_status status) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
+    control_close(&self->control);
     session_count_unreached(self);
     if (self->err == ERR_NONE) {
         if (status == ENGINE_FAILED)
@@ -571,7 +597,12 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
         if (self->pending_count > 0)
             continue;
 
-        const int64_t scenario_until_us = time_min(advance_scenario(self), due_us);
+        const int64_t callers_until_us = advance_callers(self);
+        if (self->pending_count > 0)
+            continue;
+
+        const int64_t scenario_until_us =
+            time_min(advance_scenario(self), time_min(due_us, callers_until_us));
         const int64_t until_us = time_min(scenario_until_us, self->until_us);
         if (self->pending_count > 0)
             continue;
@@ -678,6 +709,7 @@ enum err session_close(struct session *self) {
     while (self->engine.stopped && !self->ended)
         (void)session_next(self, ENGINE_BLOCK, &event);
     waiting_end(&self->waiting);
+    control_close(&self->control);
 
     /* After a signal, the partial results are printed only once the nodes have exited, which can
      * take long. */

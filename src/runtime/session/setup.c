@@ -133,9 +133,7 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     return NULL;
 }
 
-/* If the text is a single line, replaces each `;` by a newline and each `\;` by `;`, in place.
- * Returns the new length.  An oversized text is left for parse() to reject. */
-static size_t split_one_liner(char *bytes, size_t length) {
+size_t setup_split_one_liner(char *bytes, size_t length) {
     if (length == 0 || length > SCENARIO_BYTES_MAX || memchr(bytes, '\n', length - 1) != NULL)
         return length;
 
@@ -200,7 +198,7 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     size_t length;
     const int code = setup_read_file(path, loaded, LOADED_BYTES, &length);
     if (text_equal(path, "-"))
-        length = split_one_liner(loaded, length);
+        length = setup_split_one_liner(loaded, length);
     if (code == EXIT_PASS)
         scenario = parse(loaded, length, diagnostics);
     else
@@ -229,7 +227,7 @@ struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagno
     const size_t length = strnlen(lines, LOADED_BYTES);
     memcpy(loaded, lines, length);
 
-    struct scenario *scenario = parse(loaded, split_one_liner(loaded, length), diagnostics);
+    struct scenario *scenario = parse(loaded, setup_split_one_liner(loaded, length), diagnostics);
     free(loaded);
     return scenario;
 }

@@ -350,8 +350,10 @@ bool cluster_wait(struct cluster *self, int64_t until_us) {
     unlock(self);
     if (timeout_ns < 0 || timeout_ns > WAIT_NS_MAX)
         timeout_ns = WAIT_NS_MAX;
-    return sys_poll(&(struct pollfd){ .fd = self->owner_wake_pipe[0], .events = POLLIN }, 1,
-                    timeout_ns);
+
+    struct pollfd fds[1 + WAKE_FDS_MAX] = { { .fd = self->owner_wake_pipe[0], .events = POLLIN } };
+    memcpy(&fds[1], self->owner_wake_fds.fds, sizeof self->owner_wake_fds.fds);
+    return sys_poll(fds, 1 + self->owner_wake_fds.count, timeout_ns);
 }
 
 /* ---- startup and shutdown ---- */

@@ -18,6 +18,7 @@
 #include "systems/node/config.h"
 #include "systems/node/fence_socket.h"
 #include "systems/node/member.h"
+#include "systems/node/member_exec.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/scoped_options.h"
 #include "systems/node/supervisor.h"
@@ -101,6 +102,18 @@ static void append_patterns(const struct system_setup *setup, struct text *out) 
     environment_append(out, "NO_COLOR", "1");
 }
 
+/* Names the variables from offset `first` on as those that `exec app` passes to its command. */
+static void append_exports(size_t first, struct text *out) {
+    const char *end = out->data + out->length;
+    text_append(out, MEMBER_EXPORTS_VARIABLE "=no_proxy NO_PROXY");
+    for (const char *at = out->data + first; at < end; at += strlen(at) + 1) {
+        text_append_char(out, ' ');
+        text_append_n(out, at, strcspn(at, "="));
+    }
+
+    text_append_char(out, '\0');
+}
+
 static void append_instance_variables(const struct trace_header *header,
                                       const struct system_config *config, uint8_t entry_node,
                                       const char *shared_dir, struct text *out) {
@@ -114,8 +127,11 @@ static void append_instance_variables(const struct trace_header *header,
     environment_append(out, MEMBER_ENTRY_VARIABLE, node_name(entry_node));
     environment_append(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
     environment_append(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
+
+    const size_t first = out->length;
     append_expanded("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry_node, shared_dir, out);
     append_expanded(config->variables, store, entry_node, shared_dir, out);
+    append_exports(first, out);
 }
 
 static void append_run_variables(const struct trace_header *header, const char *shared_dir,

@@ -46,6 +46,7 @@
 #include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
+#include "runtime/session/control_socket.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
@@ -934,11 +935,15 @@ static _Noreturn void serve_app(struct member_process *self) {
 
 /* Sets up the sandbox's mounts.  User-supplied commands may write to the current directory, except
  * for a server run with a configuration file, whose relative paths would point there. */
-static void mount_files(struct member_process *self, const char *dir, FILE *sockets) {
+static void mount_files(struct member_process *self, const char *dir, FILE *sockets,
+                        const char *control_dir) {
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
-    const struct mounts_plan plan = { dir, logs != NULL ? logs : "",
-                                      config_files != NULL && config_files[0] != '\0', sockets,
-                                      .parent_dir = pop_variable(MEMBER_PARENT_VARIABLE) };
+    const struct mounts_plan plan = { dir,
+                                      logs != NULL ? logs : "",
+                                      config_files != NULL && config_files[0] != '\0',
+                                      sockets,
+                                      .parent_dir = pop_variable(MEMBER_PARENT_VARIABLE),
+                                      .hidden_dir = control_dir };
     struct err_info info;
     if (!mounts_setup(&plan, &info))
         sandbox_io_fail("", info.text);
@@ -998,6 +1003,9 @@ void member_main(void) {
     if (self.is_app)
         start_forwarder(&self.forwarder);
 
+    /* The sandbox may have another user ID, on which the directory depends. */
+    char control_dir[CONTROL_PATH_BYTES] = "";
+    (void)control_socket_dir(control_dir);
     FILE *sockets = mounts_open_socket_list();
     /* This moves us into new namespaces, in which our next child is process 1. */
     const int packet_fd = sandbox_open(node, nodes, as_root, &info);
@@ -1020,7 +1028,7 @@ void member_main(void) {
         sandbox_io_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     /* Die with the parent.  The exit of PID 1 kills the whole sandbox. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    mount_files(&self, dir, sockets);
+    mount_files(&self, dir, sockets, control_dir);
     if (!sandbox_set_host_names(node, nodes, pop_variable(MEMBER_NAMES_VARIABLE)))
         sandbox_io_fail("cannot set the node's host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))

@@ -1,5 +1,5 @@
-/* Implements `ringleader exec`.  The member is found in /proc, by its process name and its
- * environment. */
+/* Implements `ringleader exec`.  The control socket gives the cluster's process.  Its member is
+ * then found in /proc, by its process name and its environment. */
 #include "systems/node/member_exec.h"
 
 #include <dirent.h>
@@ -9,21 +9,31 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
-#include "core/base/macros.h"
+#include "core/base/json.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/program/procfs.h"
+#include "runtime/session/control_socket.h"
+#include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
+#include "systems/node/foreground.h"
 #include "systems/node/member.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/sandbox_io.h"
+#include "systems/subject/trace/app.h"
 
 #ifdef __linux__
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/prctl.h>
+
+#define NODE_EXPORTS                                                                               \
+    "NODE NODES PEERS IP NUMBER NODE_DIR SHARED_DIR TIMEOUTS PATH no_proxy NO_PROXY"
+#define CLIENT_VARIABLES_PATH "/run/client.env" /* in a node; written by its adapter */
+enum { EXIT_CANNOT_ENTER = 125 };
+
+/* ---- finding the member ---- */
 
 /* Adds the value that a variable had when process `pid` started.  Adds nothing if it had no such
  * variable, or is another user's. */
@@ -43,60 +53,96 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
         fclose(file);
 }
 
-/* Finds the process that opened a node's sandbox (the group leader of the member's two processes)
- * and stores it in *out, which must be 0.  `ringleader_pid` is the pid of the ringleader to search,
- * or 0 if only one runs a system.  If several do, the error lists them. */
-static enum err find_member(long ringleader_pid, uint8_t node, pid_t *out, struct err_info *info) {
-    enum { RUNS_MAX = 20 };
-    struct text list = text_local(200);
+/* Sets the variables in `names`, which are separated by spaces, as the member has them. */
+static void import_variables(pid_t member, const char *names) {
+    for (const char *at = names; *at != '\0'; at += strspn(at, " ")) {
+        struct text name = text_local_exact(256), value = text_local_exact(16384);
+        text_append_n(&name, at, strcspn(at, " "));
+        read_variable(member, name.data, &value);
+        (void)setenv(name.data, value.data, 1);
+        at += strcspn(at, " ");
+    }
+}
+
+/* Returns the process that opened the sandbox called `name`, which is the group leader of the
+ * member's two processes and a child of `cluster`.  Returns 0 if there is none. */
+static pid_t find_member(pid_t cluster, const char *name) {
     struct procfs_process seen;
-    pid_t runs[RUNS_MAX];
-    int count = 0;
+    pid_t found = 0;
     DIR *proc = opendir("/proc");
 
-    while (proc != NULL && count < RUNS_MAX && procfs_read_next(proc, &seen)) {
-        struct text name = text_local(8);
-        int known = 0;
-        /* A member's parent is the ringleader that runs it. */
-        if (seen.pid != seen.group || (ringleader_pid != 0 && seen.parent != ringleader_pid))
-            continue;
-        if (text_equal(seen.name, MEMBER_PROCESS_NAME))
-            read_variable(seen.pid, MEMBER_SELF_VARIABLE, &name);
-        if (name.length == 0)
-            continue;
-        if (*out == 0 && text_equal(name.data, node_name(node)))
-            *out = seen.pid;
-        /* Add that ringleader to runs[] and to the list for the error, unless it is there. */
-        while (known < count && runs[known] != seen.parent)
-            known++;
-        if (known < count)
+    while (proc != NULL && found == 0 && procfs_read_next(proc, &seen)) {
+        struct text own_name = text_local(8);
+        if (seen.pid != seen.group || seen.parent != cluster ||
+            !text_equal(seen.name, MEMBER_PROCESS_NAME))
             continue;
 
-        text_appendf(&list, "%s--run %ld", count > 0 ? " or " : "", (long)seen.parent);
-        runs[count++] = seen.parent;
+        read_variable(seen.pid, MEMBER_SELF_VARIABLE, &own_name);
+        found = text_equal(own_name.data, name) ? seen.pid : 0;
     }
 
     if (proc != NULL)
         closedir(proc);
-    if (count == 0)
-        return err_describe(info, ERR_USAGE,
-                            "exec: no real system is running%s; start one: ringleader -- redis",
-                            ringleader_pid != 0 ? " in that process" : "");
-    if (count > 1)
-        return err_describe(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
-                            list.data);
-    if (*out != 0)
-        return ERR_NONE;
-
-    return err_describe(info, ERR_USAGE, "exec: node %s is down or does not exist",
-                        node_name(node));
+    return found;
 }
 
+/* Returns the node that `target` names in the cluster's reply, or NODE_NONE. */
+static uint8_t resolve_node(const char *target, const char *reply) {
+    struct text name = text_local(8);
+    const char *leader = json_find(reply, "leader");
+    if (!text_equal(target, "leader"))
+        text_append(&name, target);
+    else if (leader != NULL && json_type_of(leader) == JSON_STRING)
+        json_decode_string(leader, &name);
+
+    const uint8_t node = (uint8_t)((name.data[0] & ~32) - 'A'); /* ~32 makes it upper case */
+    return name.length == 1 && node < NODES_MAX ? node : NODE_NONE;
+}
+
+static bool has_started(const char *reply) {
+    const char *started = json_find(reply, "started");
+    return started != NULL && text_starts_with(started, "true");
+}
+
+/* Returns true if the first node in the cluster's reply has an address. */
+static bool has_hosts(const char *reply) {
+    const char *nodes = json_find(reply, "nodes"), *address = NULL;
+    struct json_member first;
+    if (nodes != NULL && json_type_of(nodes) == JSON_ARRAY && json_next(&nodes, &first) &&
+        json_type_of(first.value) == JSON_OBJECT)
+        address = json_find(first.value, "address");
+    return address != NULL && json_type_of(address) == JSON_STRING;
+}
+
+/* Describes why the sandbox of `node` was not found.  NODE_NONE is the application's. */
+static enum err describe_missing(const struct control_call *call, uint8_t node,
+                                 struct err_info *info) {
+    if (call->pid == 0)
+        return err_describe(info, ERR_UNSUPPORTED,
+                            "exec: the cluster's processes are not visible here");
+    if (!has_hosts(call->reply))
+        return err_describe(info, ERR_USAGE,
+                            "exec: the cluster is not a real system, so it has no hosts to enter");
+    if (node != NODE_NONE)
+        return err_describe(info, ERR_USAGE, "exec: node %s is down or does not exist",
+                            node_name(node));
+    if (!has_started(call->reply))
+        return err_describe(info, ERR_USAGE,
+                            "exec: the cluster is still starting; `ringleader do 'expect ready'` "
+                            "waits for it");
+    return err_describe(info, ERR_USAGE,
+                        "exec: this run has no application's host; the dashboard, `with` and --app "
+                        "start one");
+}
+
+/* ---- in a node ---- */
+
 /* Notifies the member's ringleader of the command.  The command runs even if this fails. */
-static void announce_exec(pid_t member, uint8_t node, char *const *command) {
+static void announce_exec(pid_t cluster, pid_t member, uint8_t node, char *const *command) {
     struct member_exec_notice notice = { .node = node };
     struct text line = text_init(notice.command_line, sizeof notice.command_line);
     struct text path = text_local(64);
+    text_appendf(&path, "/proc/%ld/fd/", (long)cluster);
 
     /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
     if (text_equal(command[0], "sh") && command[1] != NULL && text_equal(command[1], "-c") &&
@@ -135,56 +181,142 @@ static pid_t enter_and_fork(pid_t member) {
     return pid;
 }
 
-enum err member_exec(long ringleader_pid, uint8_t node, char *const *command, int *status,
-                     struct err_info *info) {
-    static const char *const variables[] = { "NODE",   "NODES",    "PEERS",      "IP",
-                                             "NUMBER", "NODE_DIR", "SHARED_DIR", "TIMEOUTS",
-                                             "PATH",   "no_proxy", "NO_PROXY" };
-    const struct sigaction ignore = { .sa_handler = SIG_IGN }, standard = { .sa_handler = SIG_DFL };
-    pid_t member = 0;
-    const enum err err = find_member(ringleader_pid, node, &member, info);
-    if (err != ERR_NONE)
-        return err;
+/* Sets the variables with which the system's own client finds the node's server. */
+static void import_client_variables(void) {
+    char lines[16384];
+    if (!sys_read_file(CLIENT_VARIABLES_PATH, lines, sizeof lines))
+        return;
 
-    for (size_t i = 0; i < COUNT_OF(variables); i++) {
-        struct text value = text_local(16384);
-        read_variable(member, variables[i], &value);
-        (void)setenv(variables[i], value.data, 1);
+    for (char *line = lines, *end; *line != '\0'; line = end) {
+        end = line + strcspn(line, "\n");
+        if (*end != '\0')
+            *end++ = '\0';
+
+        char *equals = strchr(line, '=');
+        if (equals != NULL) {
+            *equals = '\0';
+            (void)setenv(line, equals + 1, 1);
+        }
     }
+}
 
-    announce_exec(member, node, command);
+/* Returns true if the member is gone, or goes within a second.  A sandbox's other processes are
+ * killed before its own have exited. */
+static bool has_gone(pid_t member) {
+    for (int i = 0; i < 100 && kill(member, 0) == 0; i++)
+        (void)sys_poll(NULL, 0, 10 * NS_PER_MS);
+    return kill(member, 0) != 0;
+}
+
+static enum err run_in_node(pid_t cluster, pid_t member, uint8_t node, char *const *command,
+                            struct exec_result *out, struct err_info *info) {
+    struct foreground foreground;
+    import_variables(member, NODE_EXPORTS);
+    announce_exec(cluster, member, node, command);
 
     /* Only children enter the sandbox's PID namespace, hence the fork. */
-    const pid_t pid = enter_and_fork(member);
+    const pid_t pid = foreground_prepare(&foreground) ? enter_and_fork(member) : -1;
     if (pid < 0)
         return err_describe(info, ERR_UNSUPPORTED, "exec: cannot enter %s: %s", node_name(node),
                             strerror(errno));
     if (pid == 0) {
-        (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-        /* ringleader ignores SIGPIPE, which the command would inherit. */
-        (void)sigaction(SIGPIPE, &standard, NULL);
-        execvp(command[0], command);
-
-        const int error = errno;
-        err_info_set(info, "%s: %s", command[0], strerror(error));
-        sandbox_io_write_line(STDERR_FILENO, "ringleader: exec: ", info->text);
-        /* These are a shell's statuses for a command that is not found, and one that cannot be
-         * run. */
-        _exit(error == ENOENT ? 127 : 126);
+        import_client_variables();
+        foreground_exec(&foreground, command);
     }
 
-    (void)sigaction(SIGINT, &ignore, NULL); /* Ctrl-C is for the command */
-    *status = sandbox_io_wait(pid);
+    out->status = foreground_wait(&foreground, pid, -1);
+    out->was_ended = out->status == EXIT_SIGNAL_BASE + SIGKILL && has_gone(member);
+    err_info_set(info, "exec: node %s went down, which ended the command", node_name(node));
     return ERR_NONE;
 }
 
+/* ---- on the application's host ---- */
+
+/* Appends this program's directory to PATH, so that the command finds `ringleader do` even if
+ * ringleader is not installed. */
+static void add_own_dir_to_path(void) {
+    struct text path = text_local_exact(32768);
+    char *program = realpath("/proc/self/exe", NULL);
+    read_variable(getpid(), "PATH", &path);
+    if (program == NULL || path.length == 0) {
+        free(program);
+        return;
+    }
+
+    text_append_char(&path, ':');
+    text_append_n(&path, program, (size_t)(strrchr(program, '/') - program));
+    if (!path.truncated)
+        (void)setenv("PATH", path.data, 1);
+    free(program);
+}
+
+static enum err run_on_app_host(const struct control_call *call, pid_t member, char *const *command,
+                                struct exec_result *out, struct err_info *info) {
+    struct foreground foreground;
+    struct text names = text_local(4096);
+    char dir[CONTROL_PATH_BYTES];
+    read_variable(member, MEMBER_EXPORTS_VARIABLE, &names);
+    import_variables(member, names.data);
+    add_own_dir_to_path();
+    (void)setenv(CONTROL_RUN_VARIABLE, text_temp("%ld", call->id), 1);
+
+    const bool has_entered = control_socket_dir(dir) && foreground_prepare(&foreground) &&
+                             sandbox_enter_network(member, dir);
+    const pid_t pid = has_entered ? fork() : -1;
+    if (pid < 0)
+        return err_describe(info, ERR_UNSUPPORTED, "cannot enter the application's host: %s",
+                            strerror(errno));
+
+    /* After sandbox_contain_children(), the parent is outside the child's PID namespace. */
+    if (pid == 0 &&
+        ((getppid() == 0 && !sandbox_mount_own_proc()) || !sandbox_restore_privileges())) {
+        sandbox_io_write_line(STDERR_FILENO,
+                              "ringleader: cannot enter the application's host: ", strerror(errno));
+        _exit(EXIT_CANNOT_ENTER);
+    }
+    if (pid == 0)
+        foreground_exec(&foreground, command);
+
+    out->status = foreground_wait(&foreground, pid, call->fd);
+    out->was_ended = foreground.has_hung_up;
+    err_info_set(info, "the cluster has stopped, which ended the command");
+    return ERR_NONE;
+}
+
+enum err member_exec(long cluster_id, const char *target, char *const *command,
+                     struct exec_result *out, struct err_info *info) {
+    const bool is_app = text_equal(target, APP_NAME);
+    if (!is_app && !text_equal(target, "leader") && resolve_node(target, "{}") == NODE_NONE)
+        return err_describe(info, ERR_USAGE,
+                            "exec: expected a node such as B, `leader` or `app`, but found `%s`",
+                            text_excerpt(target, 60));
+
+    struct control_call call;
+    const enum err err = control_socket_call(cluster_id, "", &call, info);
+    if (err != ERR_NONE)
+        return err;
+
+    const uint8_t node = is_app ? NODE_NONE : resolve_node(target, call.reply);
+    if (!is_app && node == NODE_NONE)
+        return err_describe(info, ERR_USAGE, "exec: there is no leader at the moment");
+
+    const pid_t member = find_member(call.pid, is_app ? APP_NAME : node_name(node));
+    if (member == 0)
+        return describe_missing(&call, node, info);
+    if (is_app)
+        return run_on_app_host(&call, member, command, out, info);
+
+    sys_close(&call.fd); /* nodes must not reach the socket */
+    return run_in_node(call.pid, member, node, command, out, info);
+}
+
 #else
-enum err member_exec(long ringleader_pid, uint8_t node, char *const *command, int *status,
-                     struct err_info *info) {
-    (void)ringleader_pid;
-    (void)node;
+enum err member_exec(long cluster_id, const char *target, char *const *command,
+                     struct exec_result *out, struct err_info *info) {
+    (void)cluster_id;
+    (void)target;
     (void)command;
-    (void)status;
+    (void)out;
     return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
 }
 #endif

@@ -127,8 +127,7 @@ enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct 
                                     &variables);
     environment_append(&variables, "RINGLEADER_DIR", self->host->launcher->dir);
     environment_append(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_dir);
-    text_appendf(&variables, MEMBER_EXEC_PIPE_VARIABLE "=/proc/%ld/fd/%d%c", (long)getpid(),
-                 self->exec_pipe[1], '\0');
+    environment_append(&variables, MEMBER_EXEC_PIPE_VARIABLE, text_temp("%d", self->exec_pipe[1]));
 
     environment_append(&variables, MEMBER_CLOCK_VARIABLE,
                        self->setup->movable_clocks && id < self->node_count

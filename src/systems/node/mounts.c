@@ -45,6 +45,8 @@ static struct {
     bool is_writable;
 } current;
 
+static char hidden_dir[PATH_MAX]; /* see struct mounts_plan */
+
 /* ---- single mounts ---- */
 
 /* The argument of mount_setattr(2), which older C libraries lack. */
@@ -246,6 +248,12 @@ static void hide_sockets(FILE *list) {
     fclose(list);
 }
 
+/* Covers the whole directory, since hide_sockets() misses sockets that are created later. */
+static bool hide_dir(void) {
+    return access(hidden_dir, F_OK) != 0 ||
+           mount("tmpfs", hidden_dir, "tmpfs", PLAIN_FILES | MS_RDONLY, NULL) == 0;
+}
+
 /* ---- entry points ---- */
 
 bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
@@ -264,7 +272,8 @@ bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
 
     make_writable("/proc");
     make_dir_writable("/proc/sys/net");
-    if (!cover_dirs(plan)) {
+    ENSURE(text_copy_exact(hidden_dir, sizeof hidden_dir, plan->hidden_dir));
+    if (!cover_dirs(plan) || !hide_dir()) {
         err_info_set(info, "cannot mount a private /dev, /run and /tmp for a node (%s): %s",
                      strerror(errno), sandbox_permission_advice());
         return false;
@@ -282,8 +291,9 @@ void mounts_make_cwd_writable(void) {
         return;
 
     for (int i = 0; i < COVER_COUNT; i++) {
-        if (i != COVER_RUN && text_equal(current.path, covered_dirs[i]))
-            (void)umount2(current.path, MNT_DETACH);
+        if (i != COVER_RUN && text_equal(current.path, covered_dirs[i]) &&
+            umount2(current.path, MNT_DETACH) == 0)
+            ENSURE(hide_dir());
     }
 
     make_dir_writable(current.path);

@@ -14,6 +14,7 @@ struct mounts_plan {
     bool has_config;        /* the run uses --config */
     FILE *sockets;          /* from mounts_open_socket_list() */
     const char *parent_dir; /* stays readable, for the Python package; may be "" */
+    const char *hidden_dir; /* appears empty, even below the current directory; may be "" */
 };
 
 /* Opens the list of the host's Unix sockets.  Call before sandbox_open().  Returns NULL if there is

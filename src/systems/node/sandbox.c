@@ -33,6 +33,7 @@
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -115,52 +116,147 @@ static void withhold_machine_capabilities(void) {
     (void)syscall(SYS_capset, &caps.header, caps.data);
 }
 
-/* Moves this process into new namespaces.  An ordinary user needs a user namespace for that, in
- * which it keeps its own ids, or with `as_root` has 0 for them.  Root needs none, and would lose
- * access to other users' files in one. */
-static bool make_namespaces(bool as_root) {
-    const int namespaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
+/* Returns true if this process can create and configure namespaces without a user namespace. */
+static bool is_privileged(void) {
     const unsigned needed = 1u << CAP_SYS_ADMIN | 1u << CAP_NET_ADMIN | 1u << CAP_NET_RAW;
-    char user[32], group[32];
-    if ((capabilities().data[0].effective & needed) == needed && (!as_root || geteuid() == 0))
-        return unshare(namespaces) == 0;
+    return (capabilities().data[0].effective & needed) == needed;
+}
 
+/* Moves this process into new `namespaces`, inside a new user namespace.  It keeps its own ids
+ * there, or with `as_root` has 0 for them. */
+static bool unshare_as_user(int namespaces, bool as_root) {
+    char user[32], group[32];
     /* Each map is "id inside, id outside, number of ids". */
     ENSURE(text_format_exact(user, sizeof user, "%u %u 1", as_root ? 0 : geteuid(), geteuid()));
     ENSURE(text_format_exact(group, sizeof group, "%u %u 1", as_root ? 0 : getegid(), getegid()));
-    if (unshare(CLONE_NEWUSER | namespaces) != 0)
+
+    /* The kernel lets an ordinary user map a group only after setgroups() has been denied. */
+    return unshare(CLONE_NEWUSER | namespaces) == 0 && write_file("/proc/self/setgroups", "deny") &&
+           write_file("/proc/self/uid_map", user) && write_file("/proc/self/gid_map", group);
+}
+
+/* Moves this process into new namespaces.  An ordinary user needs a user namespace for that.  Root
+ * needs none, and would lose access to other users' files in one. */
+static bool make_namespaces(bool as_root) {
+    const int namespaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
+    if (is_privileged() && (!as_root || geteuid() == 0))
+        return unshare(namespaces) == 0;
+    if (!unshare_as_user(namespaces, as_root))
         return false;
 
     pass_on_capabilities();
-    /* The kernel lets an ordinary user map a group only after setgroups() has been denied. */
-    return write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", user) &&
-           write_file("/proc/self/gid_map", group);
+    return true;
+}
+
+/* Joins the namespace of process `pid` that has this name in /proc. */
+static bool join_namespace(pid_t pid, const char *name) {
+    int fd = open(text_temp("/proc/%ld/ns/%s", (long)pid, name), O_RDONLY | O_CLOEXEC);
+
+    /* A sandbox of root has no user namespace, and joining the one we are in gives EINVAL. */
+    const bool is_joined =
+        fd >= 0 && (setns(fd, 0) == 0 || (text_equal(name, "user") && errno == EINVAL));
+    sys_close(&fd);
+    return is_joined;
 }
 
 bool sandbox_enter(pid_t opener) {
     static const char *const namespaces[] = {
         "user", "net", "uts", "ipc", "pid_for_children", "mnt"
     };
-    char path[64], dir[PATH_MAX];
+    char dir[PATH_MAX];
     const bool has_dir = getcwd(dir, sizeof dir) != NULL;
 
     for (size_t i = 0; i < COUNT_OF(namespaces); i++) {
-        ENSURE(
-            text_format_exact(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, namespaces[i]));
-        const int fd = open(path, O_RDONLY | O_CLOEXEC);
-        if (fd < 0)
-            return false;
-
-        /* A sandbox of root has no user namespace, and joining the one we are in gives EINVAL. */
-        const bool entered = setns(fd, 0) == 0 || (i == 0 && errno == EINVAL);
-        close(fd);
-        if (!entered)
+        if (!join_namespace(opener, namespaces[i]))
             return false;
     }
 
     pass_on_capabilities();
     withhold_machine_capabilities();
     return (has_dir && chdir(dir) == 0) || chdir("/") == 0;
+}
+
+/* ---- namespaces for the user's own commands ---- */
+
+/* The privileges that this process had before a user namespace gave it all capabilities. */
+static struct {
+    bool is_saved;
+    struct capabilities capabilities;
+    bool is_in_bounding_set[64];
+} original;
+
+static void save_privileges(void) {
+    original.is_saved = true;
+    original.capabilities = capabilities();
+    for (int i = 0; i < (int)COUNT_OF(original.is_in_bounding_set); i++)
+        original.is_in_bounding_set[i] = prctl(PR_CAPBSET_READ, i, 0, 0, 0) == 1;
+}
+
+bool sandbox_restore_privileges(void) {
+    struct capabilities caps = original.capabilities;
+    if (!original.is_saved)
+        return true;
+
+    /* A program that user 0 starts gets the whole bounding set. */
+    for (int i = 0; i < (int)COUNT_OF(original.is_in_bounding_set); i++) {
+        const bool was_permitted = (caps.data[i / 32].permitted >> i % 32 & 1) != 0;
+        if (!original.is_in_bounding_set[i] || (geteuid() == 0 && !was_permitted))
+            (void)prctl(PR_CAPBSET_DROP, i, 0, 0, 0);
+    }
+
+    caps.data[0].inheritable = caps.data[1].inheritable = 0;
+    return syscall(SYS_capset, &caps.header, caps.data) == 0;
+}
+
+bool sandbox_contain_children(struct err_info *info) {
+    const char *advice = sandbox_permission_advice();
+    if (!is_privileged())
+        save_privileges();
+    if (is_privileged() ? unshare(CLONE_NEWPID) == 0 : unshare_as_user(CLONE_NEWPID, false))
+        return true;
+
+    return err_describe(info, false, "cannot create a namespace for the cluster (%s): %s",
+                        errno == ENOSPC ? "namespace limit reached" : strerror(errno), advice);
+}
+
+/* Gives this process its own copy of the mounts, which still follows the machine's. */
+static bool unshare_mounts(void) {
+    return unshare(CLONE_NEWNS) == 0 && mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) == 0;
+}
+
+bool sandbox_mount_own_proc(void) {
+    return unshare_mounts() &&
+           mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) == 0;
+}
+
+bool sandbox_enter_network(pid_t opener, const char *temporary_dir) {
+    char hosts[4096], copy[PATH_MAX];
+    if (!sys_read_file(text_temp("/proc/%ld/root/etc/hosts", (long)opener), hosts, sizeof hosts) ||
+        !text_format_exact(copy, sizeof copy, "%s/hosts-XXXXXX", temporary_dir))
+        return false;
+
+    /* A process that is privileged already stays outside, from where it can enter the nodes. */
+    if (!is_privileged()) {
+        save_privileges();
+        if (!join_namespace(opener, "user"))
+            return false;
+    }
+
+    if (!join_namespace(opener, "net") || !join_namespace(opener, "uts") || !unshare_mounts())
+        return false;
+
+    /* A file of another mount namespace cannot be mounted, hence the copy. */
+    int fd = mkstemp(copy);
+    if (fd < 0)
+        return false;
+
+    const bool is_mounted = fchmod(fd, 0644) == 0 && write_file(copy, hosts) &&
+                            mount(copy, "/etc/hosts", NULL, MS_BIND, NULL) == 0;
+    const int error = errno;
+    sys_close(&fd);
+    (void)unlink(copy);
+    errno = error;
+    return is_mounted;
 }
 
 /* ---- the network ------------------------------------------------------------------------ */
@@ -487,7 +583,7 @@ bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool
 #endif
 
 struct short_text sandbox_address(uint8_t node) {
-    return short_format("10.77.0.%d", node + 1);
+    return node_address(node);
 }
 
 /* A message over a local socket, with space for descriptors. */

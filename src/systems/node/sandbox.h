@@ -75,6 +75,18 @@ bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool
  * the working directory if it exists there. */
 bool sandbox_enter(pid_t opener);
 
+/* Enters only the network of that sandbox, with its host name and /etc/hosts.  The process keeps
+ * the machine's files and processes.  It briefly creates a file in `temporary_dir`. */
+bool sandbox_enter_network(pid_t opener, const char *temporary_dir);
+/* Puts all future children into a new PID namespace.  The first child is its init process, whose
+ * exit kills the others.  Returns false with the error and advice in *info. */
+bool sandbox_contain_children(struct err_info *info);
+/* Mounts the /proc of this process's PID namespace, for it and its children only. */
+bool sandbox_mount_own_proc(void);
+/* Gives up the capabilities that sandbox_enter_network() or sandbox_contain_children() has gained,
+ * also for the programs that this process starts. */
+bool sandbox_restore_privileges(void);
+
 /* Sends `text`, which has 1 to SANDBOX_MESSAGE_BYTES bytes, and up to three descriptors over a Unix
  * socket. */
 enum { SANDBOX_MESSAGE_BYTES = 100 };

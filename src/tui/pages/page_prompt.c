@@ -368,7 +368,7 @@ const char *prompt_error(void) {
     return prompt.error;
 }
 
-/* Starts to watch an `expect` statement, whose verdict comes later as an event. */
+/* Starts an `expect` or `repair` statement, whose verdict comes later as an event. */
 static void begin_expect(struct dashboard *d, const struct statement *statement) {
     struct err_info error;
     if (!session_start_expectation(d->session, statement, &error)) {
@@ -400,7 +400,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
 
     add_to_history();
     /* An error from begin_expect() is not a syntax error, so the prompt does not reopen. */
-    if (statement->kind == STATEMENT_EXPECT) {
+    if (statement_is_expectation(statement)) {
         begin_expect(d, statement);
         return true;
     }

@@ -322,20 +322,21 @@ bool display_is_unicode(void) {
 
 /* ---- waiting for keys and signals ---- */
 
-bool display_wait(int timeout_ms) {
+bool display_wait(int timeout_ms, struct wake_fds others) {
     /* Without a terminal no key can end the wait, so it is kept short. */
     if (!has_terminal && (timeout_ms < 0 || timeout_ms > WAIT_MS_MAX))
         timeout_ms = WAIT_MS_MAX;
     const bool is_simulated = !has_terminal && clock_is_manual();
 
-    enum { KEYS, OUTPUT, SIGNALS };
+    enum { KEYS, OUTPUT, SIGNALS, OTHERS };
     /* poll() ignores an entry whose descriptor is -1. */
-    struct pollfd wait[] = {
+    struct pollfd wait[OTHERS + WAKE_FDS_MAX] = {
         [KEYS] = { .fd = has_terminal ? STDIN_FILENO : -1, .events = POLLIN },
         [OUTPUT] = { .fd = output_queue_has_pending() ? tty_output_fd() : -1, .events = POLLOUT },
         [SIGNALS] = { .fd = signal_pipe_fd(), .events = POLLIN },
     };
-    const bool polled = poll(wait, COUNT_OF(wait), is_simulated ? 0 : timeout_ms) >= 0;
+    memcpy(&wait[OTHERS], others.fds, sizeof others.fds);
+    const bool polled = poll(wait, OTHERS + others.count, is_simulated ? 0 : timeout_ms) >= 0;
     ENSURE(polled || errno == EINTR);
     if (is_simulated)
         clock_advance(timeout_ms * US_PER_MS);

@@ -12,6 +12,7 @@
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 #include "runtime/program/process.h"
+#include "runtime/session/control_socket.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/settings.h"
@@ -128,7 +129,7 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
 
     /* --run selects the cluster of this process. */
     text_appendf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
-                 (long)getpid(), node_name(node), (long)getpid());
+                 (long)getpid(), node_name(node), control_socket_own_id());
 
     /* The outer shell stays in our process group.  A process that leaves the group loses its pipe
      * when the group ends, so it cannot fill the disk.  The command ($0) writes to the log through

@@ -1,0 +1,91 @@
+/* The `do` command: executes statements in a running cluster. */
+#include <stdio.h>
+
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "runtime/io/print.h"
+#include "runtime/session/control_socket.h"
+#include "runtime/session/diagnostics.h"
+#include "runtime/threads/sys.h"
+
+static const struct option_row do_options[] = {
+    RUN_OPTION,
+    { "format", "FORMAT", NULL, TAKES_CHOICE, .choices = WORD_LIST("text", "json"),
+      .default_value = "text" },
+    { 0 },
+};
+
+/* Returns `value` if it is a string, and otherwise "-". */
+static struct err_info string_of(const char *value) {
+    struct err_info decoded = { "-" };
+    if (value != NULL && json_type_of(value) == JSON_STRING) {
+        struct text text = text_init(decoded.text, sizeof decoded.text);
+        json_decode_string(value, &text);
+    }
+
+    return decoded;
+}
+
+/* Returns a cursor for json_next() over the reply's list of this name. */
+static const char *list_of(const char *reply, const char *name) {
+    const char *list = json_find(reply, name);
+    return list != NULL && json_type_of(list) == JSON_ARRAY ? list : "[]";
+}
+
+static void print_commands(const char *reply) {
+    struct json_member command;
+    for (const char *cursor = list_of(reply, "commands"); json_next(&cursor, &command);)
+        print(stdout, "%s\n", string_of(command.value).text);
+}
+
+static void print_nodes(const char *reply) {
+    struct json_member node;
+    for (const char *cursor = list_of(reply, "nodes"); json_next(&cursor, &node);) {
+        if (json_type_of(node.value) == JSON_OBJECT)
+            print(stdout, "%s  %-10s  %-6s  %s\n", string_of(json_find(node.value, "name")).text,
+                  string_of(json_find(node.value, "address")).text,
+                  string_of(json_find(node.value, "state")).text,
+                  string_of(json_find(node.value, "role")).text);
+    }
+}
+
+static int do_main(const struct options *options) {
+    struct control_call call;
+    struct err_info info;
+    const char *statements = options->operand_count > 0 ? options->operands[0] : "";
+    const enum err err =
+        control_socket_call((long)options_number(options, "run", 0), statements, &call, &info);
+    if (err != ERR_NONE)
+        return diagnostics_report(err, &info);
+
+    sys_close(&call.fd);
+    if (options_is(options, "format", "json"))
+        print(stdout, "%s\n", call.reply);
+    else if (statements[0] == '\0')
+        print_nodes(call.reply);
+    else
+        print_commands(call.reply);
+
+    int64_t code = EXIT_ENVIRONMENT;
+    if (json_find(call.reply, "exit") != NULL)
+        (void)json_parse_integer(json_find(call.reply, "exit"), 0, EXIT_ENVIRONMENT, &code);
+
+    (void)fflush(stdout);
+    if (code != EXIT_PASS)
+        print(stderr, "ringleader: %s: %s\n", code == EXIT_VIOLATED ? "not met" : "do",
+              string_of(json_find(call.reply, "error")).text);
+    return (int)code;
+}
+
+const struct subcommand cmd_do = {
+    .name = "do",
+    .operands = "['STATEMENTS']",
+    .operand_traits = OPERANDS_ONE,
+    .summary = "inject a fault into a running cluster, or wait for it",
+    .options = { do_options },
+    .main = do_main,
+};

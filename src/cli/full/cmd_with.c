@@ -1,0 +1,258 @@
+/* The `with` command: runs the user's command against a cluster that the command controls.
+ *
+ *     ringleader with ─┬─ init ── the cluster's process ── nodes     a container (container.h)
+ *                      └─ COMMAND                                    holds all but the first
+ *
+ * The first process owns the terminal, and runs the command as `exec app` does.  The cluster has
+ * its own session, so it keeps running through Ctrl-C and Ctrl-Z.  A socket pair carries the
+ * cluster's ID one way once it is ready, and the command's exit status the other way.  The cluster
+ * also stops if the first process is killed, which closes the socket.
+ */
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "campaign/scenario_results.h"
+#include "cli/campaign_options.h"
+#include "cli/option_row.h"
+#include "cli/option_rules.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "report/phrases.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/session/control_socket.h"
+#include "runtime/session/diagnostics.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/run_header.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+#include "systems/node/container.h"
+#include "systems/node/member_exec.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/trace/app.h"
+
+#define STATUS_POLL_US (20 * US_PER_MS)
+enum { NO_STATUS = -1 };
+
+static const struct option_row with_options[] = {
+    REPORT_OPTION,
+    { "keep", "DIR", .help = "save the trace, logs and report in DIR, even if COMMAND succeeds" },
+    FORCE_OPTION,
+    { 0 },
+};
+
+/* ---- the cluster's process ---- */
+
+struct cluster_process {
+    const struct options *options;
+    long first_id;
+    int socket_fd;
+    int command_status; /* NO_STATUS until the command has exited */
+};
+
+/* Fills in *out.  Prints errors and warnings, and returns an exit code. */
+static int make_header(const struct options *options, struct trace_header *out) {
+    struct settings settings = options->settings;
+    struct statement_error error;
+    const char *system = options->operand_count > 0 ? options->operands[0] : NULL;
+    if (!settings_set(&settings, SETTING_CLIENT, "none", &error) ||
+        (system != NULL && !settings_set(&settings, SETTING_PROGRAM, system, &error)))
+        return diagnostics_usage_error("with: %s", error.message);
+    if (!systems_match(&settings.programs))
+        return diagnostics_usage_error(
+            "with: `%s` is not a real system (ringleader list systems) or an adapter's file",
+            text_excerpt(system, 100));
+
+    struct diagnostics diagnostics;
+    (void)run_header_build(&settings, NULL, NULL, out, &diagnostics);
+    out->programs.has_app_host = true;
+    return diagnostics_print(&diagnostics);
+}
+
+static void announce_ready(void *context, struct run *run, const struct event *event) {
+    const struct cluster_process *self = context;
+    const long id = control_socket_own_id();
+    (void)run;
+    if (event->kind != EVENT_READY)
+        return;
+
+    waiting_disable();
+    (void)!write(self->socket_fd, &id, sizeof id);
+}
+
+/* Ends the run once the command has exited, and makes its status an expectation of the run. */
+static int64_t poll_command(void *context, struct run *run) {
+    struct cluster_process *self = context;
+    const struct session *session = run_session(run);
+    if (session->pending_next < session->pending_count)
+        return session->now_us;
+
+    const ssize_t count = read(self->socket_fd, &self->command_status, sizeof self->command_status);
+    if (count < 0 && errno == EAGAIN)
+        return session->now_us + STATUS_POLL_US;
+
+    if (self->command_status != NO_STATUS)
+        run_add_expectation(run,
+                            text_temp("`%s` succeeds%s",
+                                      text_excerpt(self->options->program[0], 100),
+                                      self->command_status != 0
+                                          ? text_temp(" (it exited with %d)", self->command_status)
+                                          : ""),
+                            self->command_status == 0);
+    run_end(run);
+    return TIME_NEVER;
+}
+
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
+    const struct run_observer observer = { campaign->context, .after_event = announce_ready,
+                                           .before_step = poll_command };
+    run_execute(&run->spec, &observer, &run->result);
+}
+
+/* Returns true if the command ran and failed, and the user did not interrupt it. */
+static bool has_failed(int command_status) {
+    const bool did_not_run = command_status >= EXIT_WRAPPER_FAILED && command_status <= 127;
+    return command_status > 0 && !did_not_run && command_status != EXIT_SIGNAL_BASE + SIGINT;
+}
+
+/* Saves the run if the command failed or the options ask for it, and closes the reporter.  The
+ * command decides what is a failure, so a violation alone is none. */
+static void save(const struct cluster_process *self, struct reporter *reporter,
+                 struct campaign_run *run) {
+    struct results *results = &reporter->results;
+    const bool is_wanted = has_failed(self->command_status) || options_has(self->options, "keep") ||
+                           options_has(self->options, "report");
+    if (run == NULL || !is_wanted) {
+        results_free(results);
+        return;
+    }
+
+    results->subject = results_copy_string(results, phrases_of(&run->spec.header).name);
+    results->totals[SCENARIO_REAL_RUNS] = run->result.has_started;
+    reporter_add(reporter, run_entry_add(results, run, "with"), run);
+    (void)reporter_close(reporter);
+}
+
+static void run_cluster(struct cluster_process *self) {
+    const struct options *options = self->options;
+    struct run_spec spec = options_run_spec(options);
+    struct reporter_request output = options_reporter(options);
+    struct reporter reporter;
+    spec.min_duration_us = TIME_NEVER;
+    spec.control_id = self->first_id;
+    spec.scratch_bytes_max = options_limits(options).scratch_bytes_max;
+    output.format = RESULTS_FILES_ONLY;
+
+    signals_install();
+    if (make_header(options, &spec.header) != EXIT_PASS ||
+        options_check_needs(options, options_unmet_needs(options, spec.header.subject)) !=
+            EXIT_PASS ||
+        reporter_open(&reporter, &scenario_results, &output) != EXIT_PASS)
+        return;
+
+    const struct campaign campaign = { .context = self, .execute = execute_run };
+    struct campaign_run *run = campaign_execute_one(&campaign, &spec);
+    save(self, &reporter, run);
+    campaign_run_release(run);
+}
+
+static int cluster_main(void *context) {
+    run_cluster(context);
+    programs_close();
+    return 0;
+}
+
+/* ---- the first process ---- */
+
+/* Returns the cluster's ID once it is ready.  Returns 0 if it has failed, or after a signal. */
+static long await_cluster(int socket_fd) {
+    long id = 0;
+    while (signals_pending() == 0 && read(socket_fd, &id, sizeof id) < 0 && errno == EAGAIN)
+        (void)sys_poll(&(struct pollfd){ socket_fd, POLLIN, 0 }, 1, 100 * NS_PER_MS);
+    return signals_pending() == 0 ? id : 0;
+}
+
+/* Runs the command, sends its status to the cluster, and returns the exit code of `with`. */
+static int run_command(char *const *command, long id, int socket_fd) {
+    struct exec_result result = { 0 };
+    struct err_info info;
+    if (member_exec(id, APP_NAME, command, &result, &info) != ERR_NONE || result.was_ended) {
+        (void)diagnostics_report(ERR_UNSUPPORTED, &info);
+        return EXIT_WRAPPER_FAILED;
+    }
+
+    (void)!write(socket_fd, &result.status, sizeof result.status);
+    return result.status;
+}
+
+static bool check_options(const struct options *options) {
+    const bool has_store = settings_have(&options->settings, SETTING_STORE);
+    if (options->program == NULL || options->program[0] == NULL)
+        (void)diagnostics_usage_error("`with` needs a command after `--`.\n"
+                                      "            Example: ringleader with redis -- pytest");
+    else if (has_store == (options->operand_count > 0))
+        (void)diagnostics_usage_error(
+            "`with` needs either a system (ringleader list systems) or --store.\n"
+            "            Example: ringleader with redis -- pytest");
+    else
+        return true;
+    return false;
+}
+
+static int with_main(const struct options *options) {
+    struct err_info info = { "" };
+    int fds[2];
+    pid_t init;
+    if (!check_options(options))
+        return EXIT_WRAPPER_FAILED;
+
+    enum err err = sys_socket_pair(fds) ? ERR_NONE : ERR_NO_FD;
+    struct cluster_process cluster = { options, (long)getpid(), fds[1], NO_STATUS };
+    if (err == ERR_NONE)
+        err = container_start(cluster_main, &cluster, fds[1], fds[0], &init, &info);
+    if (err != ERR_NONE) {
+        (void)diagnostics_report(err, &info);
+        _exit(EXIT_WRAPPER_FAILED);
+    }
+
+    signals_install();
+    const long id = await_cluster(fds[0]);
+    const int code = id != 0 ? run_command(options->program, id, fds[0]) : EXIT_WRAPPER_FAILED;
+
+    sys_close(&fds[0]);
+    signals_restart_grace_period(true);
+    while (waitpid(init, NULL, 0) < 0 && errno == EINTR)
+        signals_restart_grace_period(true);
+
+    /* Skip the exit handlers: LeakSanitizer's needs a child, and the container can have no more. */
+    _exit(id == 0 && signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code);
+}
+
+const struct subcommand cmd_with = {
+    .name = "with",
+    .operands = "SYSTEM -- COMMAND...",
+    .operand_traits = OPERANDS_ONE | OPERANDS_FILES,
+    .summary = "run your tests against a real cluster, which they break with `do`",
+    .options = { with_options },
+    .settings = SETTING_BIT(NODES) | SETTING_BIT(NAMES) | SETTING_BIT(VOTERS) | SETTING_BIT(STATE) |
+                SETTING_BIT(TIMEOUTS) | SETTING_BIT(FAILOVER) | SETTING_BIT(WAIT_TIMEOUT) |
+                SETTING_BIT(MOVABLE_CLOCKS) | SETTING_BIT(CONFIG) | SETTINGS_OF_TOPOLOGY |
+                SETTINGS_OF_SERVICES,
+    .wraps_command = true,
+    .main = with_main,
+};

@@ -1,0 +1,32 @@
+/* Runs a user's command as a child that shares this process's terminal and process group, and waits
+ * for it.  Linux only.  The process must have no threads. */
+#pragma once
+
+#include <signal.h>
+#include <stdbool.h>
+#include <sys/types.h>
+#include <termios.h>
+
+struct foreground {
+    sigset_t original_mask;
+    int signal_fd;
+    int terminal_fd; /* -1 unless this process is in the foreground of a terminal */
+    struct termios terminal_settings;
+    bool has_hung_up; /* see foreground_wait() */
+};
+
+/* Saves the terminal's settings, and blocks the signals that are meant for the command.  Call
+ * before fork().  Returns false and sets errno on failure. */
+bool foreground_prepare(struct foreground *self);
+
+/* Executes `command` in the child.  If that fails, prints why, and exits with 127 or 126 as a shell
+ * does. */
+_Noreturn void foreground_exec(const struct foreground *self, char *const *command);
+
+/* Waits for the child, and returns its status as a shell reports it.  Forwards the signals that
+ * other processes send.  The terminal sends its own to the child directly.
+ *
+ * If `hang_up_fd` (which may be -1) becomes readable, the child gets SIGHUP, and SIGKILL two
+ * seconds later.  self->has_hung_up is then set, unless the child has exited normally by itself.
+ */
+int foreground_wait(struct foreground *self, pid_t child, int hang_up_fd);
