@@ -42,7 +42,7 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
 void sandbox_add_access_status(const struct trace_header *header, struct strip *strip) {
     const struct port_list *published = &system_setup(header)->published_ports;
     if (published->count > 0) {
-        struct text text = strip_begin_item(strip, 14, STYLE_PLAIN);
+        struct text text = strip_begin_item(strip, 12, STYLE_PLAIN);
         text_append(&text, "published on 127.0.0.1:");
         for (int i = 0; i < published->count; i++)
             text_appendf(&text, "%s%u", i > 0 ? "," : "", published->ports[i].number);
