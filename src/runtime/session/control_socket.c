@@ -122,6 +122,10 @@ enum err control_socket_listen(struct control_listener *self, long first_id,
 
     for (self->id = first_id; self->id < first_id + ID_ATTEMPTS_MAX; self->id++) {
         const struct sockaddr_un address = address_of(dir, self->id);
+        struct control_call other;
+        (void)connect_to(dir, self->id, &other); /* frees the ID if its socket is stale */
+        sys_close(&other.fd);
+
         if (bind(self->fd, (const struct sockaddr *)&address, sizeof address) == 0 &&
             listen(self->fd, SOMAXCONN) == 0) {
             ENSURE(text_copy_exact(self->path, sizeof self->path, address.sun_path));

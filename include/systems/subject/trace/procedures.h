@@ -25,5 +25,5 @@ struct procedures {
 
 /* Reads the declared procedures into a zeroed struct.  A trace declares none. */
 void procedures_init(struct procedures *self, const struct trace_header *header);
-/* Updates state->due_procedure.  Call after the generic struct state has applied the event. */
+/* Updates state->due_procedure.  Call before the generic struct state applies the event. */
 void procedures_handle_event(struct state *state, const struct event *event);

@@ -148,8 +148,10 @@ static const char *unsupported_reason(const struct statement *statement,
     const struct system_setup *setup = system_setup(run);
 
     if (command->kind == COMMAND_CLOCK && !setup->movable_clocks)
-        return "clock jumps must be enabled when the cluster starts: `:movable-clocks` starts such "
-               "a cluster";
+        return "clock jumps must be enabled when the cluster starts, with --set movable-clocks; in "
+               "the dashboard, `:movable-clocks` starts such a cluster";
+    if (command->kind == COMMAND_DISK && command_is_fault(command) && setup->has_reliable_disks)
+        return "this row of the survey was started without disk faults";
     if (command->kind == COMMAND_DRIFT)
         return "the clocks of a real system cannot drift; use `clock` to make one jump";
     if (command->kind == COMMAND_DISK && command->is_full && sizeof(void *) < sizeof(uint64_t))
@@ -170,7 +172,8 @@ static bool validate_system_statement(const struct statement *statement,
     const struct system_setup *setup = system_setup(run);
 
     if (needs_clients(statement) && !setup->has_clients)
-        return statement_fail(error, 1, "this run has no clients: use --client COMMAND");
+        return statement_fail(error, 1,
+                              "this run has no clients (--client), so try `expect ready`");
     if (command_targets_component(command))
         return check_component(setup, command, error);
     if (command_action(command) != NULL)

@@ -4,6 +4,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
+#include "core/trace/cuts.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -82,6 +83,19 @@ static const char *row_of_node_fault(const struct command *command) {
     }
 }
 
+/* Returns the live nodes that will not reach a majority once `command` has cut its links. */
+static struct node_set minority_after(const struct state *state, const struct command *command) {
+    struct cuts cuts = state->cuts;
+    struct node_set found = SET_EMPTY;
+    (void)cuts_apply(&cuts, command);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!state_is_majority(state, cuts_two_way_peers(&cuts, node)))
+            found = set_with(found, node);
+    }
+
+    return set_intersect(found, state_live(state));
+}
+
 static void on_fault(struct state *state, const struct command *command) {
     const struct node_set all = system_state(state)->system_nodes;
     const bool stops = command_kills(command->kind) || command->kind == COMMAND_SHUTDOWN;
@@ -91,7 +105,7 @@ static void on_fault(struct state *state, const struct command *command) {
         return;
 
     if (command->kind == COMMAND_ISOLATE || command->kind == COMMAND_PARTITION) {
-        const struct node_set minority = set_minus(state_live(state), state_main_component(state));
+        const struct node_set minority = minority_after(state, command);
         (void)add_due(state, "partition", set_intersect(minority, state_claimants(state)));
         (void)add_due(state, "follower-partition", set_minus(minority, state_claimants(state)));
     } else if (command->kind == COMMAND_CUT && command->one_way) {
@@ -148,7 +162,7 @@ void procedures_handle_event(struct state *state, const struct event *event) {
         on_call(self, &event->command);
     if (event->kind == EVENT_COMMAND && command_is_fault(&event->command))
         on_fault(state, &event->command);
-    if (event->kind == EVENT_START && state->node[event->node].started_with_empty_disk)
+    if (event->kind == EVENT_START && state->node[event->node].is_wiped)
         on_empty_disk(state, event->node);
     state->due_procedure = next_call(self);
 }
