@@ -192,6 +192,21 @@ def test_nodes_that_may_write_to_tmp_do_not_see_the_sockets(cli, sockets):
     assert output.decode().split() == [sockets["RINGLEADER_SOCKET_DIR"]]
 
 
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
+def test_another_user_gets_no_reply_even_through_an_open_directory(cli, sockets):
+    caller = "import os, socket, sys; os.seteuid(int(sys.argv[1])); s = socket.socket(socket.AF_UNIX)\n"
+    caller += "s.connect(sys.argv[2]); s.send(b'kill B\\0'); print(s.recv(10))"
+    with cli.start("with ./fake -- sh -c 'touch up; sleep 7000'", **sockets):
+        wait_for((cli.directory / "up").exists)
+        (path,) = Path(sockets["RINGLEADER_SOCKET_DIR"]).iterdir()
+        path.chmod(0o777)
+        path.parent.chmod(0o777)
+
+        for user_id, is_served in ("12345", False), ("0", True):
+            done = subprocess.run([sys.executable, "-c", caller, user_id, path], capture_output=True)
+            assert (b'{"ok"' in done.stdout) == is_served and b"PermissionError" not in done.stderr
+
+
 class Terminal:
     """A command with its own controlling terminal."""
 

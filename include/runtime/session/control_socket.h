@@ -32,7 +32,7 @@ struct control_listener {
 };
 
 /* Listens with the first free ID from `first_id` on.  A process ID may be taken, since processes in
- * different PID namespaces can have the same.  Errors: ERR_WRITE and ERR_NO_FD. */
+ * different containers can have the same.  Errors: ERR_WRITE and ERR_NO_FD. */
 enum err control_socket_listen(struct control_listener *self, long first_id, struct err_info *info);
 /* Returns the ID with which this process has most recently listened, or 0. */
 long control_socket_own_id(void);
@@ -46,7 +46,7 @@ void control_socket_close(struct control_listener *self);
 struct control_call {
     int fd; /* the caller closes it; becomes readable when the cluster ends */
     long id;
-    pid_t pid; /* of the cluster's process, in the caller's PID namespace; 0 if unknown */
+    pid_t pid;                       /* of the cluster's process; 0 if the caller cannot see it */
     char reply[CONTROL_REPLY_BYTES]; /* a valid JSON object */
 };
 

@@ -11,6 +11,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/election/elect.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/batch.h"
 #include "core/scenario/scenario.h"

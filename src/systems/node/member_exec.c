@@ -59,7 +59,8 @@ static void import_variables(pid_t member, const char *names) {
         struct text name = text_local_exact(256), value = text_local_exact(16384);
         text_append_n(&name, at, strcspn(at, " "));
         read_variable(member, name.data, &value);
-        (void)setenv(name.data, value.data, 1);
+        if (!name.truncated && !value.truncated)
+            (void)setenv(name.data, value.data, 1);
         at += strcspn(at, " ");
     }
 }

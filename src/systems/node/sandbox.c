@@ -150,7 +150,9 @@ static bool make_namespaces(bool as_root) {
 
 /* Joins the namespace of process `pid` that has this name in /proc. */
 static bool join_namespace(pid_t pid, const char *name) {
-    int fd = open(text_temp("/proc/%ld/ns/%s", (long)pid, name), O_RDONLY | O_CLOEXEC);
+    char path[64];
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/ns/%s", (long)pid, name));
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
 
     /* A sandbox of root has no user namespace, and joining the one we are in gives EINVAL. */
     const bool is_joined =
@@ -230,8 +232,9 @@ bool sandbox_mount_own_proc(void) {
 }
 
 bool sandbox_enter_network(pid_t opener, const char *temporary_dir) {
-    char hosts[4096], copy[PATH_MAX];
-    if (!sys_read_file(text_temp("/proc/%ld/root/etc/hosts", (long)opener), hosts, sizeof hosts) ||
+    char hosts[4096], source[64], copy[PATH_MAX];
+    ENSURE(text_format_exact(source, sizeof source, "/proc/%ld/root/etc/hosts", (long)opener));
+    if (!sys_read_file(source, hosts, sizeof hosts) ||
         !text_format_exact(copy, sizeof copy, "%s/hosts-XXXXXX", temporary_dir))
         return false;
 
