@@ -297,6 +297,8 @@ const char *reproduce_unavailable_reason(const struct run_record *record) {
     if (header->engine == ENGINE_CHECK)
         return "The model checker chose the order of these events, which a scenario cannot "
                "reproduce.";
+    if (header->programs.is_store)
+        return "Only `with` runs a store alone, so repeat that command.";
     if (record->from_us > 0 || record->actions.dropped_count > 0)
         return "The run was too long for all of its commands to be recorded.";
     return phrases_of(header).irreproducible_reason;

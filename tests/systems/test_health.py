@@ -1,7 +1,7 @@
-"""Health without clients, which rests on each system's replication status."""
+"""Health without clients, which rests on each system's replication status, and stores that run alone."""
 
 import pytest
-from lib import PASS
+from lib import PASS, PROGRAM
 
 # Each action disturbs its node without changing the role, and logs what the check then says.
 PRELUDE = """#!/usr/bin/env python3
@@ -93,3 +93,26 @@ def test_a_standby_that_streams_but_does_not_replay_is_not_ready(cli):
     run = disturb(cli, PATRONI, ["fall-behind follower"])
 
     assert "unhealthy: it has applied WAL position" in "".join(map(run.log, "ABC"))
+
+
+@pytest.mark.needs("redis")
+def test_a_store_runs_alone_as_a_single_node(cli):
+    cli.write("suite.sh", f"""#!/bin/sh
+        ping() {{ timeout $1 redis-cli -u "$REDIS_URL" ping 2> /dev/null || echo silence; }}
+        ping 60
+        for fault in 'kill store' 'isolate leader'; do
+            {PROGRAM} do "$fault" && ping 0.5 && {PROGRAM} do repair > /dev/null && ping 60
+        done
+        {PROGRAM} do 'kill follower' 2>&1
+    """)
+    done = cli("with --store redis --keep kept -- ./suite.sh")
+    *output, error = done.stdout.splitlines()
+
+    assert output == ["PONG", "kill A", "silence", "PONG", "isolate A", "silence", "PONG"]
+    assert "only one node" in error
+    (trace,) = cli.directory.glob("kept/*.jsonl")
+    cli.write("keys", "screen -\n")
+    assert "A is killed" in cli.explain(trace)
+    assert "A leads" in cli(f"{trace} --no-terminal --keys keys").stdout
+    assert "--store-nodes" in cli("with --store redis -n 3 -- true").stderr
+    assert "must be 1 or 3 or 5" in cli("with --store redis --store-nodes 2 -- true").stderr

@@ -10,7 +10,7 @@
 
 /* Shared by all nodes and constant during a run. */
 struct elect_config {
-    uint8_t nodes;           /* the node count, NODES_MIN..NODES_MAX */
+    uint8_t nodes;           /* NODES_MIN..NODES_MAX, or 1 for a store alone */
     uint8_t next[NODES_MAX]; /* next[i] is the successor of node i on the ring */
     enum quorum_policy policy;
     struct timers timers;

@@ -62,7 +62,7 @@ enum timer_inequality {
 };
 
 /* Returns *requested with defaults for timers that are 0, and with the derived fields set.  The
- * default hop is 1 ms; drift_ppm has no default.  Requires NODES_MIN <= nodes <= NODES_MAX and
+ * default hop is 1 ms; drift_ppm has no default.  Requires 1 <= nodes <= NODES_MAX and
  * timers from 0 to TIMER_MAX_US. */
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
                             const struct timers *requested);

@@ -4,7 +4,7 @@
  *
  * All links of an unplugged node count as cut.  Unplugging and partitions are independent: `plug`
  * does not heal a partition, and `partition` does not plug a node in.  Only `heal` without
- * arguments ends both.
+ * arguments ends both.  A cluster of one node has no links, so `isolate` unplugs that node.
  */
 #pragma once
 

@@ -46,6 +46,9 @@ struct program_config {
     /* A real system or a service starts the application's host even without --app, before
      * EVENT_READY.  This is not a setting, and is not in the trace. */
     bool has_app_host;
+    /* `command` names a lock store, which runs as a real system without a service.  Only such a
+     * cluster may have a single node. */
+    bool is_store;
     PRIVATE_STORAGE(28 * 1024); /* configuration specific to `subject` */
 };
 

@@ -122,8 +122,9 @@ enum {
 };
 
 struct state {
-    const struct subject *subject; /* this and the next five come from the header */
+    const struct subject *subject; /* this and the next six come from the header */
     bool is_multi_primary;         /* see trace/leaders.h */
+    bool is_store;                 /* all nodes belong to a lock store */
     bool responds_synchronously;   /* each program responds to one input before it gets the next */
     bool forwards_resign;          /* `resign` is sent to the program, which may ignore it */
     char leader_sends[EVENT_WORD_BYTES]; /* --set leader-sends, or "" */

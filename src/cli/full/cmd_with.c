@@ -43,6 +43,7 @@
 #include "systems/node/container.h"
 #include "systems/node/member_exec.h"
 #include "systems/subject/session/settings.h"
+#include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/app.h"
 
@@ -69,10 +70,13 @@ struct cluster_process {
 static int make_header(const struct options *options, struct trace_header *out) {
     struct settings settings = options->settings;
     struct statement_error error;
+    struct err_info info;
     const char *system = options->operand_count > 0 ? options->operands[0] : NULL;
     if (!settings_set(&settings, SETTING_CLIENT, "none", &error) ||
         (system != NULL && !settings_set(&settings, SETTING_PROGRAM, system, &error)))
         return diagnostics_usage_error("with: %s", error.message);
+    if (system == NULL && stores_run_alone(&settings, &info) != ERR_NONE)
+        return diagnostics_usage_error("with: %s", info.text);
     if (!systems_match(&settings.programs))
         return diagnostics_usage_error(
             "with: `%s` is not a real system (ringleader list systems) or an adapter's file",

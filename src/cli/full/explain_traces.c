@@ -148,7 +148,7 @@ static void describe_setup(const struct campaign_run *run, struct text *out) {
     /* The seed reproduces only simulated runs. */
     if (header->engine == ENGINE_SIM)
         text_appendf(out, ", seed %" PRIu64, header->seed);
-    text_appendf(out, ": %d nodes, %s\n", header->elect.nodes,
+    text_appendf(out, ": %d node%s, %s\n", header->elect.nodes, plural(header->elect.nodes),
                  compact_timestamp(run->result.end_us).data);
 }
 

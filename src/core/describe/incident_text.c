@@ -100,7 +100,8 @@ void sentence_expand(const struct sentence *self, const char *pattern) {
     const uint8_t count = set_count(step->nodes);
 
     for (const char *at = pattern; *at != '\0'; at++) {
-        if (*at == '@' && count == step->node_count && step->kind != INCIDENT_SPLIT_BRAIN)
+        if (*at == '@' && count == step->node_count && count > 1 &&
+            step->kind != INCIDENT_SPLIT_BRAIN)
             text_append(self->out, "all");
         else if (*at == '@' || *at == '#')
             add_nodes(self, *at == '@' ? step->nodes : step->voter_set);

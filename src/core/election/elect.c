@@ -909,7 +909,7 @@ void elect_check_invariants(const struct elect *self, const struct elect_config 
 }
 
 void elect_set_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes) {
-    REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
+    REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
     struct node_set seen = SET_EMPTY;
     config->nodes = nodes;

@@ -14,7 +14,7 @@ static int64_t scale_rounding_up(int64_t value, int64_t num, int64_t den) {
 
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
                             const struct timers *requested) {
-    REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
+    REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
     REQUIRE(requested->drift_ppm >= 0 && requested->drift_ppm <= DRIFT_PPM_MAX);
 #define X(symbol, field, name, help)                                                               \
     REQUIRE(requested->field >= 0 && requested->field <= TIMER_MAX_US);

@@ -26,7 +26,7 @@
 enum { REORDER_HOPS_MAX = 4 };
 
 void network_init(struct network *self, const struct elect_config *config) {
-    REQUIRE(config->nodes >= NODES_MIN && config->nodes <= NODES_MAX);
+    REQUIRE(config->nodes >= 1 && config->nodes <= NODES_MAX);
 
     memset(self, 0, sizeof *self);
     self->config = *config;

@@ -109,7 +109,9 @@ void anchor_handle_command(struct anchor *self, const struct command *command,
 
     /* While the anchor is partitioned from the leader, group selectors keep referring to the two
      * sides of that partition. */
-    const bool uses_leader = selectors_in_use(&targeted, 1u << SELECTOR_LEADER);
+    const bool uses_leader =
+        selectors_in_use(&targeted, 1u << SELECTOR_LEADER) ||
+        (state->is_store && selectors_in_use(&targeted, 1u << SELECTOR_STORE_LEADER));
     if (uses_leader || targets_leader(command, leader, state->elect.nodes) ||
         (selectors_in_use(&targeted, SELECTORS_GROUP) && !set_has(self->partitioned, leader)))
         move_to(self, state, leader);

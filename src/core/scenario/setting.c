@@ -497,6 +497,9 @@ void settings_override(struct settings *self, const struct settings *overrides) 
         self->line[i] = overrides->line[i];
     }
 
+    if (settings_have(overrides, SETTING_PROGRAM))
+        self->programs.is_store = overrides->programs.is_store;
+
     /* The loop may have replaced the broken rules; restore the earlier ones. */
     self->broken_rules.bits |= broken_before;
     self->break_none |= overrides->break_none;

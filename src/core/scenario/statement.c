@@ -280,12 +280,21 @@ static bool outranks(const struct state *state, uint8_t node, uint8_t other) {
            set_count(set_intersect(running, cuts_two_way_peers(&state->cuts, other)));
 }
 
+static struct node_set store_nodes(const struct state *state) {
+    return state->is_store ? set_all(state->elect.nodes)
+                           : state->voters.by_status[VOTER_STATUS_STORE];
+}
+
 /* Returns the lock store's leader, or its only node, as a set that may be empty. */
 static struct node_set find_store_leader(const struct state *state) {
-    const struct node_set stores = state->voters.by_status[VOTER_STATUS_STORE];
+    const struct node_set stores = store_nodes(state);
     uint8_t found = NODE_NONE;
     if (set_count(stores) <= 1)
         return stores;
+    if (state->is_store) {
+        found = state_leader(state, state->now_us);
+        return found != NODE_NONE ? set_of(found) : SET_EMPTY;
+    }
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const bool claims = state->node[node].live &&
@@ -299,8 +308,7 @@ static struct node_set find_store_leader(const struct state *state) {
 
 const char *selectors_missing_store_reason(const struct unresolved_args *selectors,
                                            const struct state *state) {
-    if (selectors_in_use(selectors, SELECTORS_STORE) &&
-        set_is_empty(state->voters.by_status[VOTER_STATUS_STORE]))
+    if (selectors_in_use(selectors, SELECTORS_STORE) && set_is_empty(store_nodes(state)))
         return "there is no store: no node has the role `store`";
     if (selectors_in_use(selectors, 1u << SELECTOR_STORE_LEADER) &&
         set_is_empty(find_store_leader(state)))
@@ -314,7 +322,7 @@ struct selector_context selector_context_current(const struct state *state, uint
                                       .anchor = leader,
                                       .followers = selector_follower_candidates(state, leader),
                                       .participation = participation_current(state),
-                                      .stores = state->voters.by_status[VOTER_STATUS_STORE],
+                                      .stores = store_nodes(state),
                                       .store_leader = find_store_leader(state),
                                       .kinds = state->voters.kinds };
 }
@@ -337,8 +345,10 @@ static struct node_set non_participants(const struct selector_context *self) {
     const struct participation *participation = &self->participation;
     const struct node_set passive =
         set_intersect(participation->non_voters, participation->non_leaders);
-    return set_union(set_minus(passive, participation->admitted),
-                     set_union(self->stores, kinds_non_members(&self->kinds)));
+    const bool is_store_alone = set_equal(self->stores, set_all(self->elect->nodes));
+    return set_union(
+        set_minus(passive, participation->admitted),
+        set_union(is_store_alone ? SET_EMPTY : self->stores, kinds_non_members(&self->kinds)));
 }
 
 /* Returns the first node after the anchor in the ring that can lead, or else the first voter, as a
@@ -562,6 +572,8 @@ bool statement_check_nodes(const struct statement *self, uint8_t nodes,
     const bool is_command = condition->kind == CONDITION_NONE;
     const struct unresolved_args *selectors = is_command ? &self->selectors : &condition->selectors;
     struct node_set assigned = SET_EMPTY;
+    if (nodes == 1 && selectors_in_use(selectors, SELECTORS_GROUP | 1u << SELECTOR_FOLLOWER))
+        return statement_fail(error, 1, "the cluster has only one node, A");
 
     for (int i = 0; i < NODES_MAX; i++) {
         const struct node_set selected = selectors_resolve(&context, selectors->selectors[i]);

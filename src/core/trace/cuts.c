@@ -51,7 +51,8 @@ bool cuts_apply(struct cuts *self, const struct command *command) {
     if (!command_changes_cuts(command))
         return false;
 
-    if (command->kind == COMMAND_UNPLUG)
+    if (command->kind == COMMAND_UNPLUG ||
+        (command->kind == COMMAND_ISOLATE && self->node_count == 1))
         self->unplugged = set_union(self->unplugged, command->nodes);
     if (command->kind == COMMAND_PLUG)
         self->unplugged = set_minus(self->unplugged, command->nodes);

@@ -169,6 +169,7 @@ static const struct json_field header_fields[] = {
       .inner = FIELDS(KIND("member", MEMBER), KIND("witness", WITNESS), KIND("monitor", MONITOR),
                       KIND("arbiter", ARBITER), KIND("proxy", PROXY)) },
     FIELD("leaders", TEXT, programs.leader_mode, SET),
+    FIELD("store_alone", BOOL, programs.is_store, SET),
     { .name = NULL },
 };
 #undef RECORD
@@ -562,7 +563,7 @@ static struct node_set read_set(struct json_parser *parser, const char *list) {
 static uint8_t read_node_count(struct json_parser *parser, const char *list) {
     const struct node_set set = read_set(parser, list);
     parser->nodes = set_count(set);
-    if (parser->nodes < NODES_MIN || !set_equal(set, set_all(parser->nodes)))
+    if (parser->nodes == 0 || !set_equal(set, set_all(parser->nodes)))
         fail(parser, "`%s` must list 2 to 10 consecutive nodes, starting with A",
              parser->field->name);
     return parser->nodes;
@@ -824,6 +825,8 @@ static void read_subject(struct json_parser *parser, const char *object, struct 
     } while (index > 0 && !header_matches_subject(out));
 
     const char *problem = trace->check_header != NULL ? trace->check_header(out) : NULL;
+    if (out->elect.nodes == 1 && !(out->programs.is_store && out->subject->has_startup))
+        problem = "`nodes` must list 2 to 10 consecutive nodes, starting with A";
     if (problem != NULL)
         fail(parser, "%s", problem);
 }

@@ -52,6 +52,7 @@ void state_init(struct state *self, const struct trace_header *header) {
     memset(self, 0, offsetof(struct state, in_flight));
     self->subject = header->subject;
     self->is_multi_primary = subject->has_startup && programs_are_multi_primary(&header->programs);
+    self->is_store = header->programs.is_store;
     self->responds_synchronously = header->engine != ENGINE_THREADS;
     self->forwards_resign = subject->speaks_node_protocol && !program_is_for_maelstrom(header);
     text_copy(self->leader_sends, sizeof self->leader_sends, header->programs.leader_sends);

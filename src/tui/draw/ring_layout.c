@@ -79,8 +79,9 @@ static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wi
         .cols = clamp(cols * (wide ? 25 : 31) / 100 / 2 * 2, PANEL_COLS_MIN, PANEL_COLS_MAX),
     };
     /* In a wide shape the top and bottom panels share their tiers with side panels.  There are
-     * always at least two tiers: a ring has at least two nodes, and a wide one six. */
-    out->tiers = wide ? out->side : 1 + out->side + out->bottom;
+     * always at least two tiers: a wide ring has six nodes, and a single node gets an empty tier.
+     */
+    out->tiers = wide ? out->side : 1 + out->side + (out->bottom || nodes == 1);
     if (out->slim)
         out->cols = SLIM_PANEL_COLS;
     /* The fullest tier must hold its panels and the links beside them. */
@@ -196,7 +197,7 @@ void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
                          struct ring_layout *out) {
     const int full_rows = panel_lines + 2; /* with its border */
     struct ring_layout_shape shape;
-    REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
+    REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
     out->nodes = nodes;
     out->headline = (struct rect){ 0 };

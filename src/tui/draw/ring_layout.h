@@ -44,7 +44,7 @@ struct ring_layout {
 };
 
 /* Computes the layout for an area of cols x rows, with panels of at most `panel_lines` lines.
- * Requires NODES_MIN <= nodes <= NODES_MAX. */
+ * Requires 1 <= nodes <= NODES_MAX. */
 void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
                          struct ring_layout *out);
 bool ring_layout_is_in_panel(const struct ring_layout *self, int row, int col);

@@ -139,7 +139,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (title.size_text.data[0] != '\0')
         strip_add(&strip, 3, style, "%s", title.size_text.data);
     else
-        strip_add(&strip, 4, style, "%u nodes", d->view->node_count);
+        strip_add(&strip, 4, style, "%u node%s", d->view->node_count, plural(d->view->node_count));
     if (details)
         strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 

@@ -34,6 +34,13 @@ uint8_t stores_count_instances(const struct settings *settings);
 enum err stores_add_nodes(const struct adapter_file *file, struct settings *settings,
                           struct err_info *info);
 
+/* Turns the options --store and --store-nodes into those of a real system that consists of the
+ * store alone.  Call before the run is prepared.  Returns ERR_USAGE if -n was specified. */
+enum err stores_run_alone(struct settings *settings, struct err_info *info);
+/* Validates settings->nodes for such a system, or sets it to the store's default. */
+enum err stores_choose_nodes_alone(const struct adapter_file *file, struct settings *settings,
+                                   struct err_info *info);
+
 /* The stores shown in help and error messages, in that order; NULL-terminated. */
 extern const char *const stores_common[];
 

@@ -165,12 +165,22 @@ static const char *unsupported_reason(const struct statement *statement,
     return system_condition_unsupported_reason(&statement->condition, run);
 }
 
+/* Returns true if the command requires a system that can fail over. */
+static bool needs_replicas(const struct command *command) {
+    if (command_targets_component(command))
+        return command_component(command) == COMPONENT_MANAGER;
+    return command_action(command) != NULL && text_equal(command_action(command), VERB_RESIGN);
+}
+
 static bool validate_system_statement(const struct statement *statement,
                                       const struct trace_header *run,
                                       struct statement_error *error) {
     const struct command *command = &statement->command;
     const struct system_setup *setup = system_setup(run);
 
+    if (set_count(header_system_nodes(run)) == 1 && needs_replicas(command))
+        return statement_fail(
+            error, 1, "a single-node store has no switchover and no manager; see --store-nodes");
     if (needs_clients(statement) && !setup->has_clients)
         return statement_fail(error, 1,
                               "this run has no clients (--client), so try `expect ready`");
@@ -190,18 +200,10 @@ static bool may_select_instance(const struct statement *statement, const struct 
            !set_is_empty(set_minus(named, header_store_nodes(run)));
 }
 
-/* Returns true if the command requires a system that can fail over. */
-static bool needs_replicas(const struct command *command) {
-    if (command_targets_component(command))
-        return command_component(command) == COMPONENT_MANAGER;
-    return command_action(command) != NULL && text_equal(command_action(command), VERB_RESIGN);
-}
-
 static bool validate_service_statement(const struct statement *statement,
                                        const struct trace_header *run,
                                        struct statement_error *error) {
     const struct command *command = &statement->command;
-    const uint8_t store_nodes = system_setup(run)->store_node_count;
     const bool needs_adapter =
         command_targets_component(command) || command_action(command) != NULL;
 
@@ -210,9 +212,6 @@ static bool validate_service_statement(const struct statement *statement,
                               "an instance of a service has no actions, manager or server; name a "
                               "node of its store (%s), or `store leader`",
                               short_names(header_store_nodes(run)).data);
-    if (store_nodes == 1 && needs_replicas(command))
-        return statement_fail(
-            error, 1, "a single-node store has no switchover and no manager; see --store-nodes");
     if (system_condition_is(&statement->condition, SYSTEM_CONDITION_NO_STALE_READS))
         return statement_fail(error, 1, "the clients of a store do not check for stale reads");
 

@@ -48,7 +48,7 @@ static bool has_pattern_of_nodes(const struct settings *settings) {
 static bool system_matches(const struct settings *settings) {
     REQUIRE(setting_info_of(SETTING_CUSTOM) == system_settings.entries); /* see settings.h */
 
-    if (has_pattern_of_nodes(settings))
+    if (has_pattern_of_nodes(settings) || settings->programs.is_store)
         return true;
 
     /* A scenario file can only name an example program. */

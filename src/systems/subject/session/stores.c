@@ -10,6 +10,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
@@ -17,6 +18,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/session/programs.h"
 #include "systems/adapters.h"
+#include "systems/subject/session/settings.h"
 #include "systems/subject/session/system_access.h"
 #include "systems/subject/session/adapter_file.h"
 #include "systems/subject/session/systems.h"
@@ -96,9 +98,10 @@ static bool list_includes(const char *list, long count) {
     return false;
 }
 
+/* Validates *count, or sets it to the default if it is 0. */
 static enum err choose_store_node_count(const struct adapter_file *file,
-                                        struct program_config *programs, struct err_info *info) {
-    struct system_setup *setup = programs_setup(programs);
+                                        const struct system_setup *setup, uint8_t *count,
+                                        struct err_info *info) {
     const char *title = adapter_file_value(file, "system");
     const char *minimum = adapter_file_value(file, "nodes");
     const char *or_more = text_temp("%s+", minimum[0] != '\0' ? minimum : STRINGIFY(SYSTEM_NODES));
@@ -115,20 +118,27 @@ static enum err choose_store_node_count(const struct adapter_file *file,
     if (default_count < 1 || default_count > NODES_MAX - NODES_MIN)
         return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%s`", title,
                             NODES_MAX - NODES_MIN, text_excerpt(list, 40));
-    if (setup->store_node_count == 0)
-        setup->store_node_count = setup->assignment.node_count > 0 ? setup->assignment.node_count
-                                                                   : (uint8_t)default_count;
-    if (list_includes(list, setup->store_node_count))
+    if (*count == 0)
+        *count = setup->assignment.node_count > 0 ? setup->assignment.node_count
+                                                  : (uint8_t)default_count;
+    if (list_includes(list, *count))
         return ERR_NONE;
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
     struct text text = text_init(info->text, sizeof info->text);
-    text_appendf(&text, "--store-nodes %u: the number of nodes for this store must be ",
-                 setup->store_node_count);
+    text_appendf(&text, "--store-nodes %u: the number of nodes for this store must be ", *count);
     for (const char *at = list; *at != '\0'; at++)
         text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%c", *at));
     text_append(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
     return ERR_USAGE;
+}
+
+enum err stores_choose_nodes_alone(const struct adapter_file *file, struct settings *settings,
+                                   struct err_info *info) {
+    if (!settings_have(settings, SETTING_NODES))
+        settings->nodes = 0;
+    settings->specified_mask |= SETTING_BIT(NODES);
+    return choose_store_node_count(file, system_setup(settings), &settings->nodes, info);
 }
 
 /* ---- settings ---- */
@@ -170,6 +180,26 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
     return stores_check_patterns(system_setup(settings), info);
 }
 
+enum err stores_run_alone(struct settings *settings, struct err_info *info) {
+    struct system_setup *setup = system_setup(settings);
+    if (settings_have(settings, SETTING_NODES))
+        return err_describe(info, ERR_USAGE,
+                            "the size of a store is set with --store-nodes, not -n");
+
+    settings->programs.is_store = true;
+    ENSURE(text_copy_exact(settings->programs.command, sizeof settings->programs.command,
+                           setup->store));
+    settings->specified_mask |= SETTING_BIT(PROGRAM);
+    if (settings_have(settings, SETTING_STORE_NODES)) {
+        settings->nodes = setup->store_node_count;
+        settings->specified_mask |= SETTING_BIT(NODES);
+    }
+
+    settings_unset(settings, SETTING_STORE);
+    settings_unset(settings, SETTING_STORE_NODES);
+    return ERR_NONE;
+}
+
 /* Expands --names into a list for the instances, so that the store nodes keep their letters. */
 static void name_only_instances(struct settings *settings) {
     struct text list = text_local(NODE_NAMES_BYTES);
@@ -189,7 +219,7 @@ enum err stores_add_nodes(const struct adapter_file *file, struct settings *sett
     struct system_setup *setup = system_setup(settings);
     settings->nodes = stores_count_instances(settings);
 
-    const enum err err = choose_store_node_count(file, &settings->programs, info);
+    const enum err err = choose_store_node_count(file, setup, &setup->store_node_count, info);
     if (err != ERR_NONE)
         return err;
     if (settings->nodes + setup->store_node_count > NODES_MAX)

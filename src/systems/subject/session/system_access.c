@@ -51,7 +51,7 @@ enum err system_access_configure(const struct adapter_file *file, const struct t
     /* The first definition of a name wins.  Behind a proxy, prefer the single-host definition. */
     if (!set_is_empty(header->programs.kinds.declared[KIND_PROXY]))
         append_variables(file, "variables", &list);
-    if (system_setup(header)->store_node_count != 1)
+    if (set_count(header_system_nodes(header)) > 1)
         append_variables(file, "cluster-variables", &list);
     append_variables(file, "variables", &list);
 

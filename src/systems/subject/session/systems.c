@@ -51,7 +51,7 @@
 
 bool systems_match(const struct program_config *programs) {
     struct adapter_file file;
-    return programs_are_service(programs) || programs_print_work(programs) ||
+    return programs_are_service(programs) || programs_print_work(programs) || programs->is_store ||
            (programs->command[0] != '\0' && (programs_setup(programs)->state_command[0] != '\0' ||
                                              adapter_file_find(programs->command, &file)));
 }
@@ -82,6 +82,8 @@ static enum err load_adapter(const struct program_config *programs, uint8_t firs
     (void)adapter_file_find(programs->command, out);
 
     enum err err = programs_reject_untrusted(programs->command, info);
+    if (err == ERR_NONE && programs->is_store)
+        err = stores_find(programs->command, out, info);
     if (err == ERR_NONE && (is_service || out->builtin == NULL))
         err = programs_check_command(programs->command, info);
     if (err == ERR_NONE && is_service)
@@ -517,6 +519,8 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
         err = read_defaults(&file, system_setup(settings), &declared, info);
     if (err == ERR_NONE)
         err = choose_ports(&file, system_setup(settings), info);
+    if (err == ERR_NONE && programs->is_store)
+        err = stores_choose_nodes_alone(&file, settings, info);
     if (err == ERR_NONE)
         err = programs_are_service(programs)
                   ? stores_add_nodes(&file, settings, info)

@@ -221,7 +221,10 @@ static enum err choose_node_count(const struct adapter_file *file, const struct 
     if (listed > 0)
         add_listed_kinds(&declared->programs.kinds, settings);
 
-    const enum err err = check_minimum(file, declared, settings->nodes, uses_list, info);
+    /* A store need not fail over. */
+    const enum err err = settings->programs.is_store
+                             ? ERR_NONE
+                             : check_minimum(file, declared, settings->nodes, uses_list, info);
     if (err != ERR_NONE)
         return err;
     if (settings->nodes < needed)
