@@ -123,7 +123,7 @@ test-explain: all ## check `explain` against random faults on real systems; ARGS
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/explain-runs $(ARGS)
 test-output: all ## check the output of thousands of random runs; ARGS='--only incident built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/output/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-bench: $(call programs,$(call find_tests,tools/bench/*.c)) ## measure speed, and how soon `test` finds bugs; ARGS='dashboard model logs bugs baseline costs'
+bench: $(call programs,$(call find_tests,tools/bench/*.c)) ## measure speed, and how soon `test` finds bugs; ARGS='dashboard model logs bugs baseline costs with'
 pictures: ## regenerate the pictures in README.md
 mutate: ## mutation testing of the election; ARGS=quick for a sample
 systems: ## test every installed system and store once; ARGS='NAME...'
