@@ -116,3 +116,10 @@ def test_a_store_runs_alone_as_a_single_node(cli):
     assert "A leads" in cli(f"{trace} --no-terminal --keys keys").stdout
     assert "--store-nodes" in cli("with --store redis -n 3 -- true").stderr
     assert "must be 1 or 3 or 5" in cli("with --store redis --store-nodes 2 -- true").stderr
+
+
+@pytest.mark.needs("redis")
+def test_a_quick_first_sync_leaves_the_default_delay(cli):
+    cli.write("suite.sh", "#!/bin/sh\nfor node in A B C; do redis-cli -h $node config get repl-diskless-sync-delay; done\n")
+
+    assert cli("with redis -- ./suite.sh").stdout.split()[1::2] == ["5"] * 3

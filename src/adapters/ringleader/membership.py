@@ -32,8 +32,11 @@ def register_as(role: str) -> None:
 
 def registered_as(*roles: str) -> list[str]:
     """Waits until all nodes have registered, and returns those with one of `roles`."""
-    registered = {node: wait_until((SHARED_DIR / f"part-{node}").read_text) or "" for node in NODES}
-    return [node for node in NODES if registered[node].strip() in roles]
+
+    def role_of(node: str) -> str:
+        return (wait_until((SHARED_DIR / f"part-{node}").read_text, every_s=0.01) or "").strip()
+
+    return [node for node in NODES if role_of(node) in roles]
 
 
 def is_spare(node: str) -> bool:

@@ -42,6 +42,7 @@ def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) 
     is_complete = bool(has_started or WAS_READY)
     has_started.set()
     has_responded = False
+    began_s = time.monotonic()
 
     while True:
         is_complete = is_complete or bool(SPARE or attempt(can_fail_over))
@@ -51,7 +52,9 @@ def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) 
             WAS_READY.set()
 
         print(line or exit_report() or ("unknown" if has_responded else "starting"))
-        time.sleep(0.2)
+        # A system that starts quickly should not wait for us.
+        is_early = not has_responded and time.monotonic() < began_s + 2
+        time.sleep(0.04 if is_early else 0.2)
 
 
 def serve_writes(client: Client) -> None:

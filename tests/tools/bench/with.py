@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Compares `with SYSTEM -- true` with the same servers on loopback, and `do` with `--version`.
 
-The bare servers have the adapter's settings, including those that make a cluster form quickly.  Their
+The bare servers have the adapter's settings, and start in its order, so that they form as quickly.  Their
 time ends once they are healthy, while that of `with` includes its shutdown.  The runs alternate, so
 that a change in the machine's load affects both.  ROUNDS=N sets their number.
 """
@@ -49,6 +49,7 @@ def form_etcd(spawn, directory):
         spawn("etcd", f"--name=n{i}", f"--data-dir={directory}/n{i}", f"--initial-cluster={cluster}",
               f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}",
               f"--listen-client-urls={client}", f"--advertise-client-urls={client}")
+        wait_for(lambda: HTTP.open(f"{peer}/version", timeout=5))
 
     def is_healthy():
         members = [json.load(HTTP.open(f"{url}/debug/vars", timeout=5))["raft.status"] for url in clients]

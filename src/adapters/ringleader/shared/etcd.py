@@ -1,11 +1,12 @@
 """Manages etcd members, for the etcd adapter and for systems that use etcd as a store."""
 
-from collections.abc import Callable, Iterable, Mapping
+import socket
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypeVar
 
 from ringleader.errors import wait_until
 from ringleader.network import Reconnector
-from ringleader.node import NODE, PEERS
+from ringleader.node import NODE, PEERS, WAS_READY
 from ringleader.shared.http import http_request
 
 T = TypeVar("T")
@@ -35,6 +36,21 @@ def member_settings(initial_members: Iterable[str]) -> dict[str, str]:
         "initial-advertise-peer-urls": peer_url(NODE),
         "advertise-client-urls": f"http://{NODE}:{CLIENT_PORT}",
     }
+
+
+def _serves_peers(node: str) -> bool:
+    """Avoids http_request(), whose library would stay in the memory of `start`."""
+    with socket.create_connection((node, PEER_PORT), timeout=1) as peer:
+        peer.sendall(b"GET /version HTTP/1.0\r\n\r\n")
+        return bool(peer.recv(1))
+
+
+def wait_for_turn(initial_members: Sequence[str]) -> None:
+    """Starts the members of a new cluster one by one. Each asks the others whether the cluster
+    exists, and waits a second for every one that is listening but still asking, too."""
+    if not WAS_READY and NODE in initial_members[1:]:
+        previous = initial_members[initial_members.index(NODE) - 1]
+        wait_until(lambda: _serves_peers(previous), timeout_s=2, every_s=0.01)
 
 
 def as_flags(settings: Mapping[str, object]) -> list[str]:

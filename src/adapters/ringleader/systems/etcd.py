@@ -74,6 +74,7 @@ from ringleader.shared.etcd import (
     node_of,
     peer_url,
     replace_etcd_member,
+    wait_for_turn,
 )
 from ringleader.shared.http import http_request
 
@@ -267,6 +268,7 @@ class Etcd(System):
 
     def start(self) -> int:
         register_as("spare" if self.spare else "member")
+        wait_for_turn(registered_as("member"))
         popen = {"cwd": NODE_DIR, "env": environment({} if self.has_yaml else self.user_config)}
         config_error = CONFIG_ERROR if self.config_files else ""
         return Server(

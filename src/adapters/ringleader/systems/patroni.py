@@ -133,6 +133,7 @@ def spawn_etcd(initial_members: Sequence[str], *flags: str) -> Process:
 
 
 def start_etcd(initial_members: Sequence[str]) -> Process:
+    etcd.wait_for_turn(initial_members)
     process = spawn_etcd(initial_members)
     if process.returncode is None:
         return process

@@ -71,8 +71,10 @@ SHORT_TILT_MS = 1000
 ELECTION_S = 10  # Sentinel's election timeout
 
 PING_PERIOD_MS = 1000
+SYNC_DELAY, DEFAULT_SYNC_DELAY_S = "repl-diskless-sync-delay", 5
 
 SENTINEL_STARTED = Marker("sentinel-started", RUN_DIR)
+SKIPS_SYNC_DELAY = Marker("skips-sync-delay", RUN_DIR)
 VOTE_AT_START = RUN_DIR / "sentinel.vote"  # the leader-epoch that the running Sentinel began with
 
 
@@ -352,14 +354,23 @@ class Redis(RedisBase):
                 self._sentinel_command(), config_error=CONFIG_ERROR, on_start=self._tune
             ).run()
         self.check_directives()
-        command = [self.program, "redis.conf"]
         return Server(
-            command,
+            self._server_command,
             "always",
             config_error=raise_startup_error,
             on_start=self._add_sentinel,
             on_line=self.watch_log,
         ).run()
+
+    def _server_command(self) -> list[str]:
+        """A master waits 5 s for further replicas before a full sync. Unless the user has chosen
+        that delay, it is skipped for the first sync. can_fail_over() restores it."""
+        is_default = not (USE_SHORT_TIMEOUTS or self.user_config or SYNC_DELAY in self.overrides)
+        if WAS_READY or not is_default or not self.runs_sentinel:
+            return [self.program, "redis.conf"]
+
+        SKIPS_SYNC_DELAY.set()
+        return [self.program, "redis.conf", f"--{SYNC_DELAY}", "0"]
 
     def _sentinel_command(self) -> list[str]:
         """Returns Sentinel's command. It logs separately, so that a silent Redis is noticeable."""
@@ -425,11 +436,14 @@ class Redis(RedisBase):
         known += sentinel.execute_command("SENTINEL SENTINELS", self.master_name)
         info = self.connection(self.named_master(NODE)).info("replication")
         states = [item["state"] for item in info.values() if isinstance(item, dict)]
-        return (
+        is_complete = (
             len(known) >= replicas + len(self._sentinels_by_id()) - 1
             and all(item["flags"] in ("slave", "sentinel") for item in known)
             and states.count("online") == replicas
         )
+        if is_complete and SKIPS_SYNC_DELAY:
+            self.admin_connection().config_set(SYNC_DELAY, DEFAULT_SYNC_DELAY_S)
+        return is_complete
 
     def _check_sentinel(self, node: str, master_ip: str) -> None:
         """Raises Failed unless a node's Sentinel is ready to replace the master."""
