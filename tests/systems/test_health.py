@@ -103,12 +103,13 @@ def test_a_store_runs_alone_as_a_single_node(cli):
         for fault in 'kill store' 'isolate leader'; do
             {PROGRAM} do "$fault" && ping 0.5 && {PROGRAM} do repair > /dev/null && ping 60
         done
+        {PROGRAM} do 'shutdown A; repair' > /dev/null && ping 60
         {PROGRAM} do 'kill follower' 2>&1
     """)
     done = cli("with --store redis --keep kept -- ./suite.sh")
     *output, error = done.stdout.splitlines()
 
-    assert output == ["PONG", "kill A", "silence", "PONG", "isolate A", "silence", "PONG"]
+    assert output == ["PONG", "kill A", "silence", "PONG", "isolate A", "silence", "PONG", "PONG"]
     assert "only one node" in error
     (trace,) = cli.directory.glob("kept/*.jsonl")
     cli.write("keys", "screen -\n")
