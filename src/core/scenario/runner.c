@@ -257,9 +257,11 @@ void runner_handle_event(struct runner *self, const struct event *event) {
         }
     }
 
-    /* A stopped node produces no more events. */
+    /* A stopped node produces no more events, unless `revive` has cut its shutdown short. */
+    const bool is_revived =
+        self->submitted.kind == COMMAND_REVIVE && !set_has(self->responding_nodes, event->node);
     if (is_confirming_event(self, event) ||
-        (event->kind == EVENT_STOP && !state->node[event->node].is_restarting))
+        (event->kind == EVENT_STOP && !state->node[event->node].is_restarting && !is_revived))
         self->awaited_nodes = set_without(self->awaited_nodes, event->node);
 }
 
@@ -468,7 +470,9 @@ static struct node_set affected_nodes(const struct command *command, const struc
     for (uint8_t node = 0; node < state->elect.nodes && !command_is_deferred(command); node++) {
         const struct state_node *node_state = &state->node[node];
         const bool live = node_state->live || !node_state->started; /* all nodes start at time 0 */
-        if ((command_kills(command->kind) && live) || (command->kind == COMMAND_REVIVE && !live) ||
+        if ((command_kills(command->kind) && live) ||
+            (command->kind == COMMAND_REVIVE &&
+             (!live || node_state->stop_cause == STOP_SHUTDOWN)) ||
             (command->kind == COMMAND_PAUSE && live && !node_state->paused_by_command) ||
             (command->kind == COMMAND_RESUME && set_has(state_resumable(state), node)))
             affected = set_with(affected, node);
