@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -156,10 +157,10 @@ class Cli:
             for run in report["runs"]
         }
 
-    def run(self, arguments, scenario):
+    def run(self, arguments, scenario, **variables):
         """Runs the text of a scenario."""
         self.write("scenario.ring", scenario)
-        (run,) = self.runs("run scenario.ring", arguments).values()
+        (run,) = self.runs("run scenario.ring", arguments, **variables).values()
         return run
 
     def survey(self, fault, arguments, **variables):
@@ -168,6 +169,21 @@ class Cli:
 
     def explain(self, path, options=""):
         return self(f"explain {path} {options}").stdout
+
+
+def exec_during(run, command):
+    """Calls run(**variables), and meanwhile repeats a shell command in the leader until it succeeds.
+    The command inherits variables that name other servers. Returns the results of both."""
+    arguments = [PROGRAM, "exec", "leader", "--", "sh", "-c", command]
+    foreign = dict.fromkeys(["PGHOST", "PGUSER", "ETCDCTL_ENDPOINTS", "VAULT_ADDR"], "elsewhere")
+
+    with tempfile.TemporaryDirectory(dir="/tmp") as directory, ThreadPoolExecutor() as pool:
+        sockets = {"RINGLEADER_SOCKET_DIR": directory}
+        running = pool.submit(run, **sockets)
+        env = ENVIRONMENT | foreign | sockets
+        while (status := subprocess.call(arguments, env=env)) != 0 and not running.done():
+            time.sleep(1)
+        return running.result(), status
 
 
 def assert_logs_match_trace(cli, run):

@@ -8,10 +8,12 @@ pytest tests/systems/test_conformance.py --systems 'patroni galera'
 # no sanitizer: it tests the adapters, and test_misconfigured.py runs the same C code.
 
 import re
+import shutil
 from dataclasses import dataclass
+from functools import partial
 
 import pytest
-from lib import ADAPTERS, FAIL, PASS, USAGE, assert_logs_match_trace
+from lib import ADAPTERS, FAIL, PASS, USAGE, assert_logs_match_trace, exec_during
 from ringleader.__main__ import find
 
 # How a member is compared with the leader.
@@ -34,6 +36,7 @@ class Adapter:
     cannot_fail_over: Cluster  # added to `healthy`; the cluster must still start and serve clients
     logged_reason: str | None  # a pattern for the quoted log line, or None if the servers log none
     healthy: Cluster = Cluster()
+    own_client: str = "true"  # a shell command that must succeed under `exec leader`
 
 
 TWO_NODES = Cluster("-n 2")  # the survivor is not a majority
@@ -43,12 +46,14 @@ SENTINEL = Adapter(
     healthy=Cluster(ASYNCHRONOUS),
     cannot_fail_over=Cluster(settings="--quorum 3 --appendonly yes"),
     logged_reason=None,
+    own_client="redis-cli role | grep master",
 )
 SHARDED = Adapter(
     LOCAL_READ,
     healthy=Cluster(ASYNCHRONOUS),
     cannot_fail_over=Cluster(settings="--cluster-replica-no-failover yes --appendonly yes"),
     logged_reason=None,
+    own_client="redis-cli cluster info | grep state:ok",
 )
 
 TABLE = {
@@ -56,11 +61,13 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="became (pre-)?candidate",
+        own_client="etcdctl member list" if shutil.which("etcdctl") else "true",  # a separate package
     ),
     "galera": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="primary = no|(?i:non.primary)",
+        own_client="mariadb -e 'show tables'",
     ),
     "keepalived": Adapter(
         ROLE_ONLY,
@@ -97,6 +104,7 @@ TABLE = {
         healthy=Cluster(ASYNCHRONOUS),
         cannot_fail_over=TWO_NODES,
         logged_reason="DCS|No more machines",
+        own_client="psql -c 'select 1' && patronictl list | grep Leader",
     ),
     "rabbitmq": Adapter(
         REPLICATION_STATUS,
@@ -110,6 +118,7 @@ TABLE = {
         healthy=Cluster(ASYNCHRONOUS),
         cannot_fail_over=Cluster(settings="failover=manual"),
         logged_reason="not configured for automatic failover",
+        own_client="psql -c 'select 1' && repmgr node status",
     ),
     "valkey": SENTINEL,
     "valkey-cluster": SHARDED,
@@ -117,6 +126,7 @@ TABLE = {
         REPLICATION_STATUS,
         cannot_fail_over=TWO_NODES,
         logged_reason="Election timeout reached|[Pp]re-?vote",
+        own_client="vault secrets list",
     ),
     "zookeeper": Adapter(
         LOCAL_READ,
@@ -234,9 +244,12 @@ def test_a_cluster_that_cannot_fail_over_fails(cli, system):
 
 
 def test_a_member_that_does_not_recover_is_named(cli, system):
+    """Also tries the system's own client, because this run waits long enough for that."""
     cli.write("stays_down.py", STAYS_DOWN.format(adapter=find(system)))
-    row = kill_leader(cli, system, program="./stays_down.py")
+    survey = partial(kill_leader, cli, system, program="./stays_down.py")
+    row, client_status = exec_during(survey, TABLE[system].own_client)
 
+    assert client_status == 0
     assert row["exit"] == FAIL, row["reason"]
     assert row.phases()["failover"] == "passed"
     assert row.phases()["recovery"] == "failed"

@@ -3,9 +3,10 @@
 # workers: 2
 
 import re
+from functools import partial
 
 import pytest
-from lib import FAIL, PASS, USAGE, Cli, assert_logs_match_trace
+from lib import FAIL, PASS, USAGE, Cli, assert_logs_match_trace, exec_during
 
 pytestmark = pytest.mark.needs("redis")
 
@@ -38,14 +39,22 @@ class TestPartition:
         return Cli(tmp_path_factory.mktemp("partition"))
 
     @pytest.fixture(scope="class")
-    def run(self, cli):
+    def results(self, cli):
         scenario = """
             1s  isolate leader
             +0s expect leader in others within 60s
             +0s expect writes others within 60s
             +5s heal
         """
-        return cli.run(f"--config {REDIS_CONF} --config {SENTINEL_CONF} -- redis", scenario)
+        run = partial(cli.run, f"--config {REDIS_CONF} --config {SENTINEL_CONF} -- redis", scenario)
+        return exec_during(run, "redis-cli ping | grep PONG")
+
+    @pytest.fixture
+    def run(self, results):
+        return results[0]
+
+    def test_redis_cli_needs_neither_the_port_nor_the_password(self, results):
+        assert results[1] == 0
 
     def test_it_is_a_split_brain_that_loses_writes(self, run):
         assert run["exit"] == FAIL

@@ -182,7 +182,8 @@ static pid_t enter_and_fork(pid_t member) {
     return pid;
 }
 
-/* Sets the variables with which the system's own client finds the node's server. */
+/* Sets the variables with which the system's own client finds the node's server.  A line without
+ * `=` removes its variable. */
 static void import_client_variables(void) {
     char lines[16384];
     if (!sys_read_file(CLIENT_VARIABLES_PATH, lines, sizeof lines))
@@ -197,6 +198,8 @@ static void import_client_variables(void) {
         if (equals != NULL) {
             *equals = '\0';
             (void)setenv(line, equals + 1, 1);
+        } else {
+            (void)unsetenv(line);
         }
     }
 }
