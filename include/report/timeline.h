@@ -1,5 +1,5 @@
 /* The data of a report's timeline.  A lane is one horizontal track, such as a node's role over
- * time.  A mark is a fault or a failed check.  Bins count the acknowledged writes and the
+ * time.  A mark is a note, a fault or a failed check.  Bins count the acknowledged writes and the
  * throughput of the user's application (--app).
  *
  * Memory is bounded, however long the run is.  When a buffer fills up, its resolution is reduced:
@@ -73,7 +73,7 @@ struct lane_interval {
     uint32_t detail;
 };
 
-enum mark_kind { MARK_FAULT, MARK_FAILURE };
+enum mark_kind { MARK_NOTE, MARK_FAULT, MARK_FAILURE };
 
 struct timeline_mark {
     int64_t t_us;

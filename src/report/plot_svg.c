@@ -59,7 +59,14 @@ struct drawing {
     int lanes_top, writes_top, bottom; /* `bottom` is the axis */
 };
 
-static const char *const mark_styles[] = { [MARK_FAULT] = "fault", [MARK_FAILURE] = "failure" };
+static const struct {
+    const char *style, *legend;
+    const char *shape; /* a path that starts at the symbol's tip */
+} mark_kinds[] = {
+    [MARK_NOTE] = { "remark", "note", "v-9h7v5h-7z" },
+    [MARK_FAULT] = { "fault", "fault or repair", "l-4-8h8z" },
+    [MARK_FAILURE] = { "failure", "failed check", "l-5-5 5-5 5 5z" },
+};
 
 static const char *const series_styles[SERIES_COUNT] = { "successes", "errors" };
 
@@ -81,11 +88,11 @@ static void begin_bar(FILE *out, const struct lane_style *style_info, int x, int
           style_info->css_class, x, middle - height / 2, width, height);
 }
 
-/* Draws the symbol of a mark, with its tip at x and y: a triangle for a fault, and a diamond for a
- * failure.  The tag is left open. */
+/* Draws the symbol of a mark, with its tip at x and y: a flag for a note, a triangle for a fault,
+ * and a diamond for a failure.  The tag is left open. */
 static void begin_mark(FILE *out, enum mark_kind kind, int x, int y) {
-    print(out, "<path class=\"%s\" d=\"M%d %d%s\"", mark_styles[kind], x, y,
-          kind == MARK_FAULT ? "l-4-8h8z" : "l-5-5 5-5 5 5z");
+    print(out, "<path class=\"%s\" d=\"M%d %d%s\"", mark_kinds[kind].style, x, y,
+          mark_kinds[kind].shape);
 }
 
 /* Closes the open tag of an element, and adds a tooltip. */
@@ -166,8 +173,8 @@ static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
                       const struct label *label, enum mark_layer layer) {
     const int baseline = self->lanes_top - MARK_HEIGHT - 4 - label->info * LABEL_ROW_HEIGHT;
     if (layer == DRAW_LINES && label->info >= 0)
-        print(self->out, "<path class=\"%s-line\" d=\"M%d %dV%d\"/>\n", mark_styles[mark->kind],
-              label->x, baseline - 10, self->bottom);
+        print(self->out, "<path class=\"%s-line\" d=\"M%d %dV%d\"/>\n",
+              mark_kinds[mark->kind].style, label->x, baseline - 10, self->bottom);
     if (layer != DRAW_LABELS)
         return;
 
@@ -180,9 +187,10 @@ static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
     self->legend->unlabelled += label->info < 0;
 
     if (label->info >= 0)
-        put_text(self->out,
-                 text_temp("%s-label%s", mark_styles[mark->kind], label->to_the_left ? " end" : ""),
-                 label->x + (label->to_the_left ? -4 : 4), baseline, label->text.data);
+        put_text(
+            self->out,
+            text_temp("%s-label%s", mark_kinds[mark->kind].style, label->to_the_left ? " end" : ""),
+            label->x + (label->to_the_left ? -4 : 4), baseline, label->text.data);
 }
 
 /* Lays out the marks in the window, and draws one layer of them.  Returns the number of label
@@ -470,7 +478,7 @@ static void put_legend(FILE *out, const struct legend *legend) {
             continue;
         begin_entry(out);
         begin_mark(out, kind, 11, 15);
-        end_entry(out, kind == MARK_FAULT ? "fault or repair" : "failed check");
+        end_entry(out, mark_kinds[kind].legend);
     }
 
     fputs("</ul>\n", out);

@@ -355,6 +355,8 @@ static void record_action(struct run_record *self, const struct event *event,
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
         caption_append_command(&event->command, &self->header, &label);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
+    } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_PLAIN)) {
+        timeline_add_mark(&self->timeline, event->t_us, MARK_NOTE, event->command.note);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {

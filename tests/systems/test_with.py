@@ -4,6 +4,7 @@
 import json
 import os
 import pty
+import re
 import select
 import shlex
 import signal
@@ -29,7 +30,7 @@ version) echo Fake 1.0 ;;
 start)
     [ "$2" = broken ] && echo 'no licence' >&2 && exit 7
     echo "FAKE_NODE=$NODE x" > /run/client.env
-    exec sleep 7000
+    trap '' TERM; exec sleep 7000
     ;;
 state) while :; do [ "$NODE" = A ] && echo leader || echo follower - A; sleep 0.2; done ;;
 esac
@@ -85,7 +86,9 @@ def test_a_failing_command_gives_its_exit_code_and_a_report_with_its_notes(cli, 
 
     assert (done.returncode, done.stdout, saved_dirs(cli)) == (42, "kill B\n", ["ringleader-failure-1"])
     assert done.stderr.startswith("Saved in ringleader-failure-1.")
-    assert "test_&lt;b&gt;one" in cli.read("ringleader-failure-1/report.html")
+    report = cli.read("ringleader-failure-1/report.html")
+    assert re.search(r'class="remark-label[^>]*>test_&lt;b&gt;one', report)
+    assert "exited with 42" in report and "ringleader with ./fake -- sh -c" in report
     assert "it exited with 42" in cli.read("ringleader-failure-1/run.jsonl")
     assert (cli.directory / "ringleader-failure-1/run-logs/A.log").exists()
 
@@ -117,6 +120,7 @@ def test_repair_runs_the_procedures_for_the_faults_since_the_last_one(script):
     steps = {
         "kill B; pause C; disk C slow 1s": "disk C works, resume C, revive B, call mend B C",
         "isolate B": "heal",
+        "shutdown B": "revive B",
         "partition leader | others": "heal, call restart A",
         "kill B; wipe B; revive B": "call rebuild B",
         "kill C; revive C; call mend C": "",
@@ -271,7 +275,7 @@ def test_exec_from_another_terminal_survives_faults_or_says_why_not(cli, sockets
         in_node.expect("in A")
         assert not in_node.echoes()
         do("kill all")
-        in_node.expect("node A went down")
+        in_node.expect("\nringleader: exec: node A went down")
         assert in_node.process.wait() == 128 + signal.SIGKILL and in_node.echoes()
 
         on_host.type("echo still on $(uname -n)\n")

@@ -30,7 +30,7 @@ static int exec_main(const struct options *options) {
         member_exec((long)options_number(options, "run", 0), options->operands[0],
                     options->operand_count > 1 ? options->operands + 1 : shell, &result, &info);
     if (result.was_ended)
-        print(stderr, "%sringleader: %s\n", isatty(STDERR_FILENO) ? "\n" : "", info.text);
+        print(stderr, isatty(STDERR_FILENO) ? "\nringleader: %s\n" : "ringleader: %s\n", info.text);
 
     /* The process has partly entered the sandbox, so skip the exit handlers: LeakSanitizer's would
      * hang. */

@@ -134,21 +134,41 @@ static bool has_failed(int command_status) {
     return command_status > 0 && !did_not_run && command_status != EXIT_SIGNAL_BASE + SIGINT;
 }
 
-/* Saves the run if the command failed or the options ask for it, and closes the reporter.  The
- * command decides what is a failure, so a violation alone is none. */
-static void save(const struct cluster_process *self, struct reporter *reporter,
-                 struct campaign_run *run) {
-    struct results *results = &reporter->results;
-    const bool is_wanted = has_failed(self->command_status) || options_has(self->options, "keep") ||
-                           options_has(self->options, "report");
-    if (run == NULL || !is_wanted) {
-        results_free(results);
-        return;
-    }
+/* Adds the run's entry.  If the command failed, that is its reason, whatever else was found. */
+static struct entry *add_entry(const struct cluster_process *self, struct results *results,
+                               const struct campaign_run *run) {
+    struct entry *entry = run_entry_add(results, run, "with");
+    if (entry == NULL)
+        return NULL;
 
     results->subject = results_copy_string(results, phrases_of(&run->spec.header).name);
     results->totals[SCENARIO_REAL_RUNS] = run->result.has_started;
-    reporter_add(reporter, run_entry_add(results, run, "with"), run);
+    entry->repeat_command = results_format_command(results, &(struct command_line_edits){ 0 });
+    if (self->command_status > 0)
+        entry->reason = results_copy_string(
+            results, text_temp("`%s` exited with %d", text_excerpt(self->options->program[0], 100),
+                               self->command_status));
+    return entry;
+}
+
+/* Saves the run if it failed or the options ask for it, and closes the reporter.  Once the cluster
+ * has started, the command decides what is a failure, so a violation alone is none. */
+static void save(const struct cluster_process *self, struct reporter *reporter,
+                 struct campaign_run *run) {
+    const bool has_not_formed = run != NULL && run->result.cause == CAUSE_NOT_STARTED &&
+                                run->result.err == ERR_NONE; /* an error has been printed */
+    const bool is_wanted = has_not_formed || has_failed(self->command_status) ||
+                           options_has(self->options, "keep") ||
+                           options_has(self->options, "report");
+    if (run == NULL || !is_wanted) {
+        results_free(&reporter->results);
+        return;
+    }
+
+    struct entry *entry = add_entry(self, &reporter->results, run);
+    if (has_not_formed && entry != NULL)
+        print(stderr, "ringleader: %s\n", entry->reason);
+    reporter_add(reporter, entry, run);
     (void)reporter_close(reporter);
 }
 

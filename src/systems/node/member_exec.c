@@ -105,28 +105,36 @@ static bool has_started(const char *reply) {
     return started != NULL && text_starts_with(started, "true");
 }
 
-/* Returns true if the first node in the cluster's reply has an address. */
-static bool has_hosts(const char *reply) {
-    const char *nodes = json_find(reply, "nodes"), *address = NULL;
-    struct json_member first;
-    if (nodes != NULL && json_type_of(nodes) == JSON_ARRAY && json_next(&nodes, &first) &&
-        json_type_of(first.value) == JSON_OBJECT)
-        address = json_find(first.value, "address");
-    return address != NULL && json_type_of(address) == JSON_STRING;
+/* Returns the string that the cluster's reply has under `name` for a node, or NULL. */
+static const char *find_node_string(const char *reply, uint8_t node, const char *name) {
+    const char *cursor = json_find(reply, "nodes");
+    struct json_member item = { 0 };
+    if (cursor == NULL || json_type_of(cursor) != JSON_ARRAY)
+        return NULL;
+
+    for (int i = 0; i <= node; i++) {
+        if (!json_next(&cursor, &item) || json_type_of(item.value) != JSON_OBJECT)
+            return NULL;
+    }
+
+    const char *value = json_find(item.value, name);
+    return value != NULL && json_type_of(value) == JSON_STRING ? value : NULL;
 }
 
 /* Describes why the sandbox of `node` was not found.  NODE_NONE is the application's. */
 static enum err describe_missing(const struct control_call *call, uint8_t node,
                                  struct err_info *info) {
-    if (call->pid == 0)
-        return err_describe(info, ERR_UNSUPPORTED,
-                            "exec: the cluster's processes are not visible here");
-    if (!has_hosts(call->reply))
+    const char *state = find_node_string(call->reply, node, "state");
+    if (find_node_string(call->reply, 0, "address") == NULL)
         return err_describe(info, ERR_USAGE,
                             "exec: the cluster is not a real system, so it has no hosts to enter");
-    if (node != NODE_NONE)
-        return err_describe(info, ERR_USAGE, "exec: node %s is down or does not exist",
-                            node_name(node));
+    if (node != NODE_NONE && (state == NULL || json_string_equals(state, "down")))
+        return err_describe(info, ERR_USAGE, "exec: node %s %s", node_name(node),
+                            state != NULL ? "is down" : "does not exist");
+    if (node != NODE_NONE || call->pid == 0)
+        return err_describe(info, ERR_UNSUPPORTED,
+                            "exec: the cluster's hosts cannot be entered from inside another "
+                            "`exec` or a container");
     if (!has_started(call->reply))
         return err_describe(info, ERR_USAGE,
                             "exec: the cluster is still starting; `ringleader do 'expect ready'` "

@@ -266,7 +266,7 @@ static int64_t pending_until_us(const struct monitor *monitor, int64_t planned_e
 static const struct custom_unchecked_reason no_client = {
     .text = "use --client",
     .report_text = "it had no clients",
-    .caveat = "There were no clients, so lost writes were not checked. Use --client.",
+    .caveat = "There were no clients (--client), so lost writes were not checked.",
 };
 
 const struct custom_unchecked_reason unchecked_not_read_back = {
