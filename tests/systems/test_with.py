@@ -97,6 +97,10 @@ def test_only_the_command_decides_what_is_a_failure(cli, script):
     done = script("! ringleader do 'expect no leader within 1ms'")
     assert (done.returncode, saved_dirs(cli)) == (0, [])
 
+    done = script("! ringleader do 'expect no leader within 1ms'", "./fake --report report.md")
+    assert (done.returncode, saved_dirs(cli)) == (0, [])
+    assert "**PASS** `sh` exited with 0" in cli.read("report.md").replace("\\", "")
+
 
 @pytest.mark.parametrize(
     "arguments, code, message",

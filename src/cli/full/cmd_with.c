@@ -122,9 +122,21 @@ static int64_t poll_command(void *context, struct run *run) {
     return TIME_NEVER;
 }
 
+/* The tests may provoke a violation or an unmet `expect` on purpose, so if the command succeeds,
+ * the run has passed.  The trace still shows what was found. */
+static void accept_success(void *context, struct run *run, struct run_result *result) {
+    const struct cluster_process *self = context;
+    (void)run;
+    if (self->command_status != 0 || result->err != ERR_NONE)
+        return;
+
+    result->verdict.exit = EXIT_PASS;
+    result->cause = CAUSE_PASSED;
+}
+
 static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     const struct run_observer observer = { campaign->context, .after_event = announce_ready,
-                                           .before_step = poll_command };
+                                           .before_step = poll_command, .on_end = accept_success };
     run_execute(&run->spec, &observer, &run->result);
 }
 
@@ -134,7 +146,7 @@ static bool has_failed(int command_status) {
     return command_status > 0 && !did_not_run && command_status != EXIT_SIGNAL_BASE + SIGINT;
 }
 
-/* Adds the run's entry.  If the command failed, that is its reason, whatever else was found. */
+/* Adds the run's entry.  If the command ran, its status is the reason, whatever else was found. */
 static struct entry *add_entry(const struct cluster_process *self, struct results *results,
                                const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, "with");
@@ -144,15 +156,14 @@ static struct entry *add_entry(const struct cluster_process *self, struct result
     results->subject = results_copy_string(results, phrases_of(&run->spec.header).name);
     results->totals[SCENARIO_REAL_RUNS] = run->result.has_started;
     entry->repeat_command = results_format_command(results, &(struct command_line_edits){ 0 });
-    if (self->command_status > 0)
+    if (self->command_status != NO_STATUS)
         entry->reason = results_copy_string(
             results, text_temp("`%s` exited with %d", text_excerpt(self->options->program[0], 100),
                                self->command_status));
     return entry;
 }
 
-/* Saves the run if it failed or the options ask for it, and closes the reporter.  Once the cluster
- * has started, the command decides what is a failure, so a violation alone is none. */
+/* Saves the run if it failed or the options ask for it, and closes the reporter. */
 static void save(const struct cluster_process *self, struct reporter *reporter,
                  struct campaign_run *run) {
     const bool has_not_formed = run != NULL && run->result.cause == CAUSE_NOT_STARTED &&
