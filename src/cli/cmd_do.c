@@ -56,7 +56,16 @@ static void print_nodes(const char *reply) {
 static int do_main(const struct options *options) {
     struct control_call call;
     struct err_info info;
-    const char *statements = options->operand_count > 0 ? options->operands[0] : "";
+    char statements[CONTROL_REQUEST_BYTES_MAX + 1];
+    struct text joined = text_init_exact(statements, sizeof statements);
+    for (int i = 0; i < options->operand_count; i++) {
+        text_append(&joined, i > 0 ? " " : "");
+        text_append(&joined, options->operands[i]);
+    }
+    if (joined.truncated)
+        return diagnostics_usage_error("do: the statements are longer than %d bytes",
+                                       CONTROL_REQUEST_BYTES_MAX);
+
     const enum err err =
         control_socket_call((long)options_number(options, "run", 0), statements, &call, &info);
     if (err != ERR_NONE)
@@ -84,7 +93,7 @@ static int do_main(const struct options *options) {
 const struct subcommand cmd_do = {
     .name = "do",
     .operands = "['STATEMENTS']",
-    .operand_traits = OPERANDS_ONE,
+    .operand_traits = OPERANDS_MANY,
     .summary = "inject a fault into a running cluster, or wait for it",
     .options = { do_options },
     .main = do_main,

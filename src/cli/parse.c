@@ -24,6 +24,7 @@
 #include "core/base/text.h"
 #include "core/election/quorum.h"
 #include "core/scenario/setting.h"
+#include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/subject.h"
@@ -608,6 +609,12 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
     if (word[0] != '\0' && subcommand_find(word) != NULL)
         return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
 
+    if (command_by_keyword(word) != NULL)
+        return err_describe(info, ERR_USAGE,
+                            "`%s` is a statement; to execute it in a running cluster: "
+                            "ringleader do '%s ...'",
+                            word, word);
+
     struct stat file_info;
     if (stat(word, &file_info) == 0 && S_ISDIR(file_info.st_mode))
         return err_describe(
@@ -632,9 +639,12 @@ static enum err check_operand(const struct subcommand *command, const char *word
     if (takes_scenarios(command) && (names_scenario(word) || strpbrk(word, "./") != NULL))
         return ERR_NONE;
     if (is_bundled(word))
-        return err_describe(info, ERR_USAGE,
-                            "the node program must come last: %s ... -- %s [ITS OPTIONS]",
-                            subcommand_invocation(command).data, text_excerpt(word, 60));
+        return err_describe(
+            info, ERR_USAGE, "the node program must come last: %s ... -- %s [ITS OPTIONS]%s",
+            subcommand_invocation(command).data, text_excerpt(word, 60),
+            catalog_find(word) != NULL
+                ? text_temp("; to run your tests: ringleader with %s -- COMMAND", word)
+                : "");
 
     const struct line_text hint = suggest_operand(command, word);
     if (command_set.unknown_hint != NULL && hint.data[0] == '\0' && subcommand_find(word) == NULL)
