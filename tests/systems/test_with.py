@@ -181,6 +181,19 @@ def test_a_signal_reaches_the_command_while_the_cluster_still_runs(cli, sockets)
     assert cli.read("stdout") == "kill B\n"
 
 
+def test_a_signal_before_the_cluster_is_ready_keeps_the_command_from_running(cli, sockets):
+    with cli.start("with ./fake --state 'echo starting' -- touch ran", **sockets) as process:
+        wait_for(lambda: os.listdir(sockets["RINGLEADER_SOCKET_DIR"]))
+        process.terminate()
+        assert process.wait() == 128 + signal.SIGTERM
+    assert not (cli.directory / "ran").exists() and saved_dirs(cli) == []
+
+
+def test_the_command_ends_if_its_cluster_does(cli, script):
+    done = script("kill 2; sleep 7000")  # the first child of the container's init process
+    assert done.returncode == 125 and "the cluster has stopped" in done.stderr
+
+
 def test_nothing_is_left_if_ringleader_is_killed(cli, sockets, tmp_path_factory):
     scratch = tmp_path_factory.mktemp("scratch")
     command = [PROGRAM, "with", "./fake", "--", "sh", "-c", f"{LEAVES_A_CHILD}; sleep 7000"]
