@@ -53,7 +53,7 @@ SHARDED = Adapter(
     healthy=Cluster(ASYNCHRONOUS),
     cannot_fail_over=Cluster(settings="--cluster-replica-no-failover yes --appendonly yes"),
     logged_reason=None,
-    own_client="redis-cli cluster info | grep state:ok",
+    own_client="redis-cli exists '' | grep -x 0",  # this key belongs to another shard
 )
 
 TABLE = {
