@@ -67,7 +67,7 @@ def test_the_command_keeps_its_files_and_privileges_but_not_the_network(cli, scr
     with tempfile.TemporaryDirectory(dir="/tmp") as elsewhere:
         done = script(f"""
             echo "$FAKE_URL $(uname -n) $LC_ALL ${{NO_COLOR-unset}}"
-            getent hosts B | cut -d ' ' -f 1
+            ringleader exec app -- getent hosts B | cut -d ' ' -f 1
             awk 'NR > 1 {{ print $2 }}' /proc/net/route
             touch {elsewhere}/written; cp /proc/self/status status
             ringleader exec leader -- sh -c 'echo $FAKE_NODE; ls -A $RINGLEADER_SOCKET_DIR'

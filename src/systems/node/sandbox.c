@@ -33,7 +33,6 @@
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -231,11 +230,11 @@ bool sandbox_mount_own_proc(void) {
            mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) == 0;
 }
 
-bool sandbox_enter_network(pid_t opener, const char *temporary_dir) {
+bool sandbox_enter_network(pid_t opener, const char *mount_point) {
     char hosts[4096], source[64], copy[PATH_MAX];
     ENSURE(text_format_exact(source, sizeof source, "/proc/%ld/root/etc/hosts", (long)opener));
     if (!sys_read_file(source, hosts, sizeof hosts) ||
-        !text_format_exact(copy, sizeof copy, "%s/hosts-XXXXXX", temporary_dir))
+        !text_format_exact(copy, sizeof copy, "%s/hosts", mount_point))
         return false;
 
     /* A process that is privileged already stays outside, from where it can enter the nodes. */
@@ -248,18 +247,11 @@ bool sandbox_enter_network(pid_t opener, const char *temporary_dir) {
     if (!join_namespace(opener, "net") || !join_namespace(opener, "uts") || !unshare_mounts())
         return false;
 
-    /* A file of another mount namespace cannot be mounted, hence the copy. */
-    int fd = mkstemp(copy);
-    if (fd < 0)
-        return false;
-
-    const bool is_mounted = fchmod(fd, 0644) == 0 && write_file(copy, hosts) &&
-                            mount(copy, "/etc/hosts", NULL, MS_BIND, NULL) == 0;
-    const int error = errno;
-    sys_close(&fd);
-    (void)unlink(copy);
-    errno = error;
-    return is_mounted;
+    /* A file of another mount namespace cannot be mounted, hence the copy.  It must not be deleted,
+     * or nothing could be mounted over it later, so it lies in a file system of its own. */
+    return mount("tmpfs", mount_point, "tmpfs", MS_NOSUID | MS_NODEV, NULL) == 0 &&
+           write_file(copy, hosts) && mount(copy, "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
+           umount2(mount_point, MNT_DETACH) == 0;
 }
 
 /* ---- the network ------------------------------------------------------------------------ */

@@ -76,8 +76,8 @@ bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool
 bool sandbox_enter(pid_t opener);
 
 /* Enters only the network of that sandbox, with its host name and /etc/hosts.  The process keeps
- * the machine's files and processes.  It briefly creates a file in `temporary_dir`. */
-bool sandbox_enter_network(pid_t opener, const char *temporary_dir);
+ * the machine's files and processes.  `mount_point` is any directory; it is covered briefly. */
+bool sandbox_enter_network(pid_t opener, const char *mount_point);
 /* Puts all future children into a new PID namespace.  The first child is its init process, whose
  * exit kills the others.  Returns false with the error and advice in *info. */
 bool sandbox_contain_children(struct err_info *info);
