@@ -1,5 +1,6 @@
 """psycopg 3 on Patroni: ringleader with patroni --timeouts short -- pytest test_psycopg.py"""
 
+import itertools
 import os
 
 import psycopg
@@ -19,15 +20,20 @@ class Shop:
     def __init__(self, options):
         self.options = options
         self.connection = None
+        # DATABASE_URL names all hosts, but psycopg 3.1.7 gives up if the first one is silent.
+        self.hosts = itertools.cycle(os.environ["STORE_HOSTS"].split(","))
+
+    def connect(self):
+        address = {"host": next(self.hosts), "port": 5432, "user": "postgres"}
+        return psycopg.connect(
+            **address, target_session_attrs="read-write", autocommit=True, **self.options
+        )
 
     def execute(self, query):
         """Repeats the query until it succeeds, so it must be safe to execute twice."""
         while True:
             try:
-                # The URL names all hosts, and has target_session_attrs=read-write.
-                self.connection = self.connection or psycopg.connect(
-                    os.environ["DATABASE_URL"], autocommit=True, **self.options
-                )
+                self.connection = self.connection or self.connect()
                 return self.connection.execute(query)
             except psycopg.OperationalError:
                 self.connection = None
