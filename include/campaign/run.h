@@ -46,9 +46,10 @@ struct run_spec {
     uint32_t speed_permille; /* speed of the cluster's clock */
     /* Bit set of properties that must be checked; see unchecked_any_required(). */
     uint64_t required_properties;
-    bool collects_details; /* fill in run_result.details */
-    bool skips_messages;   /* do not track messages, for speed; see struct state */
-    long control_id;       /* see control_options.required_id */
+    uint32_t allowed_violations; /* bit set of properties whose violations do not fail the run */
+    bool collects_details;       /* fill in run_result.details */
+    bool skips_messages;         /* do not track messages, for speed; see struct state */
+    long control_id;             /* see control_options.required_id */
 
     const char *trace_path; /* the user's trace file; a write error ends the run */
     struct overwrite_policy overwrite;

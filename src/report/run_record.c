@@ -360,8 +360,10 @@ static void record_action(struct run_record *self, const struct event *event,
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
-        text_appendf(&label, "%s violated", property_title(event->property));
-        timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, label.data);
+        text_appendf(&label, "%s violated%s", property_title(event->property),
+                     event->expected ? " (expected)" : "");
+        timeline_add_mark(&self->timeline, event->t_us, event->expected ? MARK_NOTE : MARK_FAILURE,
+                          label.data);
     }
 }
 

@@ -1,9 +1,6 @@
-"""The test suites in assets/tests. In each, the tuned driver passes and its defaults do not.
+"""The test suites in assets/tests. In each, the tuned driver passes and its defaults do not."""
 
-assets/manual/tests.md runs the one for redis-py.
-"""
-
-# workers: 2
+# workers: 3
 # quiet: a healthy cluster must meet its own short timeouts.
 # no sanitizer: test_with.py runs the same C code.
 
@@ -32,6 +29,14 @@ def require(command, directory):
 def test_psycopg_needs_tcp_user_timeout(examples):
     require(f"{sys.executable} -c 'import psycopg'", examples.directory)
     done = examples(f"with patroni --timeouts short -- {sys.executable} -m pytest test_psycopg.py")
+
+    assert done.returncode == 0
+    assert "1 passed, 1 xfailed" in done.stdout
+
+
+@pytest.mark.needs("redis")
+def test_redis_py_needs_socket_timeout(examples):
+    done = examples(f"with redis --timeouts short -- {sys.executable} -m pytest test_redis_py.py")
 
     assert done.returncode == 0
     assert "1 passed, 1 xfailed" in done.stdout

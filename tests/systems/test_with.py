@@ -97,6 +97,12 @@ def test_only_the_command_decides_what_is_a_failure(cli, script):
     done = script("! ringleader do 'expect no leader within 1ms'")
     assert (done.returncode, saved_dirs(cli)) == (0, [])
 
+    # The second node to lead is a violation, which must not be taken for the failure.
+    usurper = "./fake --state '[ $NODE = A -o -e /run/usurp ] && echo leader || echo follower - A'"
+    usurp = "ringleader exec B -- touch /run/usurp; ringleader do 'expect leader B; +3s note later'"
+    assert script(usurp, f"{usurper} --keep kept").returncode == 0
+    assert cli.explain("kept").startswith("PASS") and "violated" in cli.explain("kept")
+
     done = script("! ringleader do 'expect no leader within 1ms'", "./fake --report report.md")
     assert (done.returncode, saved_dirs(cli)) == (0, [])
     assert "**PASS** `sh` exited with 0" in cli.read("report.md").replace("\\", "")

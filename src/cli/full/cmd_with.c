@@ -31,6 +31,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
+#include "core/trace/property.h"
 #include "report/phrases.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/print.h"
@@ -112,7 +113,7 @@ static int64_t poll_command(void *context, struct run *run) {
 
     if (self->command_status != NO_STATUS)
         run_add_expectation(run,
-                            text_temp("`%s` succeeds%s",
+                            text_temp("`%s` must exit with 0%s",
                                       text_excerpt(self->options->program[0], 100),
                                       self->command_status != 0
                                           ? text_temp(" (it exited with %d)", self->command_status)
@@ -122,8 +123,8 @@ static int64_t poll_command(void *context, struct run *run) {
     return TIME_NEVER;
 }
 
-/* The tests may provoke a violation or an unmet `expect` on purpose, so if the command succeeds,
- * the run has passed.  The trace still shows what was found. */
+/* The tests may provoke an unmet `expect` on purpose, so if the command succeeds, the run has
+ * passed. */
 static void accept_success(void *context, struct run *run, struct run_result *result) {
     const struct cluster_process *self = context;
     (void)run;
@@ -189,6 +190,8 @@ static void run_cluster(struct cluster_process *self) {
     struct reporter_request output = options_reporter(options);
     struct reporter reporter;
     spec.min_duration_us = TIME_NEVER;
+    /* The tests decide what is wrong.  Only nodes that fail by themselves are not their doing. */
+    spec.allowed_violations = ~PROPERTY_BIT(NODE_PROTOCOL);
     spec.control_id = self->first_id;
     spec.scratch_bytes_max = options_limits(options).scratch_bytes_max;
     output.format = RESULTS_FILES_ONLY;
