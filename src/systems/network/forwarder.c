@@ -63,9 +63,11 @@ struct endpoint {
 
 /* Returns a new non-blocking socket for this numeric address, or -1. */
 static int open_socket(const char *address, uint16_t port, struct endpoint *out) {
-    *out = (struct endpoint){ .v4 = { AF_INET, htons(port) }, .length = sizeof out->v4 };
+    *out = (struct endpoint){ .v4 = { .sin_family = AF_INET, .sin_port = htons(port) },
+                              .length = sizeof out->v4 };
     if (inet_pton(AF_INET, address, &out->v4.sin_addr) != 1) {
-        *out = (struct endpoint){ .v6 = { AF_INET6, htons(port) }, .length = sizeof out->v6 };
+        *out = (struct endpoint){ .v6 = { .sin6_family = AF_INET6, .sin6_port = htons(port) },
+                                  .length = sizeof out->v6 };
         (void)inet_pton(AF_INET6, address, &out->v6.sin6_addr);
     }
 
