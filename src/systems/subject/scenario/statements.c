@@ -148,8 +148,7 @@ static const char *unsupported_reason(const struct statement *statement,
     const struct system_setup *setup = system_setup(run);
 
     if (command->kind == COMMAND_CLOCK && !setup->movable_clocks)
-        return "clock jumps must be enabled when the cluster starts, with --set movable-clocks; in "
-               "the dashboard, `:movable-clocks` starts such a cluster";
+        return "clock jumps need --set movable-clocks, or `:movable-clocks` in the dashboard";
     if (command->kind == COMMAND_DISK && command_is_fault(command) && setup->has_reliable_disks)
         return "this row of the survey was started without disk faults";
     if (command->kind == COMMAND_DRIFT)
