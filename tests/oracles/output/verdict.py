@@ -161,7 +161,7 @@ DETAILS = Sentences(
     (r"an election without a quorum has two leaders during a partition; .*", lambda m: m.claimed_us() > 0),
     (r"<nodes> never ran for leader; .*",
      lambda m, names: among(names, {name for name in m.cluster.names if all(now.node[name].role == "follower" for now in m.snapshots)})),
-    (r"There were no clients, .*", lambda m: m.acknowledged == 0),
+    (r"There were no clients \(--client\), .*", lambda m: m.acknowledged == 0),
     (r"no node reports its role; .*", lambda m: not m.cluster.of("role")),
 )
 

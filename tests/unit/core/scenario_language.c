@@ -140,7 +140,7 @@ TEST(blanks_comments_and_order_do_not_matter) {
     "stop-server, call, block, unblock, reset"
 #define ALL_WORDS                                                                                  \
     COMMAND_WORDS                                                                                  \
-    ", read, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow, hide or "           \
+    ", read, expect, repair, say, ask, wait, choice, answer, riddle, stop-clock, slow, hide or "   \
     "end"
 #define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority, store"
 #define ANY_SELECTOR "one of " NODE_WORDS " or all"
@@ -508,7 +508,7 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "_ => kill,crash,wipe,revive,pause,resume,resign,tell,partition,isolate,unplug,plug,heal,"
         "cut,hold,delay,loss,duplicate,reorder,drift,clock,disk,shutdown,note,crash-manager,"
         "crash-server,pause-manager,pause-server,stop-manager,stop-server,call,block,unblock,"
-        "reset,read,expect,say,ask,wait,choice,answer,riddle,stop-clock,slow,hide,end\n"
+        "reset,read,expect,repair,say,ask,wait,choice,answer,riddle,stop-clock,slow,hide,end\n"
         "d_                     => delay,duplicate,drift,disk\n"
         "kill_                  => kill\n"
         "kill _                 => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
