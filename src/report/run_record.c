@@ -352,11 +352,12 @@ static void record_action(struct run_record *self, const struct event *event,
     add_item(self, &self->actions, event, sizeof *event);
     add_item(self, &self->contexts, &context, sizeof context);
 
-    if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
+    const bool is_note =
+        event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_PLAIN);
+    if (is_note || (event->kind == EVENT_COMMAND && command_disturbs(&event->command))) {
         caption_append_command(&event->command, &self->header, &label);
-        timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
-    } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_PLAIN)) {
-        timeline_add_mark(&self->timeline, event->t_us, MARK_NOTE, event->command.note);
+        timeline_add_mark(&self->timeline, event->t_us, is_note ? MARK_NOTE : MARK_FAULT,
+                          label.data);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {

@@ -87,7 +87,7 @@ def test_a_failing_command_gives_its_exit_code_and_a_report_with_its_notes(cli, 
     assert (done.returncode, done.stdout, saved_dirs(cli)) == (42, "kill B\n", ["ringleader-failure-1"])
     assert done.stderr.startswith("Saved in ringleader-failure-1.")
     report = cli.read("ringleader-failure-1/report.html")
-    assert re.search(r'class="remark-label[^>]*>test_&lt;b&gt;one', report)
+    assert re.search(r'class="remark-label[^>]*>note test_&lt;b&gt;one', report)
     assert "exited with 42" in report and "ringleader with ./fake -- sh -c" in report
     assert "it exited with 42" in cli.read("ringleader-failure-1/run.jsonl")
     assert (cli.directory / "ringleader-failure-1/run-logs/A.log").exists()
