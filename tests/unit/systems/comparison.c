@@ -140,6 +140,7 @@ TEST(a_word_replaces_the_numbers) {
 /* All three are being read, although nothing was written. */
 static void begin_without_clients(void) {
     begin(set_of(A));
+    clients_free(&clients);
     clients = (struct clients){ .sink = clients.sink };
     comparison = (struct comparison){ .clients = &clients, .is_by_status = true };
     comparison_request(&comparison);
