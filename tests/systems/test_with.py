@@ -126,6 +126,11 @@ def test_errors_are_told_from_failing_tests(cli, sockets, arguments, code, messa
     assert not (cli.directory / "ran").exists() and saved_dirs(cli) == []
 
 
+def test_a_command_that_ran_and_exits_with_127_gets_its_report(cli, script):
+    done = script("ringleader do 'kill B'; ./missing")
+    assert (done.returncode, saved_dirs(cli)) == (127, ["ringleader-failure-1"])
+
+
 def test_repair_runs_the_procedures_for_the_faults_since_the_last_one(script):
     steps = {
         "kill B; pause C; disk C slow 1s": "disk C works, resume C, revive B, call mend B C",

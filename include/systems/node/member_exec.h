@@ -22,8 +22,9 @@ struct member_exec_notice {
 #define MEMBER_EXPORTS_VARIABLE "RINGLEADER_EXPORTS"
 
 struct exec_result {
-    int status;     /* as a shell reports it */
-    bool was_ended; /* by the end of its node or cluster, which *info then describes */
+    int status;        /* as a shell reports it */
+    bool has_executed; /* false if the status is ours, such as 127 for a missing program */
+    bool was_ended;    /* by the end of its node or cluster, which *info then describes */
 };
 
 /* Runs `command` and waits for it.  `cluster_id` is as for control_socket_call().  `target` is one

@@ -64,7 +64,7 @@ struct cluster_process {
     const struct options *options;
     long first_id;
     int socket_fd;
-    int command_status; /* NO_STATUS until the command has exited */
+    struct exec_result command; /* its status is NO_STATUS until it has exited */
 };
 
 /* Fills in *out.  Prints errors and warnings, and returns an exit code. */
@@ -107,18 +107,18 @@ static int64_t poll_command(void *context, struct run *run) {
     if (session->pending_next < session->pending_count)
         return session->now_us;
 
-    const ssize_t count = read(self->socket_fd, &self->command_status, sizeof self->command_status);
+    const ssize_t count = read(self->socket_fd, &self->command, sizeof self->command);
     if (count < 0 && errno == EAGAIN)
         return session->now_us + STATUS_POLL_US;
 
-    if (self->command_status != NO_STATUS)
+    if (self->command.status != NO_STATUS)
         run_add_expectation(run,
                             text_temp("`%s` must exit with 0%s",
                                       text_excerpt(self->options->program[0], 100),
-                                      self->command_status != 0
-                                          ? text_temp(" (it exited with %d)", self->command_status)
+                                      self->command.status != 0
+                                          ? text_temp(" (it exited with %d)", self->command.status)
                                           : ""),
-                            self->command_status == 0);
+                            self->command.status == 0);
     run_end(run);
     return TIME_NEVER;
 }
@@ -128,7 +128,7 @@ static int64_t poll_command(void *context, struct run *run) {
 static void accept_success(void *context, struct run *run, struct run_result *result) {
     const struct cluster_process *self = context;
     (void)run;
-    if (self->command_status != 0 || result->err != ERR_NONE)
+    if (self->command.status != 0 || result->err != ERR_NONE)
         return;
 
     result->verdict.exit = EXIT_PASS;
@@ -142,9 +142,9 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
 }
 
 /* Returns true if the command ran and failed, and the user did not interrupt it. */
-static bool has_failed(int command_status) {
-    const bool did_not_run = command_status >= EXIT_WRAPPER_FAILED && command_status <= 127;
-    return command_status > 0 && !did_not_run && command_status != EXIT_SIGNAL_BASE + SIGINT;
+static bool has_failed(const struct exec_result *command) {
+    return command->has_executed && command->status != 0 &&
+           command->status != EXIT_SIGNAL_BASE + SIGINT;
 }
 
 /* Adds the run's entry.  If the command ran, its status is the reason, whatever else was found. */
@@ -157,10 +157,10 @@ static struct entry *add_entry(const struct cluster_process *self, struct result
     results->subject = results_copy_string(results, phrases_of(&run->spec.header).name);
     results->totals[SCENARIO_REAL_RUNS] = run->result.has_started;
     entry->repeat_command = results_format_command(results, &(struct command_line_edits){ 0 });
-    if (self->command_status != NO_STATUS)
+    if (self->command.status != NO_STATUS)
         entry->reason = results_copy_string(
             results, text_temp("`%s` exited with %d", text_excerpt(self->options->program[0], 100),
-                               self->command_status));
+                               self->command.status));
     return entry;
 }
 
@@ -169,7 +169,7 @@ static void save(const struct cluster_process *self, struct reporter *reporter,
                  struct campaign_run *run) {
     const bool has_not_formed = run != NULL && run->result.cause == CAUSE_NOT_STARTED &&
                                 run->result.err == ERR_NONE; /* an error has been printed */
-    const bool is_wanted = has_not_formed || has_failed(self->command_status) ||
+    const bool is_wanted = has_not_formed || has_failed(&self->command) ||
                            options_has(self->options, "keep") ||
                            options_has(self->options, "report");
     if (run == NULL || !is_wanted) {
@@ -234,7 +234,7 @@ static int run_command(char *const *command, long id, int socket_fd) {
         return EXIT_WRAPPER_FAILED;
     }
 
-    (void)!write(socket_fd, &result.status, sizeof result.status);
+    (void)!write(socket_fd, &result, sizeof result);
     return result.status;
 }
 
@@ -260,7 +260,7 @@ static int with_main(const struct options *options) {
         return EXIT_WRAPPER_FAILED;
 
     enum err err = sys_socket_pair(fds) ? ERR_NONE : ERR_NO_FD;
-    struct cluster_process cluster = { options, (long)getpid(), fds[1], NO_STATUS };
+    struct cluster_process cluster = { options, (long)getpid(), fds[1], { .status = NO_STATUS } };
     if (err == ERR_NONE)
         err = container_start(cluster_main, &cluster, fds[1], fds[0], &init, &info);
     if (err != ERR_NONE) {

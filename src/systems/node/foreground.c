@@ -35,7 +35,12 @@ bool foreground_prepare(struct foreground *self) {
     (void)sigprocmask(SIG_BLOCK, &watched, &self->original_mask);
 
     self->signal_fd = signalfd(-1, &watched, SFD_NONBLOCK | SFD_CLOEXEC);
-    return self->signal_fd >= 0;
+    return self->signal_fd >= 0 && sys_pipe(self->failure_fds);
+}
+
+void foreground_abort(const struct foreground *self, int code) {
+    (void)!write(self->failure_fds[1], "", 1);
+    _exit(code);
 }
 
 void foreground_exec(const struct foreground *self, char *const *command) {
@@ -51,7 +56,7 @@ void foreground_exec(const struct foreground *self, char *const *command) {
     const int error = errno;
     sandbox_io_write_line(STDERR_FILENO, "ringleader: cannot run ",
                           text_temp("`%s`: %s", text_excerpt(command[0], 300), strerror(error)));
-    _exit(error == ENOENT ? 127 : 126);
+    foreground_abort(self, error == ENOENT ? 127 : 126);
 }
 
 /* A terminal that hangs up signals only its session's leader, so SIGHUP is always forwarded. */
@@ -105,6 +110,7 @@ int foreground_wait(struct foreground *self, pid_t child, int hang_up_fd) {
     /* The cause of the hang-up may have killed the child first. */
     (void)sys_poll(&fds[1], 1, 0);
     self->has_hung_up |= WIFSIGNALED(status) && fds[1].revents != 0;
+    self->has_executed = read(self->failure_fds[0], &(char){ 0 }, 1) != 1;
     restore_terminal(self, WIFSIGNALED(status));
     return process_shell_status(status);
 }

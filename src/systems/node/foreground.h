@@ -12,15 +12,20 @@ struct foreground {
     int signal_fd;
     int terminal_fd; /* -1 unless this process is in the foreground of a terminal */
     struct termios terminal_settings;
-    bool has_hung_up; /* see foreground_wait() */
+    int failure_fds[2]; /* a pipe, to which the child writes if it cannot execute the command */
+    bool has_hung_up;   /* see foreground_wait() */
+    bool has_executed;  /* set by foreground_wait(), unless the child called foreground_abort() */
 };
 
 /* Saves the terminal's settings, and blocks the signals that are meant for the command.  Call
  * before fork().  Returns false and sets errno on failure. */
 bool foreground_prepare(struct foreground *self);
 
-/* Executes `command` in the child.  If that fails, prints why, and exits with 127 or 126 as a shell
- * does. */
+/* Ends the child with `code`, without having executed the command. */
+_Noreturn void foreground_abort(const struct foreground *self, int code);
+
+/* Executes `command` in the child.  If that fails, prints why, and aborts with 127 or 126 as a
+ * shell does. */
 _Noreturn void foreground_exec(const struct foreground *self, char *const *command);
 
 /* Waits for the child, and returns its status as a shell reports it.  Forwards the signals that

@@ -237,6 +237,7 @@ static enum err run_in_node(pid_t cluster, pid_t member, uint8_t node, char *con
     }
 
     out->status = foreground_wait(&foreground, pid, -1);
+    out->has_executed = foreground.has_executed;
     out->was_ended = out->status == EXIT_SIGNAL_BASE + SIGKILL && has_gone(member);
     err_info_set(info, "exec: node %s went down, which ended the command", node_name(node));
     return ERR_NONE;
@@ -284,12 +285,13 @@ static enum err run_on_app_host(const struct control_call *call, pid_t member, c
         ((getppid() == 0 && !sandbox_mount_own_proc()) || !sandbox_restore_privileges())) {
         sandbox_io_write_line(STDERR_FILENO,
                               "ringleader: cannot enter the application's host: ", strerror(errno));
-        _exit(EXIT_CANNOT_ENTER);
+        foreground_abort(&foreground, EXIT_CANNOT_ENTER);
     }
     if (pid == 0)
         foreground_exec(&foreground, command);
 
     out->status = foreground_wait(&foreground, pid, call->fd);
+    out->has_executed = foreground.has_executed;
     out->was_ended = foreground.has_hung_up;
     err_info_set(info, "the cluster has stopped, which ended the command");
     return ERR_NONE;
