@@ -29,6 +29,7 @@ struct batch {
     /* The results so far. */
     struct node_set affected_nodes;
     char commands[BATCH_COMMANDS_BYTES]; /* those that affected a node or link, one per line */
+    int unlisted_count;                  /* of the later ones, which did not fit */
     char failure[2 * EVENT_TEXT_BYTES];  /* the statement that failed, and why; or "" */
 };
 

@@ -115,8 +115,10 @@ static void on_submit(struct batch *self, const struct runner *runner,
         struct text line = text_local(EVENT_TEXT_BYTES);
         command_print(&action->commands[i], &line);
         text_append_char(&line, '\n');
-        if (length + line.length < sizeof self->commands)
+        if (self->unlisted_count == 0 && length + line.length < sizeof self->commands)
             text_copy(self->commands + length, sizeof self->commands - length, line.data);
+        else
+            self->unlisted_count++;
 
         self->affected_nodes =
             set_union(self->affected_nodes, nodes_of(&action->commands[i], node_count));

@@ -72,6 +72,8 @@ static void write_results(const struct batch *batch, struct writer *out) {
         const char *line = text_next_line(&at, end, &length);
         writer_string(out, NULL, text_temp("%.*s", (int)length, line));
     }
+    if (batch->unlisted_count > 0)
+        writer_string(out, NULL, text_temp("and %d more", batch->unlisted_count));
     writer_end(out);
 
     writer_begin(out, "affected", '[');
