@@ -53,6 +53,7 @@ struct entry {
     const char *notes, *details;   /* lines; `details` is shown only with -v */
     const char *incident, *advice; /* lines: how the run failed, and how to fix it */
     const char *log_excerpts;      /* lines; see subject_report.quote_logs */
+    const char *altered_settings;  /* lines; see subject_report.describe_setup */
     const char *repeat_command;
 
     /* Machine-readable output. */
@@ -90,6 +91,7 @@ struct results {
     bool has_checked;                              /* results_add_checked() has been called */
     const char *unchecked_reasons[PROPERTY_COUNT]; /* why no run checked each property, or "" */
     const char *setup;                             /* lines; see subject_report.describe_setup */
+    const char *altered_settings;                  /* lines; those of all runs */
     const char *notes;                             /* lines */
     const char *saved_dirs;                        /* lines */
     const char *show_command; /* command that replays the first saved failure */
@@ -151,6 +153,11 @@ void results_add_lines(struct results *self, const char **lines, const char *new
 
 /* Copies the first line of *lines to `line` and advances *lines.  Returns false at the end. */
 bool results_next_line(const char **lines, struct text *line);
+
+/* Appends `separator` and "not tested as configured: a, b and 3 more" for the names in the lines
+ * `altered_settings`.  Appends nothing if there are none.  Every verdict line ends with this. */
+void results_describe_altered(const char *altered_settings, const char *separator,
+                              struct text *out);
 
 /* Records the properties that one run or search left unchecked.  A property counts as checked if
  * any run checked it. */

@@ -18,8 +18,9 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 struct entry *run_entry_add_session(struct results *results, struct session *session,
                                     int64_t now_us, const char *name);
 
-/* Adds the description of the run's setup to results->setup.  run_entry_add() already does this. */
-void run_entry_add_setup(struct results *results, const struct campaign_run *run);
+/* Adds the description of the run's setup to results->setup.  run_entry_add() already does this.
+ * Returns the run's altered settings, as lines that the results own. */
+const char *run_entry_add_setup(struct results *results, const struct campaign_run *run);
 
 /* Appends the advice that the subject (the system under test) gives for the violated property, if
  * any.  The text is a clause, for use inside a sentence. */

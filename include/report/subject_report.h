@@ -67,8 +67,9 @@ struct subject_report {
     void (*describe_result)(const struct finished_run *run, struct text *notes,
                             struct text *details);
     /* Appends lines on the run's setup.  For a series of runs, each distinct line is printed
-     * once. */
-    void (*describe_setup)(const struct finished_run *run, struct text *out);
+     * once.  `altered` receives the names of the user's settings that did not have their
+     * configured effect, one per line and the most important first. */
+    void (*describe_setup)(const struct finished_run *run, struct text *out, struct text *altered);
     /* Appends complete sentences that always accompany the verdict. */
     void (*explain)(const struct finished_run *run, struct text *out);
     /* Appends the node log lines that are relevant to a run that did not pass.  Each may be

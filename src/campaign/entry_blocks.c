@@ -13,6 +13,8 @@
 #include "core/base/time.h"
 #include "core/trace/summary.h"
 
+enum { LINE_BYTES = 8000 };
+
 static void add_lines(struct document *document, const char *lines) {
     if (lines[0] != '\0')
         document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
@@ -35,10 +37,17 @@ static void add_store_metrics(struct document *document, enum block_kind kind,
     document_add_text(document, kind, TONE_PLAIN, line.data);
 }
 
+static void describe_reason(const struct entry *entry, struct text *out) {
+    text_append(out, entry->reason);
+    results_describe_altered(entry->altered_settings, "; ", out);
+}
+
 void entry_blocks_add(struct document *document, const struct entry *entry,
                       enum audience audience) {
+    struct text reason = text_local(LINE_BYTES);
+    describe_reason(entry, &reason);
     document_add_with_tone(document, BLOCK_RESULT, sections_verdict_tone(entry->exit_code),
-                           "%s\t%s: %s", entry_verdict_word(entry), entry->name, entry->reason);
+                           "%s\t%s: %s", entry_verdict_word(entry), entry->name, reason.data);
     if (entry->is_measured)
         add_lines(
             document,
@@ -57,7 +66,7 @@ void entry_blocks_add(struct document *document, const struct entry *entry,
 }
 
 void entry_blocks_add_setup(struct document *document, const struct results *results) {
-    struct text line = text_local(8000);
+    struct text line = text_local(LINE_BYTES);
     for (const char *at = results->setup; results_next_line(&at, &line);)
         document_add(document, BLOCK_ITEM, "%s", line.data);
 }
@@ -65,10 +74,12 @@ void entry_blocks_add_setup(struct document *document, const struct results *res
 /* ---- reports ---- */
 
 static void add_verdict(struct document *document, const struct entry *entry) {
+    struct text reason = text_local(LINE_BYTES);
+    describe_reason(entry, &reason);
     if (entry->is_skipped)
-        document_add(document, BLOCK_VERDICT, "%s\t%s", entry_verdict_word(entry), entry->reason);
+        document_add(document, BLOCK_VERDICT, "%s\t%s", entry_verdict_word(entry), reason.data);
     else
-        sections_add_verdict(document, entry->exit_code, entry->reason);
+        sections_add_verdict(document, entry->exit_code, reason.data);
 
     struct text line = text_local(4000);
     for (const char *at = entry->advice; results_next_line(&at, &line);)

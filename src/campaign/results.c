@@ -14,7 +14,7 @@
 #include "report/run_record.h"
 #include "runtime/io/version.h"
 
-enum { LINES_BYTES = 32768, REASON_BYTES = 4000 };
+enum { LINES_BYTES = 32768, REASON_BYTES = 4000, ALTERED_NAMED_MAX = 5 };
 
 struct allocation {
     struct allocation *next;
@@ -36,7 +36,7 @@ static void *allocate(struct results *self, size_t bytes) {
 void results_init(struct results *self, const struct results_kind *kind) {
     *self = (struct results){ .kind = kind, .version = program_version, .shard = { 1, 1 } };
     self->subject = self->command = self->missing_shards = self->reason = "";
-    self->setup = self->notes = self->saved_dirs = self->show_command = "";
+    self->setup = self->altered_settings = self->notes = self->saved_dirs = self->show_command = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self->unchecked_reasons[i] = "";
@@ -110,7 +110,7 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
                              .group = results_copy_string(self, group),
                              .summary = summary_unmeasured() };
     entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
-    entry->log_excerpts = "";
+    entry->log_excerpts = entry->altered_settings = "";
     entry->label = entry->repeat_command = entry->extra_json = entry->loaded_json = "";
     return append(self, entry) ? entry : NULL;
 }
@@ -141,6 +141,21 @@ void results_add_lines(struct results *self, const char **lines, const char *new
 
     if (!text_equal(all.data, *lines))
         *lines = results_copy_string(self, all.data);
+}
+
+void results_describe_altered(const char *altered_settings, const char *separator,
+                              struct text *out) {
+    struct text name = text_local(REASON_BYTES);
+    int count = 0;
+    while (results_next_line(&altered_settings, &name)) {
+        if (++count == 1)
+            text_appendf(out, "%snot tested as configured: %s", separator, name.data);
+        else if (count <= ALTERED_NAMED_MAX)
+            text_appendf(out, ", %s", name.data);
+    }
+
+    if (count > ALTERED_NAMED_MAX)
+        text_appendf(out, " and %d more", count - ALTERED_NAMED_MAX);
 }
 
 static void intersect_unchecked(struct results *self, const char *const reasons[PROPERTY_COUNT]) {
@@ -191,6 +206,7 @@ static void merge_totals(struct results *self, const struct results *shard) {
 void results_merge(struct results *self, struct results *shard) {
     merge_totals(self, shard);
     results_add_lines(self, &self->setup, shard->setup);
+    results_add_lines(self, &self->altered_settings, shard->altered_settings);
     results_add_lines(self, &self->notes, shard->notes);
     results_add_lines(self, &self->saved_dirs, shard->saved_dirs);
     if (self->show_command[0] == '\0')
@@ -299,6 +315,7 @@ void results_conclude(struct results *self, int signal) {
     }
 
     const int kind_exit = self->kind->conclude(self, &reason);
+    results_describe_altered(self->altered_settings, "; ", &reason);
     self->exit_code =
         signal != 0 ? EXIT_SIGNAL_BASE + signal : exit_code_most_severe(self->exit_code, kind_exit);
     self->reason = results_copy_string(self, reason.data);

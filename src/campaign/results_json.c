@@ -72,6 +72,7 @@ static const struct saved_field head_fields[] = {
     { "remaining", SAVED_COUNT, IF_SET(results, runs_remaining) },
     { "missing", SAVED_STRING, IF_SET(results, missing_shards) },
     { "setup", SAVED_LINES, IF_SET(results, setup) },
+    { "altered_settings", SAVED_LINES, IF_SET(results, altered_settings) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },
     { "saved", SAVED_LINES, IF_SET(results, saved_dirs) },
     { "show", SAVED_STRING, IF_SET(results, show_command) },
@@ -92,6 +93,7 @@ static const struct saved_field entry_fields[] = {
     { "fault_us", SAVED_COUNT, IF_SET(entry, fault_duration_us) },
     { "repeat", SAVED_STRING, IF_SET(entry, repeat_command) },
     { "reason", SAVED_STRING, ALWAYS(entry, reason) },
+    { "altered_settings", SAVED_LINES, IF_SET(entry, altered_settings) },
     { 0 },
 };
 

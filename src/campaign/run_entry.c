@@ -402,15 +402,17 @@ static void add_descriptions(struct results *results, const struct campaign_run 
         entry->incident = format_text(results, run, describe_incident);
 }
 
-void run_entry_add_setup(struct results *results, const struct campaign_run *run) {
+const char *run_entry_add_setup(struct results *results, const struct campaign_run *run) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
     if (report->describe_setup == NULL || !run->spec.collects_details)
-        return;
+        return "";
 
     const struct finished_run finished = finished_run_of(run);
-    struct text lines = text_local(TEXT_BYTES);
-    report->describe_setup(&finished, &lines);
+    struct text lines = text_local(TEXT_BYTES), altered = text_local(TEXT_BYTES);
+    report->describe_setup(&finished, &lines, &altered);
     results_add_lines(results, &results->setup, lines.data);
+    results_add_lines(results, &results->altered_settings, altered.data);
+    return results_copy_string(results, altered.data);
 }
 
 struct entry *run_entry_add(struct results *results, const struct campaign_run *run,
@@ -434,7 +436,7 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 
     entry->reason = format_text(results, run, describe_reason);
     entry->log_excerpts = format_text(results, run, describe_log_excerpts);
-    run_entry_add_setup(results, run);
+    entry->altered_settings = run_entry_add_setup(results, run);
     results_json_add_members(results, entry, write_extra_json, run);
     if (entry->is_measured) {
         add_descriptions(results, run, entry);

@@ -105,6 +105,7 @@ static void add_series_verdict(const struct results *results, const struct entry
 
     describe_counts(group->entries, group->count, &counts);
     list_failed_seeds(group, &counts);
+    results_describe_altered(shown->altered_settings, "; ", &counts);
     document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_label(exit), shown->group, counts.data);
     if (exit == EXIT_PASS)
         document_add_text(out, BLOCK_LINES, TONE_PLAIN, shown->advice);

@@ -28,6 +28,7 @@ def test_the_result_lists_the_files_their_changes_and_the_settings(cli):
     assert config["files"] == ["main.conf", "my more.conf"]
     assert len(config["replaced"]) == 4
     assert config["dropped"] == [{"file": "main.conf", "name": "notify", "reason": "command"}]
+    assert run["altered_settings"] == ["notify"]
     timeout = {"name": "timeout", "value": "5 s", "source": "read", "nodes": ["A", "B"]}
     assert run["settings"][0] == timeout
 

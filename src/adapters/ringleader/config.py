@@ -40,18 +40,27 @@ _COMMON_HOST = re.compile(r"(^|//)(\*|0\.0\.0\.0|localhost|127\.0\.0\.1|\[?::[1*
 
 
 class Reason(Enum):
-    """Why a setting is replaced or dropped."""
+    """Why a setting is replaced or dropped. The reason decides whether the verdict line names it.
+
+    The first four are relocations, and appear only in the notes. Use them only if the subject
+    behaves as it does in production: each address, path or identity is mapped to one of ours, and
+    an empty, missing or partial list stays so. A command that is only given our paths is PATH.
+
+    With any other reason, the verdict line ends in "not tested as configured: NAME". Prefer keeping
+    a setting to reporting it, and do not mark one whose value is already the one that we need."""
 
     ADDRESS = "address"
-    PEERS = "peers"
+    PEERS = "peers"  # the names and IDs of nodes, and lists of them
     PATH = "path"
+    PROCESS = "process"  # daemon mode, user, logging, sizes of caches
+
+    BEHAVIOUR = "behaviour"  # affects replication, elections or recovery, and cannot be kept
     CERTIFICATE = "certificate"
     COMMAND = "command"
-    PROCESS = "process"  # daemon mode, user, logging, memory sizes
     ACCESS = "access"  # would lock out our clients or nodes
     SERVICE = "service"  # an external service, such as mail or metrics
     INSTALLED = "installed"  # needs a plugin, a locale or similar
-    UNSET = "unset"  # see System.list_defaults()
+    UNSET = "unset"  # in no file, but we set it: see System.list_defaults()
 
 
 @dataclass(frozen=True)

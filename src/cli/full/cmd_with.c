@@ -47,6 +47,8 @@
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/setup.h"
 
 #define STATUS_POLL_US (20 * US_PER_MS)
 enum { NO_STATUS = -1 };
@@ -89,14 +91,23 @@ static int make_header(const struct options *options, struct trace_header *out) 
     return diagnostics_print(&diagnostics);
 }
 
+/* The verdict is the command's, so this cannot be part of a verdict line. */
+static void warn_of_altered_settings(const struct trace_header *header) {
+    struct text names = text_local(2 * CHANGES_BYTES), line = text_local(2 * CHANGES_BYTES);
+    config_changes_list_altered(&system_setup(header)->changes, &names);
+    results_describe_altered(names.data, "ringleader: ", &line);
+    if (line.length > 0)
+        print(stderr, "%s\n", line.data);
+}
+
 static void announce_ready(void *context, struct run *run, const struct event *event) {
     const struct cluster_process *self = context;
     const long id = control_socket_own_id();
-    (void)run;
     if (event->kind != EVENT_READY)
         return;
 
     waiting_disable();
+    warn_of_altered_settings(&run_session(run)->header);
     (void)!write(self->socket_fd, &id, sizeof id);
 }
 

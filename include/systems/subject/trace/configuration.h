@@ -60,6 +60,13 @@ struct change_group {
     const char *names; /* borrowed; the names not yet returned by change_group_next_name() */
 };
 
+/* Returns the sentence that explains a REASON, or the reason itself if it is unknown. */
+const char *config_explain_reason(const char *reason);
+
+/* Appends the names of the changes that can alter the subject's behaviour, one per line and the
+ * most important first.  These are all except relocations, which have the reason `address`,
+ * `peers`, `path` or `process`. */
+void config_changes_list_altered(const struct config_changes *self, struct text *out);
 /* Adds a change "REASON\tFILE\tNAME", ignoring duplicates. */
 void config_changes_add(struct config_changes *self, enum change_kind kind, const char *change);
 /* Parses the line at *at, and advances *at.  Returns false at the end. */

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
@@ -273,10 +272,12 @@ static void describe_unexpected(const struct trace_header *header,
     describe_overrides(header, settings, out);
 }
 
-void configuration_describe(const struct finished_run *run, struct text *out) {
+void configuration_describe(const struct finished_run *run, struct text *out,
+                            struct text *altered) {
     const struct server_settings *settings = settings_of(run);
     if (system_setup(run->header)->config_paths[0] != '\0') {
         configuration_describe_plan(run->header, out);
+        config_changes_list_altered(&system_setup(run->header)->changes, altered);
         describe_common(settings, SOURCE_REPORTED, "Read back from the nodes:", out);
         describe_common(settings, SOURCE_CONFIGURED, "Set on the nodes, but not read back:", out);
     }
@@ -287,28 +288,6 @@ void configuration_describe(const struct finished_run *run, struct text *out) {
 }
 
 /* ---- tables ---- */
-
-static const char *explain_reason(const char *reason) {
-    static const char *const reasons[][2] = {
-        { "address", "The nodes had their own names, network and ports." },
-        { "peers", "The test's nodes formed a new, separate cluster." },
-        { "path", "Only the files and directories of the run were used." },
-        { "certificate", "The certificates and keys of other machines were not used." },
-        { "command", "A command written for other machines could be unsafe to run." },
-        { "process",
-          "The test bench chose the program, and its user, log, priority and resource limits." },
-        { "access", "The test's clients and nodes needed full access." },
-        { "service", "Auxiliary services, such as mail or metrics, were not run." },
-        { "installed", "The plugins, locales and time zones of other machines were not used." },
-        { "unset", "Not set in any file; the test bench's value replaced the server's default." },
-    };
-    for (size_t i = 0; i < COUNT_OF(reasons); i++) {
-        if (text_equal(reason, reasons[i][0]))
-            return reasons[i][1];
-    }
-
-    return reason;
-}
 
 static void add_changes(struct document *document, const struct config_changes *changes) {
     static const char *const verbs[CHANGE_KIND_COUNT] = { "replaced", "left out" };
@@ -324,7 +303,7 @@ static void add_changes(struct document *document, const struct config_changes *
             struct text names = text_local(2 * CHANGES_BYTES);
             append_names(group, &names);
             document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", group.file, names.data, verbs[kind],
-                         explain_reason(group.reason));
+                         config_explain_reason(group.reason));
         }
     }
 

@@ -14,7 +14,7 @@
 void configuration_describe_plan(const struct trace_header *header, struct text *out);
 /* Implements describe_setup() of struct subject_report.  Without --config, appends only unexpected
  * facts, such as settings that differ between nodes. */
-void configuration_describe(const struct finished_run *run, struct text *out);
+void configuration_describe(const struct finished_run *run, struct text *out, struct text *altered);
 /* Adds the tables of versions, files, changes and settings, omitting empty ones. */
 void configuration_add_tables(struct document *document, const struct run_record *record);
 /* Writes the JSON members "config", "settings" and "versions", if the run has them. */

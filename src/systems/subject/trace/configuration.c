@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
@@ -79,6 +80,42 @@ struct node_set config_parse_scope(const char **argument) {
 
 /* ---- changes ---- */
 
+/* A change of a lower rank is more likely to affect a failover. */
+enum { RANK_RELOCATION = 4, RELOCATIONS_BYTES = CHANGES_BYTES * 3 / 4 };
+
+/* See Reason in the adapters' config.py. */
+static const struct change_reason {
+    const char *name;
+    int rank;
+    const char *explanation;
+} reasons[] = {
+    { "behaviour", 0, "The test bench could not reproduce the configured behaviour." },
+    { "command", 1, "A command written for other machines could be unsafe to run." },
+    { "unset", 1, "Not set in any file; the test bench's value replaced the server's default." },
+    { "service", 2, "Auxiliary services, such as mail or metrics, were not run." },
+    { "installed", 2, "The plugins, locales and time zones of other machines were not used." },
+    { "access", 3, "The test's clients and nodes needed full access." },
+    { "certificate", 3, "The certificates and keys of other machines were not used." },
+    { "address", RANK_RELOCATION, "The nodes had their own names, network and ports." },
+    { "peers", RANK_RELOCATION, "The test's nodes formed a new, separate cluster." },
+    { "path", RANK_RELOCATION, "Only the files and directories of the run were used." },
+    { "process", RANK_RELOCATION,
+      "The test bench chose the program, and its user, log, priority and resource limits." },
+};
+
+static struct change_reason find_reason(const char *name) {
+    for (size_t i = 0; i < COUNT_OF(reasons); i++) {
+        if (text_equal(name, reasons[i].name))
+            return reasons[i];
+    }
+
+    return (struct change_reason){ name, 0, name };
+}
+
+const char *config_explain_reason(const char *reason) {
+    return find_reason(reason).explanation;
+}
+
 bool config_changes_next(const char **at, struct change_group *out) {
     *at += strspn(*at, "\n");
     if (**at == '\0')
@@ -123,7 +160,31 @@ void config_changes_add(struct config_changes *self, enum change_kind kind, cons
         text_appendf(&more, "\t%s", name);
     else
         text_appendf(&more, "%s\t%s\t%s\n", added.reason, added.file, name);
-    self->omitted_count += !insert(lines, CHANGES_BYTES, (size_t)(end - lines), more.data);
+
+    /* Relocations leave room for the changes that the verdict must name. */
+    const bool is_relocation = find_reason(added.reason).rank == RANK_RELOCATION;
+    self->omitted_count += !insert(lines, is_relocation ? RELOCATIONS_BYTES : CHANGES_BYTES,
+                                   (size_t)(end - lines), more.data);
+}
+
+static void list_names(const char *lines, int rank, struct text *out) {
+    for (struct change_group group; config_changes_next(&lines, &group);) {
+        if (find_reason(group.reason).rank != rank)
+            continue;
+
+        for (char name[CHANGE_FIELD_BYTES]; change_group_next_name(&group, name);) {
+            const char *line = text_temp("\n%s\n", name);
+            if (!text_starts_with(out->data, line + 1) && strstr(out->data, line) == NULL)
+                text_append(out, line + 1);
+        }
+    }
+}
+
+void config_changes_list_altered(const struct config_changes *self, struct text *out) {
+    for (int rank = 0; rank < RANK_RELOCATION; rank++) {
+        for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++)
+            list_names(self->lines[kind], rank, out);
+    }
 }
 
 /* ---- settings ---- */
