@@ -179,11 +179,11 @@ def pytest_generate_tests(metafunc):
         metafunc.parametrize("system", systems)
 
 
-def kill_leader(cli, system, change=Cluster(), program=None, **variables):
+def kill_leader(cli, system, change=Cluster(), program=None, row="kill", **variables):
     healthy = TABLE[system].healthy
     options = f"--timeouts short {healthy.options} {change.options}"
     settings = f"{healthy.settings} {change.settings}"
-    return cli.survey("kill", f"{options} -- {program or system} {settings}", **variables)
+    return cli.survey(row, f"{options} -- {program or system} {settings}", **variables)
 
 
 def killed_node(row):
@@ -213,6 +213,15 @@ def test_a_healthy_cluster_passes(cli, system):
 
     if (ADAPTERS / f"logs/{system.replace('valkey', 'redis')}.logs").exists():
         assert_logs_match_trace(cli, row)
+
+
+def test_a_healthy_cluster_fails_over_three_times(cli, system):
+    row = kill_leader(cli, system, row="repeated-failover", RINGLEADER_ASSUME_QUIET="")
+    rounds = row["passed_rounds"]
+
+    assert row["exit"] == PASS, row["reason"]
+    assert len(rounds) == 3
+    assert all(one["new_leader"] not in (None, one["old_leader"]) for one in rounds)
 
 
 def test_a_foreign_file_is_rejected_before_anything_starts(cli, system):

@@ -215,8 +215,8 @@ def test_a_correct_lock_passes_and_its_faults_outlast_the_lease(cli):
     assert rerun(cli, row, f"{SERVICE} {FLOCK}").returncode == PASS
 
 
-def test_a_lock_that_is_never_freed_fails_the_row_without_a_fault(cli):
-    row = cli.survey("no-fault", f"--lease 1s --set fault-time=1s,wait-timeout=15s {SERVICE} {MKDIR}")
+def test_a_lock_that_is_never_freed_fails_the_last_step(cli):
+    row = cli.survey("standby-restart", f"--lease 1s --set wait-timeout=15s {SERVICE} {MKDIR}")
 
     assert row["phases"]["recovery"]["last_step"]["result"] == "failed"
     assert rerun(cli, row, f"{SERVICE} {MKDIR}").returncode == FAIL

@@ -28,7 +28,8 @@ void survey_fault_format_injection(const struct fault_template *self, struct fau
 const char *survey_fault_repair(const struct fault_template *self);
 /* Returns the key under which a system's definition file lists the operator procedures for this
  * fault.  is_rolling selects the part of the row in which the nodes restart one by one. */
-const char *survey_fault_procedure_key(const struct fault_template *self, bool is_rolling);
+const char *survey_fault_procedure_key(const struct fault_template *self,
+                                       const struct trace_header *header, bool is_rolling);
 
 /* Returns the named fault, or NULL if it does not apply to header->subject (the system under
  * test). */

@@ -22,7 +22,7 @@ enum { LINKS_MAX = NODES_MAX * NODES_MAX };
 _Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names each fault");
 
 static const struct option_row survey_options[] = {
-    { "fault-time", "DUR", "minimum duration of each fault, and of a service's no-fault row",
+    { "fault-time", "DUR", "minimum duration of each fault, and of a service's long baselines",
       TAKES_DURATION, .min = 1, .is_setting = true },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_CHOICES,
       .choice_at = survey_fault_name_at },

@@ -25,6 +25,7 @@
 enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 
 #define LEASE_ADVICE "give the lock a lease, and make the waiting instances retry"
+#define RETRY_ADVICE "make an instance keep retrying the lock, also after it has lost it"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
 static void add_recommendation(struct advice *out, const char *recommendation) {
@@ -50,7 +51,7 @@ static bool shuts_holder_down(const struct survey_row *row) {
 /* Returns the time from the fault until another instance worked, or 0 if none did. */
 static int64_t takeover_us(const struct survey_row *row) {
     const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
-    return phase->successor != NODE_NONE ? phase->takeover_us - row->fault_us : 0;
+    return phase->successor != NODE_NONE ? phase->takeover_us - row->last_fault_us : 0;
 }
 
 /* A period in which an instance waited for a response from the lock store. */
@@ -120,7 +121,7 @@ static void explain_overlap(const struct survey_row *row, const struct work_over
                             struct advice *out) {
     const char *old = node_name(overlap->old_holder);
     const int64_t end_reported_us = row->service.work.instance[overlap->old_holder].ended_us;
-    const bool has_reported_end = end_reported_us > row->fault_us;
+    const bool has_reported_end = end_reported_us > row->last_fault_us;
     const bool is_ongoing =
         row->service.is_split_brain_ongoing &&
         overlap->number == row->service.work.lock[overlap->lock_index].overlap.number;
@@ -175,10 +176,13 @@ static void describe_split_brain(const struct survey_row *row, struct advice *ou
 
 static void explain_no_failover(const struct survey_row *row, struct advice *out) {
     const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
-    if (row->was_forced_down)
+    const bool has_no_successor =
+        phase->successor == NODE_NONE && phase->problem == PROBLEM_NOT_SERVED;
+    if (row->was_forced_down && targets_holder(row))
         add_recommendation(out, "release the lock on SIGTERM, and exit");
-    else if (phase->successor == NODE_NONE && phase->problem == PROBLEM_NOT_SERVED &&
-             targets_holder(row))
+    else if (has_no_successor && row->round_count > 0)
+        add_recommendation(out, RETRY_ADVICE);
+    else if (has_no_successor && targets_holder(row))
         add_recommendation(out, row->service.fault_command == COMMAND_KILL
                                     ? "give the lock a lease, or let the store close unresponsive "
                                       "connections (TCP keepalive)"
@@ -209,9 +213,7 @@ static void explain_no_final_takeover(const struct survey_row *row, struct advic
     if (row->phase[PHASE_LAST_STEP].successor != NODE_NONE || row->service.is_store_wiped)
         return;
 
-    add_recommendation(out, row->phase[PHASE_FAILOVER].successor != NODE_NONE
-                                ? "make a waiting instance keep retrying the lock"
-                                : LEASE_ADVICE);
+    add_recommendation(out, row->last_survivor != NODE_NONE ? RETRY_ADVICE : LEASE_ADVICE);
 }
 
 static void describe_two_successors(const struct survey_row *row, const struct work *work,

@@ -61,11 +61,14 @@ static void describe_details(const struct survey_row *row, struct text *out) {
     }
 
     for (enum survey_phase phase = 0; phase < SURVEY_PHASE_COUNT; phase++) {
-        if (phase == PHASE_LAST_STEP && !survey_row_has_last_step(row))
+        if ((phase == PHASE_FAULT && !survey_row_has_fault(row)) ||
+            (phase == PHASE_LAST_STEP && !survey_row_has_last_step(row)))
             break;
 
         evidence_describe_labelled(row, phase, out);
         text_append_char(out, '\n');
+        if (phase == PHASE_BASELINE)
+            evidence_describe_rounds(row, out);
     }
 
     if (survey_row_final_takeover_us(row) != SUMMARY_UNMEASURED)
@@ -216,14 +219,13 @@ static void describe_service(const struct campaign_run *run, const struct entry 
 
 /* ---- both ---- */
 
-/* An election that only the repair made possible is not a failover. */
-static void mark_lower_bounds(struct summary *summary, const struct phase_evidence *failover,
-                              bool was_down) {
-    summary->is_lower_bound = was_down;
+/* An election that only the repair made possible is not a failover.  pending_us is how long the row
+ * waited for one, or 0 if none was possible. */
+static void discard_failover(struct summary *summary, int64_t pending_us) {
     summary->failover_us = SUMMARY_UNMEASURED;
     summary->is_busy[SUMMARY_FAILOVER] = false;
-    summary->leadership = LEADERSHIP_VACANT;
-    summary->failover_pending_us = failover->until_us - failover->from_us;
+    summary->leadership = pending_us > 0 ? LEADERSHIP_VACANT : LEADERSHIP_UNKNOWN;
+    summary->failover_pending_us = pending_us;
 }
 
 /* A row's times exclude its last step and the final read of a store, but lost or repeated writes
@@ -247,13 +249,21 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
 
     const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
     const struct fault_survey *fault = row->plan.fault->survey;
-    if (row->was_down_at_repair ||
+    const bool has_failover_phase = survey_row_has_fault(row) && !fault->is_total_outage;
+    const int64_t pending_us = has_failover_phase ? failover->until_us - failover->from_us : 0;
+
+    summary->is_lower_bound = row->was_down_at_repair;
+    if (!has_failover_phase ||
         (failover->problem != PROBLEM_NONE && failover->problem != PROBLEM_APP))
-        mark_lower_bounds(summary, failover, row->was_down_at_repair);
-    if (entry->has_store_summary && row->repair_us != TIME_NEVER &&
-        (failover->problem == PROBLEM_STORE_DOWN ||
-         (fault->is_total_outage && fault->sequence == SEQUENCE_FAILOVER)))
-        mark_lower_bounds(&entry->store_summary, failover, entry->store_summary.downtime_us > 0);
+        discard_failover(summary, pending_us);
+
+    struct summary *store = &entry->store_summary;
+    if (entry->has_store_summary &&
+        (!has_failover_phase || failover->problem == PROBLEM_STORE_DOWN)) {
+        store->is_lower_bound = store->downtime_us > 0 && row->repair_us != TIME_NEVER &&
+                                fault->sequence != SEQUENCE_RESTART;
+        discard_failover(store, pending_us);
+    }
 }
 
 /* The worst phase that did not pass becomes the reason, unless a property was violated.  The others
@@ -285,7 +295,11 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
         entry->exit_code == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
     if (entry->is_skipped)
         evidence_describe(row, PHASE_FAULT, &advice->reason);
-    if (row->was_forced_down && row->plan.fault->survey->sequence != SEQUENCE_NO_FAULT)
+    if (row->round_count > 0 && row->round_count < SURVEY_ROUNDS &&
+        survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
+        text_appendf(&advice->notes, "the row ended in round %d of %d\n", row->round_count + 1,
+                     SURVEY_ROUNDS);
+    if (row->was_forced_down)
         text_appendf(&advice->notes, "the shutdown of %s took over %s, and was forced\n",
                      short_names(row->targets).data, summary_time(SURVEY_SHUTDOWN_GRACE_US).data);
 
@@ -434,8 +448,8 @@ void survey_entry_widen_table(struct results *results, const struct trace_header
     if (setup->groups.has_job && setup->every_us > 0)
         *columns |= 1 << SKIPPED_JOBS_COLUMN;
 
-    const struct short_text procedure =
-        action_for_fault(setup->post_fault_actions, survey_fault_procedure_key(fault, false));
+    const struct short_text procedure = action_for_fault(
+        setup->post_fault_actions, survey_fault_procedure_key(fault, header, false));
     widen_name_column(results,
                       results->totals[SURVEY_REPEATS] > 1 ? "  worst of 10" : SURVEY_HEADING);
     widen_name_column(

@@ -88,12 +88,27 @@ static void describe_skipped(const struct survey_row *row, enum survey_phase whi
 
 /* ---- failed and inconclusive phases ---- */
 
+/* Says in which round the phase was, if the row has several. */
+static void describe_round(const struct survey_row *row, enum survey_phase which,
+                           struct text *out) {
+    if (which == PHASE_BASELINE || which == PHASE_LAST_STEP)
+        return;
+
+    if (row->round_count > 0)
+        text_appendf(out, "in round %d, after the fault of %s, ", row->round_count + 1,
+                     short_names(row->targets).data);
+    else if (row->is_rolling && which == PHASE_FAILOVER &&
+             row->repair_us >= row->phase[which].until_us)
+        text_appendf(out, "while %s was down, ", short_names(row->targets).data);
+}
+
 static void describe_not_passed(const struct survey_row *row, enum survey_phase which,
                                 struct text *out) {
     const struct phase_evidence *phase = &row->phase[which];
     const struct short_text waited = summary_time(phase->until_us - phase->from_us);
     const char *noun = survey_row_tests_service(row) ? "instance" : "node";
 
+    describe_round(row, which, out);
     if (phase->problem == PROBLEM_VIOLATION)
         text_append(out, "a property was violated");
     else if (phase->problem == PROBLEM_APP)
@@ -120,6 +135,12 @@ static void describe_not_passed(const struct survey_row *row, enum survey_phase 
         text_appendf(out, "%s led%s, but after %s %s", node_name(phase->successor),
                      which == PHASE_LAST_STEP ? " in the last step" : "", waited.data,
                      phase->problem_text);
+    else if (which == PHASE_LAST_STEP && phase->problem == PROBLEM_NOT_SERVED &&
+             row->last_survivor != NODE_NONE)
+        text_appendf(out,
+                     "%s did not take the lock again within %s when the other instances were "
+                     "crashed in the last step",
+                     node_name(row->last_survivor), waited.data);
     else if (which == PHASE_LAST_STEP && phase->problem == PROBLEM_NOT_SERVED)
         text_appendf(out, "no %s took over within %s when the leader was crashed in the last step",
                      noun, waited.data);
@@ -155,6 +176,17 @@ void evidence_describe_labelled(const struct survey_row *row, enum survey_phase 
     text_appendf(out, "%s %s: ", survey_phase_names[phase],
                  result == PHASE_NOT_REACHED ? "not reached" : result_names[result]);
     evidence_describe(row, phase, out);
+}
+
+void evidence_describe_rounds(const struct survey_row *row, struct text *out) {
+    for (int i = 0; i < row->round_count; i++) {
+        const struct survey_round *round = &row->rounds[i];
+        text_appendf(out, "round %d passed", i + 1);
+        if (round->leader != NODE_NONE && round->successor != NODE_NONE)
+            text_appendf(out, ": %s took over from %s", node_name(round->successor),
+                         node_name(round->leader));
+        text_append_char(out, '\n');
+    }
 }
 
 static void describe_procedure(const struct operator_procedure *call, const char *when,
@@ -260,16 +292,8 @@ static void begin_phase_json(struct writer *out, const struct survey_row *row,
     }
 }
 
-void evidence_write_json(const struct survey_row *row, struct writer *out) {
-    writer_begin(out, "impact", '{');
-    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
-        if (row->impacts.count[impact] > 0)
-            writer_put(out, impact_names[impact], row->impacts.count[impact]);
-    }
-    writer_end(out);
-
-    writer_begin(out, "phases", '{');
-    for (enum survey_phase phase = 0; phase < PHASE_RECOVERY; phase++) {
+static void write_phases_of_fault(struct writer *out, const struct survey_row *row) {
+    for (enum survey_phase phase = PHASE_FAULT; phase < PHASE_RECOVERY; phase++) {
         begin_phase_json(out, row, phase, row->phase[phase].result);
         writer_end(out);
     }
@@ -285,5 +309,34 @@ void evidence_write_json(const struct survey_row *row, struct writer *out) {
     }
 
     writer_end(out);
+}
+
+static void write_rounds(struct writer *out, const struct survey_row *row) {
+    writer_begin(out, "passed_rounds", '[');
+    for (int i = 0; i < row->round_count; i++) {
+        writer_begin(out, NULL, '{');
+        writer_put(out, "old_leader", name_or_null(row->rounds[i].leader));
+        writer_put(out, "new_leader", name_or_null(row->rounds[i].successor));
+        writer_end(out);
+    }
+    writer_end(out);
+}
+
+void evidence_write_json(const struct survey_row *row, struct writer *out) {
+    writer_begin(out, "impact", '{');
+    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
+        if (row->impacts.count[impact] > 0)
+            writer_put(out, impact_names[impact], row->impacts.count[impact]);
+    }
+    writer_end(out);
+
+    if (row->plan.fault->survey->sequence == SEQUENCE_REPEATED)
+        write_rounds(out, row);
+
+    writer_begin(out, "phases", '{');
+    begin_phase_json(out, row, PHASE_BASELINE, row->phase[PHASE_BASELINE].result);
+    writer_end(out);
+    if (survey_row_has_fault(row))
+        write_phases_of_fault(out, row);
     writer_end(out);
 }

@@ -15,11 +15,14 @@ void evidence_describe(const struct survey_row *row, enum survey_phase phase, st
 /* Like evidence_describe(), prefixed with the name and result of the phase. */
 void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
                                 struct text *out);
+/* Appends a line for each round of a repeated failover that has passed. */
+void evidence_describe_rounds(const struct survey_row *row, struct text *out);
 /* Appends a line for each operator procedure that ran during the row. */
 void evidence_describe_procedures(const struct survey_row *row, struct text *out);
 /* If the phase is inconclusive, appends a line that names the option that could make it
  * conclusive. */
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out);
 
-/* Writes the JSON members `impact` and `phases` of the row; see assets/manual/traces.md. */
+/* Writes the JSON members `impact`, `passed_rounds` and `phases` of the row; see
+ * assets/manual/traces.md. */
 void evidence_write_json(const struct survey_row *row, struct writer *out);

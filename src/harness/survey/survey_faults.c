@@ -64,10 +64,20 @@ const char *survey_fault_repair(const struct fault_template *self) {
     return self->repair != NULL ? self->repair : base_template_of(self)->repair;
 }
 
-const char *survey_fault_procedure_key(const struct fault_template *self, bool is_rolling) {
-    if (is_rolling || self->survey->sequence == SEQUENCE_UPGRADE)
+const char *survey_fault_procedure_key(const struct fault_template *self,
+                                       const struct trace_header *header, bool is_rolling) {
+    switch (self->survey->sequence) {
+    case SEQUENCE_UPGRADE:
         return "rolling-restart";
-    return self->survey->sequence == SEQUENCE_MIXED_VERSIONS ? self->based_on : self->name;
+    case SEQUENCE_MIXED_VERSIONS:
+        return is_rolling ? "rolling-restart" : self->based_on;
+    case SEQUENCE_ROLLING: /* a node that is held down needs a failover, not maintenance mode */
+        return system_setup(header)->has_app ? self->based_on : self->name;
+    case SEQUENCE_REPEATED:
+        return self->based_on;
+    default:
+        return self->name;
+    }
 }
 
 static bool applies_to_run(const struct fault_survey *fault, const struct trace_header *header) {

@@ -120,11 +120,7 @@ static void describe_worst(const struct entry *worst, struct text *out) {
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit_code == EXIT_USAGE)
         text_append(out, worst->reason);
     else if (worst->exit_code != EXIT_PASS && is_baseline)
-        text_appendf(out, "%s, %s",
-                     worst->metrics[SURVEY_FAILED_BY] == SURVEY_FAILED_BEFORE_FAULT
-                         ? "without any fault"
-                         : "after the restart of a waiting instance",
-                     worst->reason);
+        text_appendf(out, "without any fault, %s", worst->reason);
     else if (worst->exit_code != EXIT_PASS)
         text_appendf(out, "with %s, %s", fault, worst->reason);
     else

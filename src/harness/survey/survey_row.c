@@ -369,14 +369,20 @@ static bool await_goal(const struct row_step *self, struct phase_evidence *phase
 
 /* ---- baseline ---- */
 
+/* A long baseline shows a lock that is never renewed.  Before a failover, it shows standbys that
+ * stop competing after a while. */
+static bool has_long_baseline(const struct survey_row *row) {
+    return !survey_row_has_fault(row) || (survey_row_tests_service(row) &&
+                                          row->plan.fault->survey->sequence == SEQUENCE_REPEATED);
+}
+
 static bool check_baseline(const struct row_step *self) {
     struct phase_evidence *phase = &self->row->phase[PHASE_BASELINE];
     if (self->is_first_call)
         begin_phase(self, PHASE_BASELINE, timeout_us(self, 0));
 
     const int64_t until_us =
-        phase->from_us +
-        (self->fault->sequence == SEQUENCE_NO_FAULT ? soak_us(self) : window_us(self));
+        phase->from_us + (has_long_baseline(self->row) ? soak_us(self) : window_us(self));
     observe_service(self, phase);
     if (has_failed(self) && self->now_us >= until_us) {
         phase->problem = PROBLEM_VIOLATION;
@@ -390,14 +396,46 @@ static bool check_baseline(const struct row_step *self) {
 
 /* ---- fault ---- */
 
+/* Returns the names of `nodes` as they appear in a statement. */
+static struct short_text node_list(struct node_set nodes) {
+    struct short_text names = { 0 };
+    struct text out = text_init(names.data, sizeof names.data);
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(nodes, node))
+            text_appendf(&out, "%s%s", out.length > 0 ? " " : "", node_name(node));
+    }
+
+    return names;
+}
+
+/* Returns the instance that must win a service's next failover: the first holder, if it has lost
+ * the lock.  Otherwise returns NODE_NONE, as with several locks, since one instance need not be
+ * able to hold them all. */
+static uint8_t required_successor(const struct row_step *self) {
+    const struct survey_row *row = self->row;
+    return survey_row_tests_service(row) && self->system->work.lock_count == 1 &&
+                   row->leader != row->first_leader
+               ? row->first_leader
+               : NODE_NONE;
+}
+
+/* Returns the targets of a fault that forces a failover: the leader, or all the instances that
+ * could win instead of required_successor(). */
+static struct short_text failover_targets(const struct row_step *self) {
+    const uint8_t successor = required_successor(self);
+    return successor != NODE_NONE ? node_list(set_without(state_instances(self->state), successor))
+                                  : short_format("leader");
+}
+
 /* Returns the targets of the fault as they appear in a statement. */
 static struct short_text target_selector(const struct row_step *self) {
     const struct survey_link_end *end = self->row->link.end;
     if (self->fault->sequence == SEQUENCE_EACH_LINK)
         return short_format("%s %s", node_name(end[0].node), node_name(end[1].node));
-    if (self->row->is_rolling)
+    if (self->row->rolling_node != NODE_NONE)
         return short_format("%s", node_name(self->row->rolling_node));
-    return short_format("%s", self->fault->target != NULL ? self->fault->target : "leader");
+    return self->fault->target != NULL ? short_format("%s", self->fault->target)
+                                       : failover_targets(self);
 }
 
 static bool is_upgrading(const struct survey_row *row) {
@@ -412,7 +450,8 @@ static bool inject_fault(const struct row_step *self) {
                                          .to = node_name(row->link.end[1].node) };
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
-    const char *procedure_key = survey_fault_procedure_key(row->plan.fault, row->is_rolling);
+    const char *procedure_key =
+        survey_fault_procedure_key(row->plan.fault, &self->monitor->header, row->is_rolling);
     row->preparation.action = action_for_fault(self->setup->pre_fault_actions, procedure_key);
     row->procedure.action = action_for_fault(self->setup->post_fault_actions, procedure_key);
     if (row->preparation.action.data[0] != '\0')
@@ -430,6 +469,7 @@ static bool inject_fault(const struct row_step *self) {
                              self->fault->expected_impact != IMPACT_NODES_STOPPED;
     row->observation_us = hides_lease ? soak_us(self) : detection_us(self);
 
+    row->last_fault_us = TIME_NEVER;
     begin_phase(self, PHASE_FAULT, timeout_us(self, 0));
     return run_statements(self, statements.data, statements.data);
 }
@@ -456,7 +496,7 @@ static bool check_effect(const struct row_step *self) {
     struct phase_evidence *phase = &self->row->phase[PHASE_FAULT];
 
     if (is_shutting_down(self->state)) {
-        const bool must_stop = row->is_rolling;
+        const bool must_stop = row->is_rolling && !survey_row_tests_service(row);
         const int64_t last_us = must_stop ? deadline_us(self, phase, row->step_start_us)
                                           : row->step_start_us + SURVEY_SHUTDOWN_GRACE_US;
         if (self->now_us < last_us)
@@ -593,33 +633,16 @@ static bool run_procedure(const struct row_step *self) {
     if (action[0] == '\0' || row->phase[PHASE_FAULT].result != PHASE_PASSED)
         return true;
 
-    struct text statement = text_local(SURVEY_STATEMENTS_BYTES);
-    text_appendf(&statement, "call %s", action);
-    for (uint8_t node = 0; node < self->state->elect.nodes; node++) {
-        if (set_has(row->targets, node))
-            text_appendf(&statement, " %s", node_name(node));
-    }
-
     const struct short_text target = target_selector(self);
     return run_statements(
-        self, statement.data,
+        self, text_temp("call %s %s", action, node_list(row->targets).data),
         text_temp("call %s %s", action,
                   text_equal(target.data, "leader") ? "old-leader" : target.data));
-}
-
-/* Returns true if the only standby was just restarted.  A restarted standby would hide that
- * long-running ones no longer compete, so the last step crashes it together with the leader.  The
- * only standby is instead given time to age. */
-static bool is_only_standby_new(const struct row_step *self) {
-    return self->fault->sequence == SEQUENCE_NO_FAULT &&
-           set_count(state_instances(self->state)) == 2;
 }
 
 /* Returns the minimum time to observe the recovery.  A lease can still expire after a store has
  * returned, or after a clock was reset to the true time. */
 static int64_t recovery_minimum_us(const struct row_step *self) {
-    if (is_only_standby_new(self))
-        return soak_us(self);
     return self->system->has_store &&
                    (self->fault->is_total_outage || self->fault->clock_jump != NULL)
                ? self->row->observation_us
@@ -689,9 +712,8 @@ static bool crash_leader(const struct row_step *self) {
 
     /* A crash frees every kind of lock, and no service can delay it. */
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
-    text_append(&statements, "crash leader");
-    if (self->fault->sequence == SEQUENCE_NO_FAULT && !is_only_standby_new(self))
-        text_appendf(&statements, " %s", node_name(set_first(row->targets)));
+    text_appendf(&statements, "crash %s", failover_targets(self).data);
+    row->last_survivor = required_successor(self);
 
     /* The holder may have kept its token through a wipe, or drawn the same one from a reset
      * counter.  Only the token that an empty store gives to another instance distinguishes the
@@ -710,9 +732,7 @@ static bool crash_leader(const struct row_step *self) {
 static bool was_fault_too_short(const struct row_step *self) {
     const struct survey_row *row = self->row;
     const struct phase_evidence *last = &row->phase[PHASE_LAST_STEP];
-    const int64_t observed_us = self->fault->sequence == SEQUENCE_NO_FAULT
-                                    ? soak_us(self) + row->observation_us
-                                    : time_max(row->observation_us, row->plan.fault_time_us);
+    const int64_t observed_us = time_max(row->observation_us, row->plan.fault_time_us);
 
     return self->setup->is_failover_assumed && is_fault_detected(self, last) &&
            row->phase[PHASE_FAULT].result == PHASE_PASSED &&
@@ -738,11 +758,45 @@ static bool check_last_step(const struct row_step *self) {
     return true;
 }
 
+/* ---- rounds ---- */
+
+/* Jumps back to the step after the baseline if there is another round.  Ends the row instead if
+ * this round's failover did not pass. */
+static bool repeat_if(const struct row_step *self, bool has_next_round) {
+    self->row->is_abandoned = self->row->phase[PHASE_FAILOVER].problem != PROBLEM_NONE;
+    if (has_next_round)
+        self->row->step = 0;
+    return true;
+}
+
+/* Discards the evidence of the previous fault, which must not count for the next. */
+static void clear_evidence(struct survey_row *row) {
+    row->repair_us = TIME_NEVER;
+    row->impacts = (struct impacts){ 0 };
+    row->election_count = 0;
+    for (enum survey_phase i = PHASE_FAULT; i < SURVEY_PHASE_COUNT; i++)
+        row->phase[i] = (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };
+}
+
+static bool repeat_failover(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
+    if (phase->result != PHASE_PASSED || has_failed(self))
+        return true;
+
+    row->rounds[row->round_count++] = (struct survey_round){ phase->leader, phase->successor };
+    if (row->round_count < SURVEY_ROUNDS)
+        clear_evidence(row);
+    return repeat_if(self, row->round_count < SURVEY_ROUNDS);
+}
+
 /* ---- rolling restarts ---- */
 
 /* Returns the nodes that have yet to be restarted.  Proxies and spares have no version. */
 static struct node_set pending_nodes(const struct row_step *self) {
     struct node_set nodes = set_all(self->state->elect.nodes);
+    if (survey_row_tests_service(self->row))
+        nodes = set_minus(state_instances(self->state), state_leaders(self->state, self->now_us));
     for (uint8_t node = 0; node < NODES_MAX && survey_needs_upgrade(self->fault); node++) {
         if (kinds_of_node(&self->state->voters.kinds, node) == KIND_PROXY ||
             text_equal(self->state->node[node].role_name, "spare"))
@@ -759,22 +813,43 @@ static bool choose_node(const struct row_step *self) {
     const struct node_set followers =
         row->leader != NODE_NONE ? set_without(pending, row->leader) : pending;
 
+    /* If the instances take turns, it is known only at the time of the fault which is a standby. */
     row->is_rolling = true;
+    if (survey_row_tests_service(row) &&
+        (work_lock_is_intermittent(&self->system->work, 0) || set_is_empty(pending))) {
+        row->restarted = state_instances(self->state);
+        return true;
+    }
+
     row->rolling_node = set_first(
         survey_needs_upgrade(self->fault) && !set_is_empty(followers) ? followers : pending);
     row->restarted = set_with(row->restarted, row->rolling_node);
     return true;
 }
 
+/* An application's data need not be on the leader that we know, so any node may be the one that it
+ * has to fail over from.  Nothing can replace a proxy. */
+static bool hold_for_app(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    if (!self->system->app.is_present || is_upgrading(row) ||
+        kinds_of_node(&self->state->voters.kinds, row->rolling_node) == KIND_PROXY)
+        return true;
+    if (!check_failover(self))
+        return false;
+
+    row->was_down_at_repair = is_down(self);
+    return true;
+}
+
 /* An upgrade counts only once the running server has reported its new version. */
 static bool check_version(const struct row_step *self) {
+    if (!is_upgrading(self->row) || !self->setup->reports_settings)
+        return true;
+
     const struct server_settings *settings = &self->system->settings;
     const uint8_t node = self->row->rolling_node;
     const char *version = settings->version[node], *expected = self->setup->upgrade_version;
     const int64_t last_us = self->row->step_start_us + timeout_us(self, 0);
-    if (!is_upgrading(self->row) || !self->setup->reports_settings)
-        return true;
-
     if (!set_has(settings->has_current_version, node))
         return self->now_us < last_us
                    ? wait_for(self, "the new version", last_us)
@@ -784,11 +859,9 @@ static bool check_version(const struct row_step *self) {
     return true;
 }
 
-/* Jumps back to the step after the baseline, until every node has been restarted. */
 static bool repeat_for_next_node(const struct row_step *self) {
-    if (set_count(pending_nodes(self)) > (self->fault->sequence == SEQUENCE_MIXED_VERSIONS ? 1 : 0))
-        self->row->step = 0;
-    return true;
+    const int kept_count = self->fault->sequence == SEQUENCE_MIXED_VERSIONS ? 1 : 0;
+    return repeat_if(self, set_count(pending_nodes(self)) > kept_count);
 }
 
 /* The upgrades were only preparation, so reset the evidence for the fault. */
@@ -798,11 +871,9 @@ static bool end_upgrades(const struct row_step *self) {
         return abort_upgrade(self, "leadership has already moved to an upgraded node");
 
     row->is_rolling = false;
-    row->fault_us = row->repair_us = TIME_NEVER;
-    row->impacts = (struct impacts){ 0 };
-    row->election_count = 0;
-    row->phase[PHASE_RECOVERY] =
-        (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };
+    row->rolling_node = NODE_NONE;
+    row->fault_us = TIME_NEVER;
+    clear_evidence(row);
     return true;
 }
 
@@ -815,16 +886,22 @@ static step_function *const sustained_steps[] = {
     run_procedure,  check_recovery, crash_leader, check_last_step, NULL,
 };
 
+static step_function *const repeated_steps[] = {
+    check_baseline, inject_fault,   check_effect,    check_failover, hold_fault,      repair_fault,
+    run_procedure,  check_recovery, repeat_failover, crash_leader,   check_last_step, NULL,
+};
+
+static step_function *const baseline_steps[] = { check_baseline, NULL };
+
 static step_function *const restart_steps[] = {
     check_baseline, inject_fault, check_effect,    repair_fault, check_failover,
     check_recovery, crash_leader, check_last_step, NULL,
 };
 
 static step_function *const rolling_steps[] = {
-    check_baseline,       choose_node,    inject_fault,   check_effect,
-    repair_fault,         run_procedure,  check_recovery, check_version,
-    repeat_for_next_node, check_failover, check_recovery, crash_leader,
-    check_last_step,      NULL,
+    check_baseline, choose_node,    inject_fault,   check_effect,    hold_for_app,
+    repair_fault,   run_procedure,  check_recovery, check_version,   repeat_for_next_node,
+    check_failover, check_recovery, crash_leader,   check_last_step, NULL,
 };
 
 static step_function *const mixed_steps[] = {
@@ -838,10 +915,10 @@ static step_function *const mixed_steps[] = {
  * failover phase is an exception, so that lost writes are still counted. */
 static step_function *current_step(const struct survey_row *self) {
     static step_function *const *const steps[] = {
-        [SEQUENCE_FAILOVER] = sustained_steps,   [SEQUENCE_EACH_LINK] = sustained_steps,
-        [SEQUENCE_RESTART] = restart_steps,      [SEQUENCE_NO_FAULT] = restart_steps,
-        [SEQUENCE_ROLLING] = rolling_steps,      [SEQUENCE_UPGRADE] = rolling_steps,
-        [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
+        [SEQUENCE_FAILOVER] = sustained_steps, [SEQUENCE_EACH_LINK] = sustained_steps,
+        [SEQUENCE_RESTART] = restart_steps,    [SEQUENCE_NO_FAULT] = baseline_steps,
+        [SEQUENCE_REPEATED] = repeated_steps,  [SEQUENCE_ROLLING] = rolling_steps,
+        [SEQUENCE_UPGRADE] = rolling_steps,    [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
     };
 
     for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++) {
@@ -851,7 +928,7 @@ static step_function *current_step(const struct survey_row *self) {
             return NULL;
     }
 
-    return steps[self->plan.fault->survey->sequence][self->step];
+    return self->is_abandoned ? NULL : steps[self->plan.fault->survey->sequence][self->step];
 }
 
 struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
@@ -891,7 +968,11 @@ struct survey_action survey_row_next_action(struct survey_row *self, const struc
 
 void survey_row_init(struct survey_row *self, struct survey_plan plan) {
     *self = (struct survey_row){ .plan = plan,
+                                 .first_leader = NODE_NONE,
+                                 .last_survivor = NODE_NONE,
+                                 .rolling_node = NODE_NONE,
                                  .fault_us = TIME_NEVER,
+                                 .last_fault_us = TIME_NEVER,
                                  .repair_us = TIME_NEVER,
                                  .step_start_us = TIME_NEVER,
                                  .script_us = TIME_NEVER,
@@ -906,8 +987,13 @@ static void record_injection(struct survey_row *self, const struct state *state,
     const struct fault_survey *fault = self->plan.fault->survey;
     struct phase_evidence *phase = &self->phase[PHASE_FAULT];
 
-    if (self->fault_us == TIME_NEVER) {
+    if (self->last_fault_us == TIME_NEVER) {
         phase->leader = self->leader; /* it may have changed during `wait job` */
+        self->last_fault_us = event->t_us;
+    }
+
+    if (self->fault_us == TIME_NEVER) {
+        self->first_leader = self->leader;
         self->fault_us = event->t_us;
         self->downtime_before_fault_us =
             writes_metrics(&system_state(state)->writes, 0, event->t_us).downtime_us;
@@ -916,7 +1002,8 @@ static void record_injection(struct survey_row *self, const struct state *state,
 
     if (fault->sequence == SEQUENCE_EACH_LINK)
         self->targets = set_with(set_of(self->link.end[0].node), self->link.end[1].node);
-    else if (self->is_rolling || fault->target != NULL || phase->leader == NODE_NONE)
+    else if (self->is_rolling || fault->target != NULL || phase->leader == NODE_NONE ||
+             self->round_count > 0)
         self->targets = event->command.nodes;
     else
         self->targets = set_of(phase->leader);

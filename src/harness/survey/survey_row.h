@@ -2,6 +2,9 @@
  *
  *     baseline -> fault -> failover -> (repair) -> recovery -> (last step)
  *
+ * Rolling restarts and repeated failovers go through the phases from the fault to the recovery
+ * several times, and keep the evidence of the latest round.
+ *
  * The baseline checks that the cluster is steady before the fault.  A phase passes once the cluster
  * has served clients continuously for a window (steady_window_us()), and otherwise ends at its
  * deadline; see assets/manual/results.md.
@@ -25,17 +28,18 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 
-#define SURVEY_SOAK_US (60 * US_PER_S)           /* baseline duration of the row without a fault */
+#define SURVEY_SOAK_US (60 * US_PER_S)           /* duration of a long baseline */
 #define SURVEY_SHUTDOWN_GRACE_US (30 * US_PER_S) /* maximum wait for a shutdown after SIGTERM */
 enum { SURVEY_SCRIPT_BYTES = 8192, SURVEY_PROBLEM_BYTES = 600 };
+enum { SURVEY_ROUNDS = 3 }; /* of SEQUENCE_REPEATED */
 
 enum survey_phase {
     PHASE_BASELINE,
     PHASE_FAULT,
     PHASE_FAILOVER,
     PHASE_RECOVERY,
-    /* Crashes the leader to show that a standby can take over.  Used only if the health of standbys
-     * cannot be queried. */
+    /* Crashes the leader to show that a standby can take over: in a service, the instance that lost
+     * the lock in the fault, if one did.  Used only if the health of standbys cannot be queried. */
     PHASE_LAST_STEP,
     SURVEY_PHASE_COUNT
 };
@@ -90,6 +94,11 @@ struct operator_procedure {
     char output[EVENT_TEXT_BYTES]; /* untrusted */
 };
 
+/* One failover of SEQUENCE_REPEATED. */
+struct survey_round {
+    uint8_t leader, successor; /* as in struct phase_evidence */
+};
+
 struct survey_plan {
     const struct fault_template *fault;
     int64_t fault_time_us; /* --set fault-time, or 0 */
@@ -102,13 +111,18 @@ struct survey_row {
     struct phase_evidence phase[SURVEY_PHASE_COUNT];
     enum survey_phase current_phase;
     struct impacts impacts;
-    struct node_set targets;     /* of the fault */
-    int64_t fault_us, repair_us; /* when they began, or TIME_NEVER */
-    int64_t observation_us;      /* how long a fault is observed if no node takes over */
-    bool was_down_at_repair;     /* if so, the measured outage is only a lower bound */
-    bool was_forced_down;        /* the repair killed a node that was still shutting down */
+    struct node_set targets; /* of the fault */
+    uint8_t first_leader;    /* at the first fault, or NODE_NONE */
+    /* When the first fault, the latest fault and the latest repair began, or TIME_NEVER. */
+    int64_t fault_us, last_fault_us, repair_us;
+    int64_t observation_us;  /* how long a fault is observed if no node takes over */
+    bool was_down_at_repair; /* if so, the measured outage is only a lower bound */
+    bool was_forced_down;    /* the repair killed a node that was still shutting down */
     struct operator_procedure preparation, procedure;
+    uint8_t last_survivor;     /* the only instance that the last step left, or NODE_NONE */
     struct node_set restarted; /* by a rolling restart or upgrade, so far */
+    int round_count;           /* of SEQUENCE_REPEATED: those that were completed */
+    struct survey_round rounds[SURVEY_ROUNDS];
 
     /* Metrics up to the start of the last step, or up to the end of a row that has none. */
     struct summary summary;
@@ -121,8 +135,9 @@ struct survey_row {
     int step;
     int64_t step_start_us; /* TIME_NEVER until the previous action is done */
     bool is_rolling;       /* the nodes are being restarted one by one */
-    uint8_t rolling_node;
-    uint8_t leader; /* before the latest event */
+    uint8_t rolling_node;  /* NODE_NONE: the fault's own target */
+    bool is_abandoned;     /* a round did not pass, and later steps would replace its evidence */
+    uint8_t leader;        /* before the latest event */
     int64_t script_us, acted_us, compared_us, probed_us, unhealthy_us;
 };
 
@@ -155,6 +170,10 @@ static inline bool survey_row_tests_service(const struct survey_row *self) {
 
 static inline bool survey_row_has_last_step(const struct survey_row *self) {
     return self->phase[PHASE_LAST_STEP].from_us > 0;
+}
+
+static inline bool survey_row_has_fault(const struct survey_row *self) {
+    return self->plan.fault->survey->sequence != SEQUENCE_NO_FAULT;
 }
 
 /* Returns the first phase that failed.  If none failed, returns the first inconclusive phase, or

@@ -3,7 +3,7 @@
  *
  * A row is written as its fault and the nodes' behaviour, with times in seconds since the fault:
  *
- *     partition: A works 0..7, B works 5, A waits 1..13, C succeeds 5
+ *     partition: A works 0..7, B works 5, A waits 1..13, A succeeds 5
  *
  * For a service, A holds the lock before the fault, and D is the store or its leader.  Verbs:
  *     works          prints ten lines per second, unless the instance is down or paused
@@ -568,7 +568,7 @@ TEST(a_slow_switchover_is_waited_for) {
 TEST(an_outage_that_only_the_repair_ended_is_a_lower_bound) {
     SCRIPT(cells, "db kill: B leads 2, K writes 2 => 2.0 s | 2.0 s | 0 | PASS\n"
                   "db kill: B leads 47, K writes 47 => >46.0 s | >47.0 s | 0 | FAIL\n"
-                  "db kill-all: B leads 9, K writes 9 => >8.0 s | >9.0 s | 0 | PASS\n");
+                  "db kill-all: B leads 9, K writes 9 => - | >9.0 s | 0 | PASS\n");
     EXPECT_TEXT(printed(RESULTS_JSON, FOR_TERMINAL),
                 "[...]\"failover_us\":null,[...]\"downtime_is_lower_bound\":true[...]");
 }
@@ -639,12 +639,12 @@ TEST(no_row_passes_if_nothing_works_after_its_fault) {
 TEST(a_missed_deadline_fails_only_if_it_is_not_a_guess) {
     SCRIPT(
         describe_result,
-        "kill: B works 90, C succeeds 90 => INCONCLUSIVE: no instance took over within 70.0 s[...] "
+        "kill: B works 90, A succeeds 90 => INCONCLUSIVE: no instance took over within 70.0 s[...] "
         "--lease DUR[...]\n"
-        "kill: lease 90, B works 90, C succeeds 90 => PASS\n"
+        "kill: lease 90, B works 90, A succeeds 90 => PASS\n"
         "kill: lease 5, B works 90 => FAIL: no instance took over within 50.0 s[...]\n"
         "kill: wait-timeout 20, B works 90 => FAIL: no instance took over within 20.0 s[...]\n"
-        "kill: wait-timeout 20, B works 19, C succeeds 1 => PASS\n"
+        "kill: wait-timeout 20, B works 19, A succeeds 1 => PASS\n"
         "db kill: assumed, B leads 50, K writes 50 => INCONCLUSIVE: [...] --set failover=DUR\n");
 }
 
@@ -672,11 +672,11 @@ TEST(load_exempts_neither_an_exit_nor_errors_while_others_are_served) {
 /* ---- durations ---- */
 
 TEST(a_fault_of_the_holder_lasts_until_another_instance_has_worked_for_a_while) {
-    SCRIPT(lengths, "partition: B works 5, C succeeds 5   => 9 4 9\n"
-                    "partition: B works 60, C succeeds 60 => 64 4 64\n"
-                    "partition: for 20, B works 5, C succeeds 5 => 20 4 9\n"
-                    "crash: lease 20, B works 1, C succeeds 1 => 20 4 5\n"
-                    "partition: overlap 30, B works 5, A limps 0..8, C succeeds 5 => 137 [...]\n");
+    SCRIPT(lengths, "partition: B works 5, A succeeds 5   => 9 4 9\n"
+                    "partition: B works 60, A succeeds 60 => 64 4 64\n"
+                    "partition: for 20, B works 5, A succeeds 5 => 20 4 9\n"
+                    "crash: lease 20, B works 1, A succeeds 1 => 20 4 5\n"
+                    "partition: overlap 30, B works 5, A limps 0..8, A succeeds 5 => 137 [...]\n");
 }
 
 TEST(the_other_faults_outlast_the_lease) {
@@ -711,14 +711,14 @@ TEST(the_last_step_waits_until_no_instance_waits_for_tcp) {
 TEST(an_instance_in_a_crash_loop_has_not_recovered_unless_all_standbys_exit) {
     SCRIPT(
         describe_result,
-        "kill: lease 5, B works 5, A loops 0, C succeeds 1 => FAIL: [...]: A keeps exiting[...]\n"
-        "kill: lease 5, B works 5, A loops 0, C loops 0, C succeeds 1 => PASS\n");
+        "kill: lease 5, B works 5, A loops 0, A succeeds 1 => FAIL: [...]: A keeps exiting[...]\n"
+        "kill: lease 5, B works 5, A loops 0, C loops 0, A succeeds 1 => PASS\n");
 }
 
 /* ---- the table ---- */
 
 TEST(the_last_step_has_its_own_column) {
-    SCRIPT(cells, "kill: B works 5, C succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
+    SCRIPT(cells, "kill: B works 5, A succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
                   "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
                   "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | 5.0 s | FAIL\n"
                   "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
@@ -733,7 +733,7 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "work; A never noticed that it had lost the lock, or ignored it > check the lock "
         "before each batch, and stop working when that fails\n"
 
-        "partition: A works 0..20, A waits 0..20, B works 5, C succeeds 5 => FAIL: A continued to "
+        "partition: A works 0..20, A waits 0..20, B works 5, A succeeds 5 => FAIL: A continued to "
         "work for 15.0 s after B began to work; A waited 20.0 s for a reply from the store > give "
         "the client a timeout below the lease, counting the time between two "
         "renewals, and stop working when one fails\n"
@@ -747,17 +747,17 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
 
         "partition: A limps 0, B works 5 => FAIL: A continued to work for [...]\n"
 
-        "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] began to "
+        "partition: A works 0..8, C waits 0..9, B works 5, A succeeds 5 => FAIL: [...] began to "
         "work > check the lock before each batch, and stop working when that fails\n"
 
-        "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and continued to work "
+        "pause: A works 0..12, B works 5, A succeeds 5 => FAIL: A resumed and continued to work "
         "[...] > check the lock before each batch, and stop working when that fails "
         "> " WORK_FENCING_ADVICE "\n"
 
-        "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
+        "pause: overlap 0, A works 0..8.4, B works 5, A succeeds 5 => FAIL: A finished the batch "
         "that was in flight when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
 
-        "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store lost "
+        "store-wipe: A works 0..4, B works 1, A succeeds 5 => FAIL: [...]; the store lost "
         "all its data\n"
 
         "reset: A works 0, A ends 25, B works 5 => FAIL: [...] began to work > check [...]\n"
@@ -765,10 +765,10 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "pause: B works 5..12, C works 8 => FAIL: B continued to work for 4.0 s after C began to "
         "work\n"
 
-        "store-partition: loses, E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: "
+        "store-partition: loses, E leads 3, A works 0..12, B works 6, A succeeds 5 => FAIL: "
         "[...] > keep the lock in a store whose failover loses no writes, such as etcd\n"
 
-        "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...]; the "
+        "store-partition: E leads 3, A works 0..12, B works 6, A succeeds 5 => FAIL: [...]; the "
         "store changed its leader\n");
 }
 
@@ -808,32 +808,30 @@ TEST(a_token_that_is_the_same_after_a_wipe_needs_another_in_the_last_step) {
 }
 
 TEST(the_last_step_finds_waiting_instances_that_are_broken) {
-    SCRIPT(
-        describe_result,
-        "store-kill: lease 5, A works 0 => FAIL: no instance took over within 50.0 s when the "
-        "leader "
-        "was crashed in the last step > give the lock a lease, [...]\n"
-        "kill: lease 5, B works 5 => FAIL: [...] > make a waiting instance keep retrying the lock\n"
-        "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
-        "50.0 s no reachable instance kept working\n"
-        "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked "
-        "concurrently when the leader was crashed in the last step\n");
+    SCRIPT(describe_result,
+           "store-kill: lease 5, A works 0 => FAIL: no instance took over within 50.0 s when the "
+           "leader "
+           "was crashed in the last step > give the lock a lease, [...]\n"
+           "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
+           "50.0 s no reachable instance kept working\n"
+           "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked "
+           "concurrently when the leader was crashed in the last step\n");
 }
 
 TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
     SCRIPT(
         describe_result,
-        "kill: B works 20, C succeeds 20 => PASS\n"
+        "kill: B works 20, A succeeds 20 => PASS\n"
 
-        "kill: max-downtime 6, B works 5, C succeeds 5 => PASS\n"
+        "kill: max-downtime 6, B works 5, A succeeds 5 => PASS\n"
 
-        "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
+        "kill: max-downtime 6, B works 5, A succeeds 20 => FAIL: [...]\n"
 
         "store-refusal: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
         "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
-        "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no instance worked for 5.0 s, and "
+        "kill: max-downtime 3, B works 5, A succeeds 5 => FAIL: no instance worked for 5.0 s, and "
         "--max-downtime is 3.0 s > shorten the lease[...]\n"
 
         "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no instance "
@@ -844,19 +842,19 @@ TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
 TEST(a_passing_row_reports_an_unusual_cost) {
     SCRIPT(
         describe_result,
-        "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was in "
+        "pause: A works 0..9.3, B works 5, A succeeds 5 => PASS; A finished the batch that was in "
         "flight when it was paused, after B began to work > " WORK_FENCING_ADVICE "\n"
 
-        "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A continued to work for "
+        "partition: A works 0..5.7, B works 5, A succeeds 5 => PASS; A continued to work for "
         "[...], which --overlap allows\n"
 
         "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
         "fault by 11.3 s; A waited 28.0 s for a reply from the store > give the client a "
         "timeout, since TCP retransmissions back off exponentially\n"
 
-        "shutdown: B works 5, C succeeds 5 => PASS > for a faster handover[...]\n"
+        "shutdown: B works 5, A succeeds 5 => PASS > for a faster handover[...]\n"
 
-        "shutdown: B works 0.2, C succeeds 5 => PASS\n");
+        "shutdown: B works 0.2, A succeeds 5 => PASS\n");
 }
 
 TEST(a_wait_is_blamed_only_if_an_outage_of_the_fault_has_ended_with_it) {
@@ -880,10 +878,10 @@ TEST(a_fault_that_is_too_short_never_passes) {
 
 TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
     SCRIPT(describe_result,
-           "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => INCONCLUSIVE: no instance "
+           "kill: busy 0.7, max-downtime 4, B works 5, A succeeds 5 => INCONCLUSIVE: no instance "
            "worked "
            "[...], but CPU contention may be the cause > [...]\n"
-           "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => INCONCLUSIVE: [...]\n"
+           "partition: busy 0.7, A works 0..6.3, B works 5, A succeeds 5 => INCONCLUSIVE: [...]\n"
            "partition: busy 0.7, A works 0, B works 5 => FAIL: [...]\n");
 }
 
@@ -893,25 +891,70 @@ TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
                             "longer, use --set wait-timeout=DUR\n");
 }
 
+TEST(the_last_step_tests_the_instance_that_lost_the_lock) {
+    SCRIPT(describe_result,
+           "partition: lease 5, B works 5, A succeeds 5 => PASS\n"
+           "store-kill: lease 5, B works 12, C succeeds 5 => FAIL: A did not take [...]\n"
+           "partition: lease 5, B works 5, C succeeds 5 => FAIL: A did not take the lock again "
+           "within 50.0 s when the other instances were crashed in the last step > make an "
+           "instance keep retrying the lock, also after it has lost it\n");
+    EXPECT_TEXT(row.script, "[...] crash B C\n[...]");
+}
+
+/* ---- repeated failovers ---- */
+
+TEST(a_cluster_must_fail_over_three_times) {
+    SCRIPT(describe_result,
+           "db repeated-failover: B leads 2..12, K writes 2..12 => FAIL: in round 2, after the "
+           "fault of B, no node took over within 46.0 s[...]\n"
+           "db repeated-failover: B leads 2..12, C leads 13..23, K writes 2..23 => FAIL: in round "
+           "3, after the fault of C, no node took over [...]\n"
+           "db repeated-failover: B leads 2..12, C leads 13, K writes 2, B differs 13 => FAIL: in "
+           "round 2, after the fault of B, the steady state did not return [...]\n"
+           "db repeated-failover: operator, B leads 2..12, C leads 13..23, A leads 24, K writes 2 "
+           "=> PASS; as part of the repair, the operator procedure `rejoin` ran on A, B and C\n");
+    EXPECT_TEXT(entry->details, "[...]\nround 1 passed: B took over from A\n"
+                                "round 2 passed: C took over from B\n"
+                                "round 3 passed: A took over from C\n[...]");
+}
+
+TEST(the_first_holder_leads_again_and_suffers_the_fault_again) {
+    SCRIPT(describe_result,
+           "repeated-failover: lease 5, B works 5..14 => FAIL: in round 2, after the fault of B "
+           "and C, no instance took over [...] > make an instance keep retrying [...]\n"
+           "repeated-failover: lease 5, B works 5..14, A works 18, C works 32 => FAIL: A continued "
+           "to work [...]; the row ended in round 3 of 3[...]\n"
+           "repeated-failover: lease 5, B works 5..14, A works 18..27, C works 32 => FAIL: A did "
+           "not take the lock again [...]\n"
+           "repeated-failover: lease 5, B works 5..14, A works 18..27, C works 32, A succeeds 5 "
+           "=> PASS\n");
+    EXPECT_TEXT(row.script, "[...] isolate leader\n[...] isolate B C\n[...] isolate leader\n[...]");
+
+    /* The standbys have waited for a long time before the first failover. */
+    assert_int_equal(row.fault_us, READY_US + SURVEY_SOAK_US);
+}
+
+/* ---- the standbys' restart ---- */
+
+TEST(each_standby_is_restarted_and_one_must_take_over) {
+    SCRIPT(
+        describe_result,
+        "standby-restart: A works 0, C works 9 => FAIL: A continued to work [...]\n"
+        "standby-restart: lease 5, A works 0 => FAIL: no instance took over [...] last step[...]\n"
+        "standby-restart: A works 0, B lingers 0, C succeeds 5 => PASS; the shutdown of [...]\n"
+        "standby-restart: A works 0, C succeeds 5 => PASS\n");
+    EXPECT_TEXT(row.script, "[...] shutdown B\n[...] shutdown C\n[...] crash leader\n[...]");
+}
+
 /* ---- the row without a fault ---- */
 
-TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_instance) {
-    SCRIPT(describe_result, "no-fault: A works 0, B works 61 => FAIL: A continued to work [...]\n"
-                            "no-fault: A works 0, C succeeds 5 => PASS\n");
-    assert_int_equal(row.fault_us, READY_US + 60 * US_PER_S);
-    assert_string_equal(short_names(row.targets).data, "B");
-}
-
-TEST(the_restarted_instance_hides_neither_old_standbys_nor_an_outage) {
+TEST(the_row_without_a_fault_only_waits_a_minute) {
     SCRIPT(describe_result,
-           "no-fault: lease 5, A works 0, B succeeds 3 => FAIL: no instance took over [...]\n"
+           "no-fault: A works 0, B works 50 => FAIL: split brain of A and B[...]\n"
            "no-fault: lease 5, A works 0..30 => FAIL: no steady state was reached [...]\n");
-}
-
-TEST(the_only_standby_grows_old_again_after_its_restart) {
-    instances = 2;
-    SCRIPT(lengths, "no-fault: A works 0, B succeeds 5 => 16 60 9\n");
-    instances = 3;
+    SCRIPT(cells, "no-fault: A works 0 => - | 0 | 0 | PASS\n");
+    assert_int_equal(now_us, READY_US + SURVEY_SOAK_US);
+    assert_int_equal(system_state(&monitor.state)->work.last_fault_us, 0);
 }
 
 TEST(a_lock_that_moves_without_a_fault_is_reported) {
@@ -919,7 +962,7 @@ TEST(a_lock_that_moves_without_a_fault_is_reported) {
            "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: [...]; "
            "the lock moved every 6.0 s without any fault > make sure that the holder's renewal "
            "extends the lease\n"
-           "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40, C succeeds 1 "
+           "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40 "
            "=> PASS; the lock moved 3 times without any fault\n"
            "no-fault: lease 5, A works 0..5, B works 6..11, C works 12..17, A works 18..23 => "
            "FAIL: [...]; the lock moved every 6.0 s without any fault\n");
@@ -939,16 +982,16 @@ TEST(a_job_that_is_dropped_at_a_shutdown_gets_advice) {
 }
 
 TEST(a_scheduled_service_is_observed_for_whole_periods) {
-    SCRIPT(lengths, "crash: every 60, B works 100, C succeeds 0 => 240 120 120\n"
-                    "partition: every 2, B works 3, C succeeds 0 => 60 [...]\n");
+    SCRIPT(lengths, "crash: every 60, B works 100, A succeeds 0 => 240 120 120\n"
+                    "partition: every 2, B works 3, A succeeds 0 => 60 [...]\n");
 }
 
 TEST(a_skipped_job_is_counted_and_checked_before_the_last_step) {
     SCRIPT(describe_result,
-           "crash: every 2, B works 5, C succeeds 0    => PASS\n"
-           "no-fault: every 2, A works 0, A skips 63..65, C succeeds 0 => FAIL: [...] skipped "
+           "crash: every 2, B works 5, A succeeds 0    => PASS\n"
+           "reset: every 2, A works 0, A skips 63..65, C succeeds 0 => FAIL: [...] skipped "
            "[...]\n"
-           "shutdown: every 2, B works 5, C succeeds 0 => FAIL: [...] skipped [...]\n");
+           "shutdown: every 2, B works 5, A succeeds 0 => FAIL: [...] skipped [...]\n");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]repeated jobs  skipped jobs[...]  0             2  [...]");
 }
@@ -965,17 +1008,18 @@ static void faults(const char *line, struct text *out) {
 }
 
 TEST(the_faults_depend_on_the_store) {
-    SCRIPT(faults, "1 => no-fault partition reset pause kill store-kill store-pause store-refusal "
+    SCRIPT(faults, "1 => no-fault partition reset pause kill repeated-failover store-kill "
+                   "store-pause store-refusal "
                    "store-wipe store-restart "
-                   "standby-partition crash shutdown clock-forward clock-back\n"
+                   "standby-partition standby-restart crash shutdown clock-forward clock-back\n"
                    "3 => [...] store-wipe store-partition store-failover store-switchover "
                    "store-restart [...]\n");
 }
 
 static const char *printed_rows(enum results_format format) {
     begin_survey(1);
-    run_row("kill: B works 5, C succeeds 5");
-    run_row("reset: A works 0..8, B works 5, C succeeds 5");
+    run_row("kill: B works 5, A succeeds 5");
+    run_row("reset: A works 0..8, B works 5, A succeeds 5");
     run_row("partition: A works 0, B works 5");
     return printed(format, FOR_TERMINAL);
 }

@@ -20,8 +20,11 @@ enum survey_sequence {
     /* Like SEQUENCE_FAILOVER, with one row per link of harness/survey/survey_links.h. */
     SEQUENCE_EACH_LINK,
     SEQUENCE_RESTART,  /* repair as soon as the targets have stopped */
-    SEQUENCE_NO_FAULT, /* a long period without faults, then a restart */
-    SEQUENCE_ROLLING,  /* restart one node at a time, and wait for recovery after each */
+    SEQUENCE_NO_FAULT, /* only a long baseline */
+    SEQUENCE_REPEATED, /* SEQUENCE_FAILOVER, several times on the same cluster */
+    /* Restart one node at a time, and wait for recovery after each.  In a service, only the
+     * standbys restart. */
+    SEQUENCE_ROLLING,
     /* Like SEQUENCE_ROLLING, with the adapter's action `upgrade`; the leader goes last. */
     SEQUENCE_UPGRADE,
     SEQUENCE_MIXED_VERSIONS, /* upgrade all nodes but the leader, then SEQUENCE_FAILOVER */
