@@ -9,7 +9,7 @@ pytest tests/systems/test_conformance.py --systems 'patroni galera'
 
 import re
 import shutil
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 import pytest
@@ -31,12 +31,26 @@ class Cluster:
 
 
 @dataclass(frozen=True)
+class Wipe:
+    """What happens when the leader restarts at once with an empty disk."""
+
+    files: str = ""  # the configuration that the adapter puts on that disk before the server starts
+    # An expression in the adapter for an ID that the server stores, if it has one that is not
+    # derived from its configuration.
+    stored_id: str = "None"
+    procedure: str | None = None
+    failure: str | None = None  # a pattern for the reason, if the real system fails the row
+    options: str = ""  # of ringleader, in place of those of `healthy`
+
+
+@dataclass(frozen=True)
 class Adapter:
     comparison: str
     cannot_fail_over: Cluster  # added to `healthy`; the cluster must still start and serve clients
     logged_reason: str | None  # a pattern for the quoted log line, or None if the servers log none
     healthy: Cluster = Cluster()
     own_client: str = "true"  # a shell command that must succeed under `exec leader`
+    wipe: Wipe = Wipe()
 
 
 TWO_NODES = Cluster("-n 2")  # the survivor is not a majority
@@ -47,6 +61,11 @@ SENTINEL = Adapter(
     cannot_fail_over=Cluster(settings="--quorum 3 --appendonly yes"),
     logged_reason=None,
     own_client="redis-cli role | grep master",
+    wipe=Wipe(
+        "redis.conf sentinel.conf",
+        stored_id="self.sentinel_request(NODE, 'MYID')",
+        options="--max-lost 1000000",  # the empty master may stay the master, and empty its replicas
+    ),
 )
 SHARDED = Adapter(
     LOCAL_READ,
@@ -54,6 +73,7 @@ SHARDED = Adapter(
     cannot_fail_over=Cluster(settings="--cluster-replica-no-failover yes --appendonly yes"),
     logged_reason=None,
     own_client="redis-cli exists '' | grep -x 0",  # this key belongs to another shard
+    wipe=Wipe("redis.conf", stored_id="self.cluster('MYID')", procedure="join"),
 )
 
 TABLE = {
@@ -62,6 +82,7 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="became (pre-)?candidate",
         own_client="etcdctl member list" if shutil.which("etcdctl") else "true",  # a separate package
+        wipe=Wipe(stored_id="adapter.raft_status()['id']", procedure="rejoin"),
     ),
     "galera": Adapter(
         LOCAL_READ,
@@ -110,9 +131,10 @@ TABLE = {
         REPLICATION_STATUS,
         cannot_fail_over=TWO_NODES,
         logged_reason=None,
+        wipe=Wipe(".erlang.cookie rabbitmq.conf", procedure="replace"),
     ),
     "redis": SENTINEL,
-    "redis-cluster": SHARDED,
+    "redis-cluster": replace(SHARDED, wipe=replace(SHARDED.wipe, failure="no node took over")),
     "repmgr": Adapter(
         LOCAL_READ,
         healthy=Cluster(ASYNCHRONOUS),
@@ -132,6 +154,7 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="Notification time out",
+        wipe=Wipe("myid zoo.cfg"),
     ),
 }
 
@@ -154,6 +177,36 @@ class StaysDown({adapter.__name__}):
 
 
 main(StaysDown)
+"""
+
+# An adapter that logs what is on a node's disk when its server starts, and the server's stored ID.
+OBSERVED = """#!/usr/bin/env python3
+import os
+
+import {adapter.__module__} as adapter
+from ringleader import main
+from ringleader.errors import attempt
+from ringleader.node import NODE, NODE_DIR, log
+from ringleader.server import Server
+
+
+def run(server, run=Server.run):
+    log(" ".join(["observed files:", *sorted(os.listdir(NODE_DIR))]))
+    return run(server)
+
+
+class Observed(adapter.{adapter.__name__}):
+    logged_id = None
+
+    def role(self):
+        if (stored_id := attempt(lambda: {stored_id})) and stored_id != self.logged_id:
+            self.logged_id = stored_id
+            log(f"observed ID: {{stored_id}}")
+        return super().role()
+
+
+Server.run = run
+main(Observed)
 """
 
 # These systems survive a crash of the service only if they are configured to check it.
@@ -264,6 +317,29 @@ def test_a_member_that_does_not_recover_is_named(cli, system):
     assert row.phases()["recovery"] == "failed"
     assert row["phases"]["recovery"]["unhealthy"] == [killed_node(row)]
     assert re.search(rf"\b{killed_node(row)}\b", row["reason"])
+
+
+def test_a_wiped_node_is_empty_and_rejoins_or_is_reported(cli, system):
+    healthy, wipe = TABLE[system].healthy, TABLE[system].wipe
+    cli.write("observed.py", OBSERVED.format(adapter=find(system), stored_id=wipe.stored_id))
+    options = f"--timeouts short {wipe.options or healthy.options}"
+    row = cli.survey("wipe", f"{options} -- ./observed.py {healthy.settings}")
+    node = killed_node(row)
+    _, before, after = row.log(node).split("observed files:", 2)
+
+    assert after.partition("\n")[0].split() == wipe.files.split()
+    if wipe.stored_id != "None":
+        old, new = (re.findall("observed ID: (.+)", log) for log in (before, after))
+        assert old[-1] != new[-1]
+
+    if wipe.failure:
+        assert row["exit"] == FAIL, row["reason"]
+        assert re.search(wipe.failure, row["reason"])
+    else:
+        recovery = row["phases"]["recovery"]
+        assert row["exit"] == PASS, row["reason"]
+        assert recovery["members"][node]["check"] == TABLE[system].comparison
+        assert recovery.get("procedure", {}).get("action") == wipe.procedure
 
 
 @pytest.mark.applies_to(*SERVICE_CHECKS)

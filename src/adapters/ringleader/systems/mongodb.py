@@ -237,13 +237,16 @@ class Mongodb(System):
         try:
             self._admin.command("replSetInitiate", config)
         except pymongo.errors.OperationFailure as error:
-            if error.details["codeName"] == "InvalidReplicaSetConfig" and not WAS_READY:
+            if error.details["codeName"] == "InvalidReplicaSetConfig":
                 server.kill()
                 raise UsageError(error.details["errmsg"]) from None
             return bool(error.details["codeName"] == "AlreadyInitialized")
         return True
 
     def _initiate(self, server: Process) -> None:
+        if WAS_READY:
+            return
+
         wait_until(lambda: server.poll() is not None or self._is_initiated(server), every_s=0.2)
         self._admin.client.close()
         del self._admin

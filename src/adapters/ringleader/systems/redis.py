@@ -315,11 +315,13 @@ class Redis(RedisBase):
         write_lines(NODE_DIR / "sentinel.conf", sentinel)
 
     def _prepare_files(self) -> None:
-        """Writes the files if needed. Existing files record the current master."""
+        """Writes the files if needed. Existing files record the current master. Only the first
+        start gets a Sentinel's ID and peers, which are state."""
         first = address_of(registered_as("member")[0])
-        if WAS_READY and self.files != "keep":
+        has_files = (NODE_DIR / "sentinel.conf").exists()
+        if WAS_READY and (self.files != "keep" or not has_files):
             self._write_files(next(self.masters(), first) if self.files == "ask" else first)
-        elif not (NODE_DIR / "sentinel.conf").exists():
+        elif not has_files:
             self._write_files(first, knows_others=True)
             if first != IP:  # a replica that starts too early loses a second
                 wait_until(lambda: is_listening(first, PORT), timeout_s=3, every_s=0.03)

@@ -21,8 +21,10 @@ from ringleader.node import (
     NODE,
     NODE_DIR,
     NODES,
+    PEERS,
     SPARE,
     USE_SHORT_TIMEOUTS,
+    WAS_READY,
     address_of,
     node_at,
     write_lines,
@@ -45,9 +47,12 @@ class Entry:
         self.is_failing = bool({"fail", "fail?"} & {*self.flags})
         self.node = host if "myself" in self.flags else node_at(address.partition(":")[0])
 
-        bounds = [word.split("-") for word in slots if not word.startswith("[")]
-        self.has_slots = bool(bounds)
-        self.is_leader = any(int(pair[0]) <= SLOT <= int(pair[-1]) for pair in bounds)
+        self._bounds = [word.split("-") for word in slots if not word.startswith("[")]
+        self.has_slots = bool(self._bounds)
+        self.is_leader = self.serves(SLOT)
+
+    def serves(self, slot: int) -> bool:
+        return any(int(pair[0]) <= slot <= int(pair[-1]) for pair in self._bounds)
 
 
 def voters(entries: Sequence[Entry]) -> list[str]:
@@ -80,7 +85,7 @@ class RedisCluster(RedisBase):
         follower    is a replica of that master; `syncing` or `disconnected` unless its link is up
         witness     is the master of another shard, and so votes
         observer    is any other replica, or a master without slots
-        removed     has no slots, and knows no other node
+        removed     has no slots, and knows no other node, as after a `wipe`
     """
 
     title = "Redis Cluster"
@@ -92,6 +97,7 @@ class RedisCluster(RedisBase):
     ports = {PORT: "redis", BUS_PORT: "bus"}
     server_pattern = "[cluster]"
     reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisBase.reported)
+    procedures = {"wipe": "join"}
     is_thread_safe = True
     cost = Cost(millicores=25, memory_mib=45, disk_mib=1)
     advice = replace(
@@ -141,6 +147,10 @@ class RedisCluster(RedisBase):
             + super().server_lines()
         )
 
+    def _initial_shard(self, index: int) -> int:
+        """Returns the shard of the member with this index."""
+        return index % self.shards if index < self.shards or self.replicas == "spread" else 0
+
     def _initial_table(self, members: Sequence[str]) -> Iterator[str]:
         """Yields nodes.conf as `redis-cli --cluster create` would, but faster."""
         for i, node in enumerate(members):
@@ -148,7 +158,7 @@ class RedisCluster(RedisBase):
                 slots = i - 1 if i else f"{self.shards - 1}-{SLOTS - 1}"
                 state = f"master - 0 0 {i + 1} connected {slots}"
             else:
-                shard = i % self.shards if self.replicas == "spread" else 0
+                shard = self._initial_shard(i)
                 state = f"slave {initial_id(members[shard])} 0 0 {shard + 1} connected"
 
             address = f"{initial_id(node)} {address_of(node)}:{PORT}@{BUS_PORT}"
@@ -168,7 +178,7 @@ class RedisCluster(RedisBase):
                 f"invalid option shards={self.shards}: there are {len(members)} members"
             )
 
-        if NODE in members and not (NODE_DIR / "nodes.conf").exists():
+        if not WAS_READY and not (NODE_DIR / "nodes.conf").exists():
             write_lines(NODE_DIR / "nodes.conf", self._initial_table(members))
 
         all_have_replicas = self.replicas == "spread" and len(members) >= 2 * self.shards
@@ -279,13 +289,36 @@ class RedisCluster(RedisBase):
         self.cluster("FAILOVER", "TAKEOVER")
         return f"{NODE} has made itself the master"
 
+    def _master_of_own_shard(self) -> str | None:
+        """Returns the node that reports itself as the master of this node's initial shard."""
+        members = registered_as("member")
+        shard = self._initial_shard(members.index(NODE)) if NODE in members else 0
+        slot = shard - 1 if shard else SLOT
+        tables = filter(None, (attempt(self.table, peer) for peer in PEERS))
+        return next((myself.node for myself, *_ in tables if myself.serves(slot)), None)
+
+    def _forget_lost_ids(self) -> None:
+        """A node loses its address in the others' tables when a new ID answers there."""
+        for peer in PEERS:
+            for item in attempt(self.table, peer) or ():
+                if "noaddr" in item.flags and not item.has_slots:
+                    attempt(self.cluster, "FORGET", item.id, host=peer)
+
     @action
-    def join(self, target: str) -> str:
-        """CLUSTER MEET and CLUSTER REPLICATE, so that this node becomes the target's replica"""
+    def join(self, target: str | None = None) -> str:
+        """CLUSTER MEET and REPLICATE, by default with the master of this node's shard, and CLUSTER
+        FORGET for the IDs of wiped nodes
+
+        A node without its nodes.conf is a new node: see "Add a new node as a replica" in "Scale
+        with Redis Cluster"."""
         if SPARE:
             activate_spare()
         wait_until(self.table, timeout_s=30)
+        target = target or wait_until(self._master_of_own_shard, timeout_s=2 * self.failover_s())
+        if not target:
+            raise Failed("no node is the master of its shard")
 
+        self._forget_lost_ids()
         self.cluster("MEET", address_of(target), PORT)
         if not (master_id := wait_until(lambda: self._id_of(target), timeout_s=15)):
             raise Failed(f"{target} does not answer")
