@@ -267,8 +267,7 @@ static void describe_details(const struct campaign_run *run, struct text *out) {
         text_appendf(out, "%" PRIu64 " failovers; the longest after a fault is shown\n",
                      summary->failover_count);
     if (summary->longest_outage.length_us > 0) {
-        text_appendf(out, "longest outage %s",
-                     summary_time(summary->longest_outage.length_us).data);
+        text_appendf(out, "longest outage %s", summary_longest_outage(summary).data);
         outage_describe(&summary->longest_outage, out);
         end_line(out);
     }

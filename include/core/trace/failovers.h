@@ -1,6 +1,7 @@
 /* Failover measurement.
  *
- * A failover ends when another node leads.  It begins at the first of these that applies:
+ * A failover ends with the election of a leader that lasts.  It begins at the first of these that
+ * applies:
  *  1. the fault that hit the leader: a kill, pause, shutdown, resignation, partition from the
  *     majority, hung disk or subject-defined fault, or the restart of a `store` node with an empty
  *     disk;
@@ -9,6 +10,11 @@
  *  4. the old leader's loss of leadership.
  * These are not failovers: the reelection of the same leader, a second leader that appears without
  * any of the above, and a leader in a minority while the unaffected leader continues.
+ *
+ * A new leader has not lasted if, before any further fault, it leaves the cluster without a leader
+ * for longer than it led.  Nor has it if it does so within one election timeout, unless a repair
+ * came first, which may itself cause an election.  For example, A is killed at 0 s, B leads from
+ * 10 s to 14 s, and C from 80 s: that is one failover of 80 s.
  */
 #pragma once
 
@@ -37,6 +43,7 @@ struct failover {
 /* Part of struct availability.  Unset times are TIME_DISTANT_PAST. */
 struct failovers {
     bool is_multi_primary;
+    bool has_rotating_leader; /* set by the subject: leaders take turns, so none is meant to last */
     uint64_t count;
     /* Valid if count > 0.  `longest` prefers failovers caused by a fault, so that an election after
      * a repair is not reported as the fault's failover time. */
@@ -52,6 +59,10 @@ struct failovers {
     struct node_set cut_peers;  /* the nodes to which `leader` has no two-way link */
     struct node_set obstructed; /* contains `leader` after FAULT_EFFECT_OBSTRUCT */
     bool is_shutting_down;
+    /* When `leader` ended the failover `last`.  Unset by the next fault. */
+    int64_t took_over_us;
+    bool is_repaired; /* since took_over_us, and while `leader` still led */
+    int64_t election_timeout_us;
 };
 
 void failovers_init(struct failovers *self, bool is_multi_primary);
@@ -65,6 +76,8 @@ void failovers_handle_wipe(struct failovers *self, const struct state *state, ui
  * winner of an election at this instant, or NODE_NONE. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
                       struct node_set leaders, struct node_set serving, uint8_t elected);
+/* Returns true if the leader has turned out by now_us not to last, so that `last` has not ended. */
+bool failovers_is_reopened(const struct failovers *self, int64_t now_us);
 /* Returns when the pending failover began, or TIME_DISTANT_PAST.  A failover is pending if the
  * leader is lost or has an ongoing fault. */
 int64_t failovers_pending_since_us(const struct failovers *self);

@@ -138,6 +138,7 @@ struct summary {
     bool is_split_instantaneous;
     /* The metric had not ended with the run; its value may still be 0. */
     bool is_ongoing[SUMMARY_TIME_METRIC_COUNT];
+    bool is_longest_outage_ongoing;
     /* downtime_us is a lower bound, because the outage ended only when `survey` repaired the
      * fault. */
     bool is_lower_bound;
@@ -200,6 +201,8 @@ bool summary_downtime_is_provisional(const struct summary *self);
 
 /* Formats a time metric: "2.5 s", "430 ms", "0.3 ms", "0 s". */
 struct short_text summary_time(int64_t us);
+/* Formats the length of the longest outage: "2.5 s", or "at least 2.5 s" if it has not ended. */
+struct short_text summary_longest_outage(const struct summary *self);
 /* Formats a metric for a table cell: "2.5 s", "134", "0", or "-" if unmeasured.  A failover is
  * "none" if it was not needed, and ">12.0 s" if it is still pending.  A time may be followed by
  * SUMMARY_BUSY_MARK and SUMMARY_ONGOING_MARK. */

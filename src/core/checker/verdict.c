@@ -170,7 +170,8 @@ static void describe_outage(const struct verdict *self, struct text *out) {
     else if (text_equal(length.data, limit.data))
         text_appendf(out, "an outage lasted longer than the limit of %s", limit.data);
     else
-        text_appendf(out, "an outage of %s exceeded the limit of %s", length.data, limit.data);
+        text_appendf(out, "an outage of %s exceeded the limit of %s",
+                     summary_longest_outage(summary).data, limit.data);
 }
 
 static void describe_failure(const struct verdict *self, const char *file, struct text *out) {

@@ -16,6 +16,8 @@ static void track_new_leader(struct failovers *self, uint8_t leader) {
     self->fault_start_us = TIME_DISTANT_PAST;
     self->fault_end_us = TIME_DISTANT_PAST;
     self->is_shutting_down = false;
+    self->took_over_us = TIME_DISTANT_PAST;
+    self->is_repaired = false;
     for (int i = 0; i < NODES_MAX; i++)
         self->cut_us[i] = TIME_DISTANT_PAST;
 }
@@ -114,6 +116,9 @@ void failovers_handle_command(struct failovers *self, const struct state *state,
 
     if (command_disturbs(command))
         self->last_command_us = state->now_us;
+    if (command_is_fault(command))
+        self->took_over_us = TIME_DISTANT_PAST;
+    self->is_repaired |= command_is_repair(command) && self->lost_us == TIME_DISTANT_PAST;
 
     const struct node_set cut = cut_from(state, self->leader);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -172,8 +177,8 @@ static bool is_caused_by_last_cut(const struct failovers *self, const struct sta
 }
 
 /* Records that `successor` took over at t_us, unless it merely coexists with an unaffected
- * leader. */
-static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
+ * leader.  Returns true if that was a failover. */
+static bool count_failover(struct failovers *self, const struct state *state, int64_t t_us,
                            uint8_t successor) {
     /* An old leader that has not yet noticed loses its leadership now. */
     const int64_t lost_us = self->lost_us != TIME_DISTANT_PAST ? self->lost_us : t_us;
@@ -189,10 +194,27 @@ static void count_failover(struct failovers *self, const struct state *state, in
         is_caused_by_fault = false;
 
     if (self->lost_us == TIME_DISTANT_PAST && from_us == t_us)
-        return;
+        return false;
 
     self->last = (struct failover){ from_us, t_us - from_us, is_caused_by_fault };
     if (self->count++ == 0 || outranks(&self->last, &self->longest))
+        self->longest = self->last;
+    return true;
+}
+
+bool failovers_is_reopened(const struct failovers *self, int64_t now_us) {
+    if (self->took_over_us == TIME_DISTANT_PAST || self->lost_us == TIME_DISTANT_PAST ||
+        self->has_rotating_leader)
+        return false;
+
+    const int64_t led_us = self->lost_us - self->took_over_us, vacant_us = now_us - self->lost_us;
+    return vacant_us > led_us ||
+           (vacant_us > 0 && led_us < self->election_timeout_us && !self->is_repaired);
+}
+
+static void extend_failover(struct failovers *self, int64_t t_us) {
+    self->last.length_us = t_us - self->last.from_us;
+    if (outranks(&self->last, &self->longest))
         self->longest = self->last;
 }
 
@@ -250,6 +272,8 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
         return;
     }
 
+    self->election_timeout_us = state->elect.timers.vote_timeout_us;
+    const bool is_reopened = failovers_is_reopened(self, t_us);
     if (self->leader != NODE_NONE)
         update_leader(self, state, t_us, leaders);
 
@@ -263,13 +287,18 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
 
     /* The end of a split brain, in which one of two leaders remains, is not a failover. */
     const bool remains = elected == NODE_NONE && self->lost_us == t_us;
-    if (self->leader != NODE_NONE && successor != self->leader && !remains)
-        count_failover(self, state, t_us, successor);
+    bool ends_failover = is_reopened;
+    if (is_reopened)
+        extend_failover(self, t_us);
+    else if (self->leader != NODE_NONE && successor != self->leader && !remains)
+        ends_failover = count_failover(self, state, t_us, successor);
 
     if (self->leader == NODE_NONE)
         self->first_leader = successor;
     track_new_leader(self, successor);
     self->cut_peers = cut_from(state, successor);
+    if (ends_failover)
+        self->took_over_us = t_us;
 
     /* A remaining leader in a minority needs a successor from now on. */
     for (uint8_t i = 0; i < state->elect.nodes && elected == NODE_NONE; i++) {

@@ -44,6 +44,11 @@ static void fill_failovers(struct summary *self, const struct availability *avai
     const int64_t due_us = failovers_pending_since_us(failovers);
     if (due_us != TIME_DISTANT_PAST)
         self->failover_pending_us = now_us - due_us;
+    if (failovers_is_reopened(failovers, now_us)) {
+        self->failover_pending_us = now_us - failovers->last.from_us;
+        if (self->failover_pending_us >= self->failover_us)
+            self->failover_us = SUMMARY_UNMEASURED;
+    }
 
     if (failovers->lost_us != TIME_DISTANT_PAST)
         self->leadership = LEADERSHIP_VACANT;
@@ -234,6 +239,11 @@ struct short_text summary_time(int64_t us) {
     return us < US_PER_S ? short_time(us) : short_seconds(us);
 }
 
+struct short_text summary_longest_outage(const struct summary *self) {
+    return short_format("%s%s", self->is_longest_outage_ongoing ? "at least " : "",
+                        summary_time(self->longest_outage.length_us).data);
+}
+
 static bool has_busy_mark(const struct summary *self, enum summary_metric metric) {
     return metric < SUMMARY_TIME_METRIC_COUNT && self->is_busy[metric];
 }
@@ -284,6 +294,8 @@ void summary_describe_metric(const struct summary *self, enum summary_metric met
                                                            : "for an instant");
     else if (value == 0 || (is_failover && summary_needed_no_failover(self)))
         text_appendf(out, "no %s", name);
+    else if (is_failover && self->leadership == LEADERSHIP_VACANT && self->failover_count > 0)
+        text_appendf(out, "%s %s", name, summary_cell(self, metric).data); /* none has lasted */
     else if (is_failover && self->leadership == LEADERSHIP_VACANT)
         text_append(out, "no new leader");
     else

@@ -18,6 +18,9 @@ void summary_set_availability(struct summary *self, const struct availability *a
     self->downtime_us = availability->downtime_us;
     self->is_ongoing[SUMMARY_DOWNTIME] = set_is_empty(availability->serving);
     self->longest_outage = availability->longest_outage;
+    self->is_longest_outage_ongoing =
+        self->is_ongoing[SUMMARY_DOWNTIME] &&
+        self->longest_outage.from_us == availability->last_outage.from_us;
     self->split_brain_us = availability->split_brain_us;
     self->split_brain_nodes = availability->split_brain_nodes;
 }

@@ -166,7 +166,7 @@ static void describe_side_effects(const struct campaign_run *run, struct text *o
         text_appendf(out, "a leader was elected %d times", (int)row->election_count);
     else if (summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
         text_appendf(out, "there were several outages; the longest lasted %s",
-                     short_seconds(summary->longest_outage.length_us).data);
+                     summary_longest_outage(summary).data);
 }
 
 static void describe_versions(const struct campaign_run *run, struct text *out) {

@@ -1,9 +1,15 @@
 """Computes the failovers of a run, as defined in include/core/trace/failovers.h."""
+import re
 from collections import namedtuple
 
 from cluster import FOREVER
 
 Failover = namedtuple("Failover", "is_by_fault length_us")
+
+
+def is_repair(command):
+    is_reset = command.rest[:1] in (["works"], ["resync"]) or bool(re.fullmatch(r"0\D*", "".join(command.rest[-1:])))
+    return command.word in ("revive", "resume", "heal", "plug", "unblock") or is_reset
 
 
 def linked(snapshot, name):
@@ -33,6 +39,8 @@ class Leadership:
         self.is_leaving = False
         self.is_only_blocked = False  # affected only by firewall rules
         self.faulted_us = None  # the last fault of any kind
+        self.took_over_us = None  # set if it ended a failover, until the next fault
+        self.is_repaired = False
         self.follow(snapshot, None)
 
     def is_affected(self):
@@ -51,6 +59,8 @@ class Leadership:
         self.follow_links(now)
         if command and command.word not in ("note", "read"):
             self.faulted_us = now.t_us
+            self.is_repaired |= is_repair(command) and self.lost_us is None
+            self.took_over_us = self.took_over_us if is_repair(command) else None
         self.is_leaving = (self.is_leaving or asked == "shutdown") and node.status != "down"
         is_failing = (node.status != "up" and node.cause != "fence" or node.disk in ("hangs", "full") or self.is_leaving or
                       bool(self.cut_us) and not has_majority(now, self.name))
@@ -62,6 +72,12 @@ class Leadership:
         if self.is_affected() and not is_failing and not is_blocked:
             self.fault = (self.fault[0], now.t_us)
         self.lost_us = None if leads else now.t_us if self.lost_us is None else self.lost_us
+
+    def has_not_lasted(self, now_us):
+        if self.took_over_us is None or self.lost_us in (None, now_us):
+            return False
+        led_us = self.lost_us - self.took_over_us
+        return now_us - self.lost_us > led_us or led_us < self.grace_us and not self.is_repaired
 
     def survives(self, now, elected):
         if self.lost_us is not None:
@@ -91,8 +107,11 @@ def failovers(snapshots, can_commit):
     found, leadership = [], None
     commands = {command.seq: command for command in snapshots[0].cluster.commands} if snapshots else {}
     for before, now in zip(snapshots[:1] + snapshots, snapshots):
+        command = commands.get(now.seq) if now.seq != before.seq else None
+        goes_on = leadership is not None and leadership.has_not_lasted(now.t_us)
         if leadership:
-            leadership.follow(now, commands.get(now.seq) if now.seq != before.seq else None)
+            leadership.follow(now, command)
+            goes_on &= leadership.took_over_us is not None
 
         elected = [name for name in now.acting() - before.acting() if before.node[name].status == "up"]
         left_over = sorted(can_commit(now)) if leadership is None or leadership.lost_us is not None else []
@@ -100,7 +119,15 @@ def failovers(snapshots, can_commit):
         if successor is None or leadership and leadership.survives(now, successor):
             continue
 
-        if leadership and successor != leadership.name and (elected or leadership.lost_us < now.t_us):
-            found += filter(None, [leadership.failover_to(now, successor)])
+        ended = None
+        if goes_on:
+            unfinished = found.pop()
+            ended = unfinished._replace(length_us=unfinished.length_us + now.t_us - leadership.took_over_us)
+        elif leadership and successor != leadership.name and (elected or leadership.lost_us < now.t_us):
+            ended = leadership.failover_to(now, successor)
+
         leadership = Leadership(now, successor, is_left_over=not elected)
+        if ended:
+            found.append(ended)
+            leadership.took_over_us = now.t_us
     return found

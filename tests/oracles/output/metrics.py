@@ -216,6 +216,11 @@ class Metrics:
     def is_certainly_down(self):
         return not self.cluster.has_clients and self.first_us is not None and not may_commit(self.cluster.at(self.now_us))
 
+    def may_be_down(self):
+        if not self.cluster.has_clients:
+            return self.leader_is_lost()
+        return any(until_us == self.now_us for _, until_us in self.write_outages())
+
     def leader_stayed(self):
         first = next((snapshot.acting() for snapshot in self.snapshots if snapshot.acting()), frozenset())
         now = self.cluster.at(self.now_us).acting()
@@ -244,7 +249,7 @@ METRICS = Sentences(
     (r"no downtime(?: so far)?", lambda m: m.downtime()[0] <= 0 and not m.is_certainly_down()),
     (r"(?:downtime <span>|no downtime)(?: so far)? \(external\)",
      lambda m, span: m.cluster.header.get("external_client") and matches_duration(span or "0 s", *m.downtime("external"))),
-    (r"downtime <span>" + GOES_ON, lambda m, span: matches_duration(span, *m.downtime()) and m.leader_is_lost()),
+    (r"downtime <span>(?: so far)?" + GOES_ON, lambda m, span: matches_duration(span, *m.downtime()) and m.may_be_down()),
     (r"no leader at the end", lambda m: m.downtime()[0] == 0 and m.leader_is_lost()),
     (r"split brain <span>" + GOES_ON, lambda m, span: matches_duration(span, *m.split_brain()) and m.is_split()),
     (r"split brain <span>(?: so far)?", lambda m, span: matches_duration(span, *m.split_brain())),

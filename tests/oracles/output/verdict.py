@@ -92,14 +92,15 @@ REASONS = Sentences(
      lambda m, line, more: unmet_lines(m.cluster)[:1] == [int(line)] and
      len(expectations(m, False)) == 1 + int(more or 0)),
     (r"no violation, but no expectations were given",
-     lambda m: all_are_met(m, None) and not m.cluster.violations and m.leader_is_lost()),
+     lambda m: all_are_met(m, None) and not m.cluster.violations and m.may_be_down()),
     (r"no leader was ever elected, and no expectations were given", lambda m: all_are_met(m, None) and m.first_us is None),
     (r"a fault had no target node", lambda m: expectations(m, False) and not has_failed(m.cluster)),
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
     (r"an outage lasted longer than the limit of <span>",
      lambda m, limit: violates(m, "O1") and is_longest_outage(m, limit) and matches_duration(limit, m.cluster.header["max_downtime_us"])),
-    (r"an outage of <span> exceeded the limit of <span>",
-     lambda m, span, limit: is_longest_outage(m, span) and matches_duration(limit, m.cluster.header["max_downtime_us"])),
+    (r"an outage of (at least )?<span> exceeded the limit of <span>",
+     lambda m, goes_on, span, limit: is_longest_outage(m, span) and (not goes_on or m.may_be_down()) and
+     matches_duration(limit, m.cluster.header["max_downtime_us"])),
     (r"no first leader was elected within <span>", lambda m, span: any(
         event["property"] == "O1" and matches_duration(span, event["t_us"] - 1) and (m.first_us is None or m.first_us >= event["t_us"])
         for event in m.cluster.violations)),
@@ -149,7 +150,8 @@ DETAILS = Sentences(
     (r"to repeat: .*|not checked: .*|\.\.\. and \d+ more", TRUE),
     (r"<count> of <count> expectations met, <count> violation<s>, \d+ election<s>, <count> event<s>, seed \d+", are_the_counts),
     (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: number(count) in map(len, m.failovers)),
-    (r"longest outage <span> " + OUTAGE, lambda m, span, *began: is_longest_outage(m, span) and outage_began(m, *began)),
+    (r"longest outage (at least )?<span> " + OUTAGE,
+     lambda m, goes_on, span, *began: is_longest_outage(m, span) and (not goes_on or m.may_be_down()) and outage_began(m, *began)),
     (r"(?:two nodes claimed to lead|(primaries were partitioned)) for <span>(?:, (but were not both|longer than both were) seen to acknowledge writes)?",
      are_the_claims),
     (r"warning: (`.*|[A-J]'s (?:manager|server) .*)", lambda m, text: text in map(described_by, m.cluster.of("action", "manager", "server"))),

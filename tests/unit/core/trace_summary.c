@@ -234,6 +234,38 @@ TEST(a_slower_election_after_the_repair_is_not_the_failover_of_the_fault) {
                  "8000 numbers => failover 300 ms, downtime 2.3 s, no split brain\n");
 }
 
+/* B takes over from A at 1300 ms.  The election timeout is 100 ms. */
+static void fail_over_to_b(void) {
+    begin(&subject_program, false);
+    SCRIPT(step, "0 ABC start\n10 A leads term 1\n1000 A stops\n1300 B leads term 2\n");
+}
+
+TEST(a_failover_ends_with_the_leader_that_lasts) {
+    fail_over_to_b();
+    SCRIPT(step, "1700 B is follower\n"
+                 "1800 numbers => failover 300 ms, [...]\n"
+                 "2200 numbers => failover >1.2 s, downtime 800 ms (ongoing [...]\n"
+                 "2300 revive A\n"
+                 "4000 C leads term 3\n"
+                 "5000 numbers => failover 3.0 s, downtime 2.6 s, no split brain\n");
+    assert_int_equal(summary_of(&cluster, trace.now_us).failover_count, 1);
+
+    fail_over_to_b();
+    SCRIPT(step, "1390 B is follower\n"
+                 "1400 B leads term 3\n"
+                 "5000 numbers => failover 400 ms, [...]\n");
+}
+
+TEST(a_fault_or_a_failback_does_not_extend_the_failover_before_it) {
+    fail_over_to_b();
+    SCRIPT(step, "1310 kill B\n1310 B stops\n1510 C leads term 3\n"
+                 "5000 numbers => failover 300 ms, [...]\n");
+
+    fail_over_to_b();
+    SCRIPT(step, "1310 revive A\n1310 A starts\n1390 B is follower\n1400 A leads term 3\n"
+                 "5000 numbers => failover 300 ms, [...]\n");
+}
+
 TEST(a_stale_leader_in_a_minority_neither_serves_nor_is_a_split_brain) {
     begin(&subject_program, false);
     SCRIPT(step, "0 ABC starts\n"
@@ -375,6 +407,19 @@ TEST(with_clients_a_claimant_that_acknowledges_nothing_is_no_split_brain) {
                  "6001 heal\n"
                  "6001 numbers => failover 2.0 s, downtime 2.5 s so far, no split brain, "
                  "lost writes not measured\n");
+}
+
+TEST(an_outage_of_the_clients_that_has_not_ended_is_marked) {
+    partition_a_system(1000);
+    SCRIPT(step,
+           "6000 checked\n"
+           "8000 numbers => failover 2.0 s, downtime 4.5 s (ongoing when the run ended)[...]\n");
+    struct summary summary = summary_of(&cluster, MS(8000));
+    assert_string_equal(summary_cell(&summary, SUMMARY_DOWNTIME).data, "4.5 s+");
+    assert_string_equal(summary_longest_outage(&summary).data, "2.5 s");
+
+    summary = summary_of(&cluster, MS(16000));
+    assert_string_equal(summary_longest_outage(&summary).data, "at least 10.0 s");
 }
 
 TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {

@@ -48,6 +48,9 @@ static void measure_writes(struct summary *self, const struct state *state, int6
     const struct write_metrics metrics = writes_metrics(writes, 0, now_us);
     self->downtime_us = metrics.downtime_us;
     self->longest_outage = state_longest_write_outage(state, 0, now_us);
+    self->is_ongoing[SUMMARY_DOWNTIME] = metrics.until_us - metrics.last_durable_us > WRITES_GAP_US;
+    self->is_longest_outage_ongoing = self->is_ongoing[SUMMARY_DOWNTIME] &&
+                                      metrics.longest_gap_from_us >= metrics.last_durable_us;
     self->split_brain_us = metrics.split_brain_us;
     self->split_brain_nodes = metrics.split_brain_nodes;
 

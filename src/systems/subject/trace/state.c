@@ -169,6 +169,8 @@ static void fold_work(struct state *state, const struct event *event) {
     work_handle_event(work, event);
     jobs_handle_event(&system_state(state)->jobs, state, event);
     tokens_handle_event(&system_state(state)->tokens, work, event);
+    state->availability.failovers.has_rotating_leader =
+        work_lock_is_intermittent(work, 0) || work->lock[0].handover_count > 1;
 
     for (uint8_t lock = 0; lock < work->lock_count && work->nodes_elect_leader; lock++) {
         struct work_overlap *overlap = &work->lock[lock].overlap;
