@@ -165,6 +165,8 @@ static void put_summary(FILE *out, const struct summary *summary) {
               value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
     }
 
+    if (summary->is_upper_bound)
+        fputs("    downtime_is_upper_bound: true\n", out);
     if (summary->app.is_measured)
         print(out, "    " SUMMARY_APP_KEY ": %" PRId64 "\n", summary->app.downtime_us);
 

@@ -111,6 +111,7 @@ static const struct saved_field summary_fields[] = {
     { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.is_ongoing) },
     { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, is_ongoing[SUMMARY_DOWNTIME]) },
     { "downtime_is_lower_bound", SAVED_FLAG, IF_SET(summary, is_lower_bound) },
+    { "downtime_is_upper_bound", SAVED_FLAG, IF_SET(summary, is_upper_bound) },
     { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, is_ongoing[SUMMARY_SPLIT_BRAIN]) },
     { "machine_busy", SAVED_FLAG, IF_SET(summary, machine_busy) },
     { 0 },
@@ -247,6 +248,8 @@ static void write_summary(struct writer *out, const struct summary *summary) {
         writer_bool(out, "downtime_goes_on", true);
     if (summary->is_lower_bound)
         writer_bool(out, "downtime_is_lower_bound", true);
+    if (summary->is_upper_bound)
+        writer_bool(out, "downtime_is_upper_bound", true);
     if (summary->is_ongoing[SUMMARY_SPLIT_BRAIN])
         writer_bool(out, "split_brain_goes_on", true);
 

@@ -59,6 +59,8 @@ static int64_t rank_of(const struct summary *summary, enum summary_metric metric
     const int64_t value = summary_value(summary, metric);
     if (value != SUMMARY_UNMEASURED && metric == SUMMARY_DOWNTIME && summary->is_lower_bound)
         return ONGOING_RANK + value;
+    if (metric == SUMMARY_DOWNTIME && summary->is_upper_bound)
+        return 1; /* between no outage and any measured one */
     if (value != SUMMARY_UNMEASURED)
         return metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric]
                    ? ONGOING_RANK + value
@@ -92,7 +94,7 @@ struct table_builder {
 
     /* Markers that the legend must explain. */
     bool has_dash, has_none, has_pending_failover, has_ongoing, has_busy, has_medians,
-        has_unmeasured_runs, has_fault_duration;
+        has_unmeasured_runs, has_fault_duration, has_unresolved;
 };
 
 /* These return the summary and the metric that `column` shows.  `column` must be at most
@@ -172,6 +174,7 @@ static struct short_text make_cell(struct table_builder *self, int column, size_
     const bool is_ongoing = self->ranked[index].rank >= ONGOING_RANK;
     self->has_ongoing |= value != SUMMARY_UNMEASURED && metric < SUMMARY_TIME_METRIC_COUNT &&
                          summary.is_ongoing[metric];
+    self->has_unresolved |= metric == SUMMARY_DOWNTIME && summary.is_upper_bound;
     self->has_pending_failover |= value == SUMMARY_UNMEASURED && is_ongoing;
     self->has_none |= value == SUMMARY_UNMEASURED && !is_ongoing;
 
@@ -322,6 +325,8 @@ static void add_legend(const struct table_builder *self, struct document *docume
         document_add(document, BLOCK_NOTE, "none: No other node had to take over.");
     if (self->has_pending_failover)
         document_add(document, BLOCK_NOTE, SUMMARY_PENDING_MARK ": " SUMMARY_PENDING_LEGEND);
+    if (self->has_unresolved)
+        document_add(document, BLOCK_NOTE, SUMMARY_UNRESOLVED_MARK ": " SUMMARY_UNRESOLVED_LEGEND);
     if (self->has_ongoing)
         document_add(document, BLOCK_NOTE, SUMMARY_ONGOING_MARK ": " SUMMARY_ONGOING_LEGEND);
     if (self->has_fault_duration)

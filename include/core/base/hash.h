@@ -1,6 +1,7 @@
 /* A non-cryptographic hash (FNV-1a) that is the same on every machine. */
 #pragma once
 
+#include <ctype.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -14,4 +15,12 @@ static inline uint64_t hash_bytes(const char *bytes, size_t length) {
 
 static inline uint64_t hash_string(const char *string) {
     return hash_bytes(string, strlen(string));
+}
+
+/* Returns a hash of `line` that ignores its decimal and hexadecimal digits. */
+static inline uint64_t hash_without_numbers(const char *line) {
+    uint64_t hash = 0;
+    for (const char *at = line; *at != '\0'; at++)
+        hash = isxdigit((unsigned char)*at) ? hash : hash * 31 + (unsigned char)*at;
+    return hash;
 }

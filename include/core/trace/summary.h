@@ -40,6 +40,10 @@
 #define SUMMARY_PENDING_MARK SUMMARY_MORE_THAN "T"
 #define SUMMARY_PENDING_LEGEND                                                                     \
     "A lower bound: no failover had succeeded when the fault or the run ended."
+/* The same for a downtime that the output cannot resolve. */
+#define SUMMARY_LESS_THAN "<"
+#define SUMMARY_UNRESOLVED_MARK SUMMARY_LESS_THAN "T"
+#define SUMMARY_UNRESOLVED_LEGEND "No outage was seen, but the output had gaps of up to T."
 /* Text, cell mark and legend for downtime or split brain that has not ended. */
 #define SUMMARY_ONGOING "ongoing when the run ended"
 #define SUMMARY_ONGOING_MARK "+"
@@ -142,6 +146,9 @@ struct summary {
     /* downtime_us is a lower bound, because the outage ended only when `survey` repaired the
      * fault. */
     bool is_lower_bound;
+    /* No outage was seen, but the output that shows service had a gap of downtime_us, which could
+     * hide a shorter one. */
+    bool is_upper_bound;
 
     struct app_summary app;
     struct job_summary jobs;

@@ -252,15 +252,18 @@ static bool is_ongoing(const struct summary *self, enum summary_metric metric) {
     return metric < SUMMARY_TIME_METRIC_COUNT && self->is_ongoing[metric];
 }
 
-static bool is_lower_bound(const struct summary *self, enum summary_metric metric) {
-    return metric == SUMMARY_DOWNTIME && self->is_lower_bound && !is_ongoing(self, metric);
+/* Returns the prefix of a value that is only a bound, or "". */
+static const char *bound_mark(const struct summary *self, enum summary_metric metric) {
+    if (metric != SUMMARY_DOWNTIME || is_ongoing(self, metric))
+        return "";
+    return self->is_upper_bound ? SUMMARY_LESS_THAN : self->is_lower_bound ? SUMMARY_MORE_THAN : "";
 }
 
 struct short_text summary_cell(const struct summary *self, enum summary_metric metric) {
     const int64_t value = summary_value(self, metric);
-    if (has_busy_mark(self, metric) || is_ongoing(self, metric) || is_lower_bound(self, metric))
-        return short_format("%s%s%s%s", is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
-                            summary_time(value).data,
+    if (has_busy_mark(self, metric) || is_ongoing(self, metric) ||
+        *bound_mark(self, metric) != '\0')
+        return short_format("%s%s%s%s", bound_mark(self, metric), summary_time(value).data,
                             has_busy_mark(self, metric) ? SUMMARY_BUSY_MARK : "",
                             is_ongoing(self, metric) ? SUMMARY_ONGOING_MARK : "");
     if (value != SUMMARY_UNMEASURED) {
@@ -285,8 +288,7 @@ void summary_describe_metric(const struct summary *self, enum summary_metric met
         text_appendf(out, "%s lost write%s", summary_cell(self, metric).data,
                      plural((uint64_t)value));
     else if (value > 0 || (value == 0 && is_failover) || is_ongoing(self, metric))
-        text_appendf(out, "%s %s%s%s", name, is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
-                     summary_time(value).data,
+        text_appendf(out, "%s %s%s%s", name, bound_mark(self, metric), summary_time(value).data,
                      has_busy_mark(self, metric) ? SUMMARY_BUSY_MARK : "");
     else if (metric == SUMMARY_SPLIT_BRAIN && self->is_split_instantaneous)
         text_appendf(out, "%s 0 s (%s)", name,

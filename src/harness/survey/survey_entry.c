@@ -164,7 +164,8 @@ static void describe_side_effects(const struct campaign_run *run, struct text *o
                      short_seconds(before_us).data);
     else if (row->election_count > ELECTIONS_EXPECTED && !row->is_rolling)
         text_appendf(out, "a leader was elected %d times", (int)row->election_count);
-    else if (summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
+    else if (!summary->is_upper_bound &&
+             summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
         text_appendf(out, "there were several outages; the longest lasted %s",
                      summary_longest_outage(summary).data);
 }

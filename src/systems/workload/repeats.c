@@ -1,23 +1,15 @@
 /* Counts recurring lines in a small LRU table. */
 #include "systems/workload/repeats.h"
 
-#include <ctype.h>
 #include <string.h>
 
+#include "core/base/hash.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/stderr_tail.h"
 
 #define EXPIRY_US (5 * US_PER_S) /* a line that is this overdue has stopped recurring */
 enum { COUNT_MIN = 3 };
-
-uint64_t repeats_fingerprint(const char *line) {
-    uint64_t fingerprint = 0;
-    for (const char *at = line; *at != '\0'; at++)
-        fingerprint =
-            isxdigit((unsigned char)*at) ? fingerprint : fingerprint * 31 + (unsigned char)*at;
-    return fingerprint;
-}
 
 /* Returns true for a line of a stack trace or a closing bracket. */
 static bool is_continuation(const char *line) {
@@ -50,7 +42,7 @@ bool repeats_add(struct repeats *self, const char *line, int64_t now_us) {
     if (is_continuation(line))
         return false;
 
-    struct repeated_line *entry = slot_for(self, repeats_fingerprint(line));
+    struct repeated_line *entry = slot_for(self, hash_without_numbers(line));
     if (entry->count >= COUNT_MIN && has_expired(entry, now_us))
         entry->count = 0;
     entry->longest_gap_us =

@@ -10,7 +10,7 @@ enum { REPEATS_ENTRIES_MAX = 32, REPEATS_LINE_BYTES = 160 };
 /* Initialize to zero. */
 struct repeats {
     struct repeated_line {
-        uint64_t fingerprint; /* see repeats_fingerprint() */
+        uint64_t fingerprint; /* see hash_without_numbers() */
         bool is_normal;
         uint32_t count;    /* occurrences in the current burst */
         uint64_t sequence; /* position of the last occurrence among all lines */
@@ -19,9 +19,6 @@ struct repeats {
     } entries[REPEATS_ENTRIES_MAX];
     uint64_t line_count;
 };
-
-/* Returns a hash of `line` that ignores numbers. */
-uint64_t repeats_fingerprint(const char *line);
 
 /* Records `line`.  Returns true if it is a recurring error. */
 bool repeats_add(struct repeats *self, const char *line, int64_t now_us);

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "core/base/error.h"
+#include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -35,7 +36,6 @@
 #include "systems/workload/instance_output.h"
 #include "systems/workload/job_history.h"
 #include "systems/workload/patterns.h"
-#include "systems/workload/repeats.h"
 
 /* How long the first instance runs alone at most.  It may need the others, or start slowly. */
 #define HEAD_START_US (8 * US_PER_S)
@@ -232,7 +232,7 @@ static void on_exit_line(struct service *self, uint8_t node, const char *at) {
 
 /* Saves the last lines for an error message, and counts repetitions. */
 static void on_unmatched_line(struct service *self, const char *line) {
-    const uint64_t fingerprint = repeats_fingerprint(line);
+    const uint64_t fingerprint = hash_without_numbers(line);
     if (fingerprint != self->fingerprint) {
         self->fingerprint = fingerprint;
         self->repeat_count = 0;

@@ -7,11 +7,12 @@
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
  *     A works 9000 =7 [LOCK]        with the fencing token 7
  *     A faults T, A heals T         a fault or a repair without other effects; D wipes T
- *     cost T, overlap T, workers T, violations T, incident T      queries as of time T
+ *     cost T, overlap T, workers T, violations T, verdict T, incident T      queries as of time T
  */
 #include "core/base/macros.h"
 #include "core/base/rng.h"
 #include "core/checker/monitor.h"
+#include "core/checker/verdict.h"
 #include "core/describe/incident.h"
 #include "core/describe/incident_text.h"
 #include "core/trace/summary.h"
@@ -117,16 +118,18 @@ static void query(const char *query_name, int64_t t_us, struct text *out) {
     const struct summary summary = summary_of(&monitor.state, t_us);
     const struct work_overlap worst = work_metrics(work, t_us).longest_overlap;
     if (text_equal(query_name, "cost")) {
-        text_appendf(out, "down %s%s, split %s%s", ms_of(summary.downtime_us).data,
-                     summary.is_ongoing[SUMMARY_DOWNTIME] ? "+" : "",
-                     ms_of(summary.split_brain_us).data,
-                     summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
+        text_appendf(
+            out, "down %s%s%s, split %s%s", summary.is_upper_bound ? "<" : "",
+            ms_of(summary.downtime_us).data, summary.is_ongoing[SUMMARY_DOWNTIME] ? "+" : "",
+            ms_of(summary.split_brain_us).data, summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
     } else if (text_equal(query_name, "overlap") && worst.number > 0) {
         work_describe_overlap(work, &worst, out);
     } else if (text_equal(query_name, "workers")) {
         text_append(out, letters(work_all_workers(work, t_us)).data);
     } else if (text_equal(query_name, "violations")) {
         text_append(out, violations);
+    } else if (text_equal(query_name, "verdict")) {
+        text_append(out, verdict_label(verdict_of(&monitor, t_us, 0).exit));
     } else if (text_equal(query_name, "late")) {
         tokens_describe_late(&system_state(&monitor.state)->tokens, work, out);
     } else if (text_equal(query_name, "measure")) {
@@ -227,7 +230,7 @@ TEST(a_holder_that_is_blocked_does_not_work_and_the_gap_is_downtime) {
            "B works 10000..40000/100\n"
            "A answered 33200\n"
            "A exits 33300\n"
-           "cost 5700       => down 0, split 0\n"
+           "cost 5700       => down <550, split 0\n"
            "cost 7000       => down 2000+, split 0\n"
            "workers 7000    => -\n"
            "cost 40000      => down 5000, split 0\n"
@@ -343,7 +346,94 @@ TEST(instances_that_took_turns_before_the_fault_may_continue_to_do_so) {
     begin_service(false, 0);
     SCRIPT(service, "A works 0..20000/3000\nB works 1000..20000/3000\nC works 2000..20000/3000\n"
                     "A faults 5010\n"
-                    "cost 20000 => down 0, split 0\n");
+                    "cost 20000 => down <1000, split 0\n");
+}
+
+/* Three instances hold a lock for `batch` lines of item_ms each, and then sleep for 100 to 500 ms,
+ * or queue for it at once. */
+static void take_turns(struct rng *rng, int batch, long item_ms, bool is_queued) {
+    long due_ms[3] = { 0, 200, 210 }, free_ms = 0;
+    while (free_ms < 20000) {
+        uint8_t next = A;
+        for (uint8_t node = B; node <= C; node++)
+            next = due_ms[node] < due_ms[next] ? node : next;
+
+        const long from_ms = time_max(due_ms[next], free_ms);
+        free_ms = from_ms + batch * item_ms;
+        add_work(next, WORK_PIECE, text_temp("%ld..%ld/%ld", from_ms, free_ms - 1, item_ms), "",
+                 "");
+        due_ms[next] = free_ms + (is_queued ? 0 : 100 + (long)rng_below(rng, 400));
+    }
+}
+
+TEST(a_lock_per_batch_or_item_is_inconclusive_and_no_split_brain) {
+    for (int i = 0; i < 48; i++) {
+        struct rng rng;
+        rng_init(&rng, (uint64_t)i);
+        begin_service(false, OVERLAP_FORBIDDEN_US);
+        take_turns(&rng, 1 + i % 2, i / 2 % 2 == 0 ? 100 : 50, i / 4 % 2 == 0);
+        SCRIPT(service, "violations 20000\n"
+                        "cost 20000 => [...]split 0\n"
+                        "verdict 20000 => INCONCLUSIVE\n");
+    }
+}
+
+TEST(turns_that_outlast_the_idle_time_pass) {
+    struct rng rng;
+    rng_init(&rng, 1);
+    begin_service(false, OVERLAP_FORBIDDEN_US);
+    take_turns(&rng, 10, 100, true);
+    SCRIPT(service, "verdict 20000 => PASS\n");
+}
+
+TEST(a_service_without_a_lock_fails) {
+    FOR_EACH (lines, "A works 0..20000/100\nB works 250..20000/100\n",
+              "A works 0..20000/100\nB works 233..20000/100\nC works 266..20000/100\n",
+              /* rarely */
+              "A works 0..20000/2000\nB works 300..20000/2000\nC works 340..20000/2000\n",
+              /* from the time at which a lock that is never renewed expires */
+              "A works 0..20000/1000\nB works 5500..20000/1000\n") {
+        begin_service(false, 0);
+        SCRIPT(service, lines);
+        SCRIPT(service, "verdict 20000 => FAIL\n");
+    }
+
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct rng rng;
+        rng_init(&rng, seed);
+        begin_service(false, 0);
+        for (uint8_t node = A; node <= C; node++) {
+            for (long ms = 200L * node; ms < 20000; ms += 100 + (long)rng_below(&rng, 400))
+                add_work(node, WORK_PIECE, text_temp("%ld", ms), "", "");
+        }
+        SCRIPT(service, "verdict 20000 => FAIL\n");
+    }
+}
+
+TEST(instances_that_take_turns_fail_once_their_lines_interleave) {
+    struct rng rng;
+    rng_init(&rng, 1);
+    begin_service(false, 0);
+    take_turns(&rng, 2, 100, true);
+    SCRIPT(service, "A faults 20000\n"
+                    "A works 21000..25000/100\n"
+                    "B works 21050..21450/100\n"
+                    "verdict 25000 => INCONCLUSIVE\n"
+                    "B works 21550..25000/100\n"
+                    "verdict 25000 => FAIL\n");
+}
+
+TEST(a_displaced_holder_that_works_in_bursts_is_a_split_brain) {
+    begin_service(false, 0);
+    SCRIPT(service, "A works 0..20000/1000\nA works 20..20020/1000\nA faults 5100\n"
+                    "B works 10500..20000/1000\nB works 10520..20000/1000\n"
+                    "verdict 20000 => FAIL\n");
+}
+
+TEST(rare_lines_only_bound_the_downtime) {
+    begin_service(false, 0);
+    SCRIPT(service, "A works 0..6000/2000\nA stops 6100\nB works 9000..13000/2000\n"
+                    "cost 13000 => down <3000, split 0\n");
 }
 
 TEST(of_three_workers_none_is_reported_to_have_worked_all_the_time) {

@@ -18,7 +18,7 @@
 #include "core/trace/state.h"
 #include "logs/live/line_matcher.h"
 
-enum { QUOTES_SHOWN_MAX = 3, QUOTES_STORED_MAX = 12, QUOTE_KEYS_MAX = 48 };
+enum { QUOTES_SHOWN_MAX = 3, QUOTES_STORED_MAX = 12, QUOTE_KEYS_MAX = 48, LAST_LINES_MAX = 2 };
 
 /* The names of enum match_class in JSON. */
 extern const char *const match_class_names[MATCH_CLASS_COUNT];
@@ -44,6 +44,12 @@ struct quoted_exit {
     char error[MATCHED_TEXT_BYTES]; /* untrusted; may be "" */
 };
 
+/* A line of a service's instance.  Lines that differ only in their numbers count as one. */
+struct last_line {
+    int64_t at_us;                 /* when it was last read; up to a second after it was printed */
+    char text[MATCHED_TEXT_BYTES]; /* untrusted; "" if there is no line */
+};
+
 struct quote_keys {
     int count;
     uint32_t key[QUOTE_KEYS_MAX];
@@ -64,6 +70,10 @@ struct log_quotes {
     int count;
     struct log_quote quote[QUOTES_STORED_MAX];
     struct quoted_exit exit[NODES_MAX];
+    /* The last distinct lines of each instance, oldest first, up to the end of the first phase that
+     * failed. */
+    struct last_line last_line[NODES_MAX][LAST_LINES_MAX];
+    bool are_last_lines_final;
 };
 
 /* Applies an event.  Call before the other parts of struct system_state are updated. */

@@ -84,6 +84,12 @@ struct work_lock {
 
     uint8_t last_worker;     /* the instance that printed the last --works or --begins line */
     uint32_t handover_count; /* changes of last_worker before the first fault */
+    uint32_t warm_up_handover_count; /* those before the cadence was learned */
+
+    /* With --works.  A turn is a gap in which others worked, but may have held the lock. */
+    uint32_t turn_count;
+    int concurrency;     /* the recent evidence that no instance waits for another */
+    int64_t solo_gap_us; /* the longest gap before the first handover, or 0 */
 
     /* The cadence, or how often work is printed, is learned during warm-up (before EVENT_READY).
      * It determines the idle timeout. */
@@ -96,7 +102,8 @@ struct work_lock {
     int64_t max_normal_gap_us;
 
     int64_t downtime_us, split_brain_us;
-    int64_t busy_us; /* with --begins: total time in which any instance worked */
+    int64_t longest_gap_us; /* of those that ended after the warm-up */
+    int64_t busy_us;        /* with --begins: total time in which any instance worked */
     struct work_period longest_outage, last_outage; /* completed outages only */
     struct work_overlap overlap;                    /* the latest overlap */
     /* Summed length of the overlaps since the last fault, including `overlap`. */
@@ -107,7 +114,9 @@ struct work_lock {
         int64_t held_since_us; /* when the instance presumably acquired the lock */
         bool is_closed;        /* the next line begins a new interval */
         bool after_pause;
-        uint32_t last_gap_us;            /* 0 after a fault, pause or restart */
+        bool is_in_batch;     /* no other instance printed between its last two lines */
+        uint8_t rate_changes; /* a bit for each of its last two gaps that was unlike the previous */
+        uint32_t last_gap_us; /* 0 after a fault, pause or restart */
         int64_t steady_cadence_since_us; /* consecutive gaps have been similar since this time */
     } interval[NODES_MAX];
 };
@@ -166,7 +175,7 @@ static inline bool work_is_scheduled(const struct work *self) {
     return self->groups.has_job || self->every_us > 0;
 }
 /* Returns the instances with the role `leader` at now_us, which are those working under lock[0].
- * If work_is_scheduled(), returns at most one instance.  Between two jobs, the instance that ran
+ * If the instances take turns, returns at most one.  Between two jobs, the instance that ran
  * the last job remains the leader until the idle timeout expires. */
 struct node_set work_leaders(const struct work *self, int64_t now_us);
 struct node_set work_all_workers(const struct work *self, int64_t now_us);
@@ -188,8 +197,9 @@ struct work_metrics {
     /* last_outage is ongoing if is_down is set.  A length of 0 means no outage. */
     struct work_period longest_outage, last_outage;
     bool is_down;
-    int64_t worked_us;  /* minimum of work_lock.last_us over all locks */
-    int64_t down_at_us; /* when downtime begins if no more work is done, or TIME_NEVER */
+    int64_t longest_gap_us; /* between --works lines since the warm-up; 0 with --begins */
+    int64_t worked_us;      /* minimum of work_lock.last_us over all locks */
+    int64_t down_at_us;     /* when downtime begins if no more work is done, or TIME_NEVER */
     struct work_overlap longest_overlap, last_overlap;
 };
 /* Returns the metrics up to now_us, which must not precede the last event. */
@@ -204,9 +214,12 @@ struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock_i
 static inline bool work_overlap_is_in_flight(const struct work_overlap *self) {
     return self->after_pause && self->length_us == 0;
 }
+/* Returns true if the instances take turns so quickly that their --works lines show neither an
+ * overlap nor its absence. */
+bool work_lock_is_undecided(const struct work *self, uint8_t lock_index);
 /* Returns true if the work under a lock consists of discrete jobs with idle time between them.
  * Unlike work_is_scheduled(), also returns true if --begins and --ends lines showed such idle time
- * during warm-up. */
+ * during warm-up, or if work_lock_is_undecided(). */
 bool work_lock_is_intermittent(const struct work *self, uint8_t lock_index);
 /* Returns true if the overlap shows that the service needs fencing tokens but has none. */
 bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap);

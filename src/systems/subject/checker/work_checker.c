@@ -180,6 +180,24 @@ int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t pla
     return until_us;
 }
 
+void work_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out) {
+    static const struct custom_unchecked_reason takes_turns = {
+        .text = "the instances take turns",
+        .forbids_pass = true,
+        .inconclusive_text = "the instances take turns, and single lines cannot show whether their "
+                             "work overlaps: use --begins and --ends",
+    };
+
+    const struct work *work = &system_state(&monitor->state)->work;
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        if (work_lock_is_undecided(work, lock) &&
+            monitor->state.violation_counts[PROPERTY_SINGLE_LEADER] == 0) {
+            out->reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_CUSTOM;
+            out->custom = &takes_turns;
+        }
+    }
+}
+
 static struct unchecked find_unchecked(const struct monitor *monitor, int64_t now_us) {
     struct unchecked out = program_checker_unchecked(monitor, now_us);
     if (state_is_ready(&monitor->state))
@@ -194,6 +212,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
         out.custom = writes->stores_nothing ? &unchecked_no_data : &unchecked_not_read_back;
     }
 
+    work_checker_find_unchecked(monitor, &out);
     return out;
 }
 

@@ -26,6 +26,8 @@ void work_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
  * waits for the checks on roles and jobs, for the clients to read their writes back, and for any
  * overlap in progress. */
 int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
+/* Marks the single-leader property as unchecked in *out if work_lock_is_undecided(). */
+void work_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out);
 /* Returns the interval in which machine load could explain `violation`.  Requires a run with
  * --works or --begins. */
 struct timed_failure work_checker_timed_failure(const struct monitor *monitor,

@@ -326,6 +326,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
 
     if (state_is_ready(&monitor->state))
         job_checker_find_unchecked(monitor, &out);
+    work_checker_find_unchecked(monitor, &out);
     member_checker_find_unchecked(monitor, &out);
 
     return out;

@@ -26,7 +26,7 @@ struct shown_lines {
     struct log_quotes quotes;     /* owns all strings except the advice */
     struct line_matcher *matcher; /* owns the advice; NULL if out of memory or unused */
     int count;
-    struct shown_line line[NODES_MAX + QUOTES_SHOWN_MAX];
+    struct shown_line line[NODES_MAX * (1 + LAST_LINES_MAX) + QUOTES_SHOWN_MAX];
 };
 
 static bool ends_like(const char *text, const char *other) {
@@ -56,14 +56,8 @@ static struct shown_line *find_or_add_line(struct shown_lines *self,
     return &self->line[self->count++];
 }
 
-/* Collects all exits, then fills the remaining slots with log lines.  The caller must close
- * self->matcher. */
-static void collect_lines(const struct finished_run *run, struct shown_lines *self) {
-    const struct system_state *state = run->private_state;
-    *self = (struct shown_lines){ .quotes = state->quotes };
-    if (run->exit_code != EXIT_VIOLATED && run->exit_code != EXIT_INCONCLUSIVE)
-        return;
-
+/* Collects all exits, then fills the remaining slots with log lines. */
+static void collect_problems(const struct system_state *state, struct shown_lines *self) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct quoted_exit *exit = &self->quotes.exit[node];
         if (exit->count > 0)
@@ -90,6 +84,36 @@ static void collect_lines(const struct finished_run *run, struct shown_lines *se
         line->advice = self->matcher != NULL ? line_matcher_advice(self->matcher, quotes[i]->rules,
                                                                    quotes[i]->problem)
                                              : "";
+    }
+}
+
+/* Adds the last line of an instance, or names the instance at an equal line of another. */
+static void add_last_line(struct shown_lines *self, uint8_t node, const struct last_line *last) {
+    for (struct shown_line *line = self->line; line < self->line + self->count; line++) {
+        if (text_equal(line->text, last->text)) {
+            line->others = set_without(set_with(line->others, node), line->node);
+            return;
+        }
+    }
+
+    self->line[self->count++] =
+        (struct shown_line){ node, SET_EMPTY, last->at_us, 1, NULL, last->text, "", "" };
+}
+
+/* The caller must close self->matcher. */
+static void collect_lines(const struct finished_run *run, struct shown_lines *self) {
+    const struct system_state *state = run->private_state;
+    *self = (struct shown_lines){ .quotes = state->quotes };
+    if (run->exit_code == EXIT_VIOLATED || run->exit_code == EXIT_INCONCLUSIVE)
+        collect_problems(state, self);
+
+    const bool has_failed = run->exit_code == EXIT_VIOLATED ||
+                            (run->exit_code == EXIT_INCONCLUSIVE && state->quotes.has_failed);
+    for (uint8_t node = 0; node < NODES_MAX && has_failed; node++) {
+        for (int i = 0; i < LAST_LINES_MAX; i++) {
+            if (self->quotes.last_line[node][i].text[0] != '\0')
+                add_last_line(self, node, &self->quotes.last_line[node][i]);
+        }
     }
 }
 

@@ -239,7 +239,8 @@ static void add_clients(struct document *document, const struct summary *summary
 /* Returns true if the failover exceeds the downtime by no more than the polling interval. */
 static bool is_failover_seen_late(const struct summary *summary) {
     const int64_t excess_us = summary->failover_us - summary->downtime_us;
-    return summary->downtime_us > 0 && excess_us > 0 && excess_us <= POLL_US;
+    return summary->downtime_us > 0 && !summary->is_upper_bound && excess_us > 0 &&
+           excess_us <= POLL_US;
 }
 
 static void add_notes(struct document *document, const struct summary *summary,

@@ -2,7 +2,9 @@
 #include "systems/subject/trace/log_quotes.h"
 
 #include <stddef.h>
+#include <string.h>
 
+#include "core/base/hash.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "systems/subject/trace/events.h"
@@ -118,6 +120,17 @@ static void on_line(struct log_quotes *self, const struct event *event) {
                  line->line_key);
 }
 
+static void add_last_line(struct last_line *lines, const struct event *event) {
+    const char *text = logged_line(event)->text;
+    int same = LAST_LINES_MAX - 1;
+    while (same > 0 && hash_without_numbers(lines[same].text) != hash_without_numbers(text))
+        same--;
+
+    memmove(lines + same, lines + same + 1, (size_t)(LAST_LINES_MAX - 1 - same) * sizeof *lines);
+    lines[LAST_LINES_MAX - 1].at_us = event->t_us;
+    text_copy(lines[LAST_LINES_MAX - 1].text, sizeof lines->text, text);
+}
+
 static void on_server_exit(struct state *state, const struct event *event) {
     struct quoted_exit *last = &system_state(state)->quotes.exit[event->node];
     if (state_exit_is_expected(state, event))
@@ -134,6 +147,7 @@ static void begin_phase(struct state *state, bool is_baseline) {
     struct log_quotes *self = &system_state(state)->quotes;
     self->phase = is_baseline ? QUOTES_BASELINE : QUOTES_FAULTS;
     self->has_checked = false;
+    self->are_last_lines_final = self->has_failed;
 
     int kept = 0;
     for (int i = 0; i < self->count; i++) {
@@ -189,6 +203,9 @@ void log_quotes_handle_event(struct state *state, const struct event *event) {
 
     if (kind == SYSTEM_EVENT_LOG && is_of_node) {
         on_line(self, event);
+        if (system_state(state)->has_roles_by_work && !self->are_last_lines_final &&
+            set_has(state_instances(state), event->node))
+            add_last_line(self->last_line[event->node], event);
     } else if (kind == SYSTEM_EVENT_SERVER_EXIT && is_of_node) {
         on_server_exit(state, event);
     } else if (is_failure(self, event)) {

@@ -5,11 +5,15 @@
  * line that ends the gap.  So even a very quick handover is not an overlap, and a blocked instance
  * does not count as working even if it believes that it holds the lock.
  *
+ * The other's lines may also be a turn: the lock was passed to it and back within the gap.  A turn
+ * is no overlap, but it is no proof of a lock either.  See is_turn() and weigh_handover().
+ *
  * A fault can make the gaps exceed the idle timeout.  Instances still overlap if their lines
  * interleave while each keeps a steady cadence.
  */
 #include "systems/subject/trace/work.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/node.h"
@@ -30,7 +34,14 @@
 #define LEARN_MIN_US (2 * US_PER_S)
 #define FIRST_JOBS_US                                                                              \
     (15 * US_PER_S) /* until then, apparently continuous work may turn out to be jobs */
+/* A lock that is held for one line of work is assumed to keep lines at least this far apart. */
+#define CLOSE_LINES_US (75 * US_PER_MS)
 enum {
+    /* Of work_lock.concurrency: a close line adds this much, and any other handover takes 1. */
+    CLOSE_LINE_WEIGHT = 6,
+    CONCURRENCY_PROVEN = 15,
+    CONCURRENCY_MAX = 24,
+    TURNS_MIN = 3, /* fewer turns may be handovers that a fault caused */
     LEARN_GAPS = 2,
     SIMILAR_GAP_FACTOR = 3, /* maximum ratio between two gaps of a steady cadence */
 };
@@ -115,6 +126,8 @@ static bool is_cadence_known(const struct work *self, const struct work_lock *lo
                              int64_t now_us) {
     const int64_t seen_us = now_us - lock->first_us;
     const bool is_at_work = !set_is_empty(active_instances(self, lock));
+    if (lock->concurrency > 0 && lock->concurrency < CONCURRENCY_PROVEN && seen_us < FIRST_JOBS_US)
+        return false; /* or a missing lock would be blamed on the first fault */
     if (is_cadence_configured(self))
         return true;
     if (seen_us < time_max(LEARN_MIN_US, 2 * lock->max_normal_gap_us))
@@ -162,6 +175,8 @@ static void count_outage(struct work_lock *lock, struct work_period gap) {
 /* Ends the gap since lock->last_us with work at t_us. */
 static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_us) {
     count_outage(lock, outage_until(self, lock, t_us));
+    if (t_us > self->ready_us)
+        lock->longest_gap_us = time_max(lock->longest_gap_us, t_us - lock->last_us);
     if (!lock->is_cadence_learned && t_us > lock->first_us) {
         lock->sampled_gap_count++;
         if (!is_cadence_configured(self))
@@ -288,6 +303,10 @@ static void begin_interval(const struct work *self, struct work_lock *lock, uint
     interval->is_closed = false;
 }
 
+static bool is_same_rate(int64_t gap_us, int64_t other_gap_us) {
+    return 6 * llabs(gap_us - other_gap_us) < gap_us;
+}
+
 static void track_cadence(const struct work *self, struct work_lock *lock, uint8_t node,
                           int64_t t_us) {
     struct work_interval *interval = &lock->interval[node];
@@ -305,6 +324,9 @@ static void track_cadence(const struct work *self, struct work_lock *lock, uint8
     if (gap_us > longest_similar_gap_us(interval->last_gap_us) ||
         interval->last_gap_us > longest_similar_gap_us(gap_us))
         interval->steady_cadence_since_us = interval->last_us;
+    const bool has_changed =
+        interval->last_gap_us > 0 && !is_same_rate(gap_us, interval->last_gap_us);
+    interval->rate_changes = (interval->rate_changes << 1 | has_changed) & 3;
     interval->last_gap_us = (uint32_t)gap_us;
 }
 
@@ -347,23 +369,94 @@ static void add_slow_overlaps(struct work *self, struct work_lock *lock, uint8_t
     }
 }
 
+static bool is_much_longer(int64_t gap_us, int64_t usual_us) {
+    return 2 * gap_us > 3 * usual_us;
+}
+
+/* Returns true if the lock may be passed on for each line, because no instance kept it during the
+ * warm-up. */
+static bool may_pass_each_line(const struct work *self, const struct work_lock *lock) {
+    return !self->nodes_elect_leader && !work_is_scheduled(self) &&
+           (!lock->is_cadence_learned || lock->warm_up_handover_count >= 2);
+}
+
+/* Returns true if `own` printed several lines in a row, and then stopped for gap_us while `other`
+ * did the same.  A holder that only a fault has displaced may always have printed in bursts. */
+static bool is_turn(const struct work *self, const struct work_lock *lock,
+                    const struct work_interval *own, const struct work_interval *other,
+                    int64_t gap_us) {
+    const bool was_displaced = self->last_fault_us > 0 && lock->handover_count == 0;
+    return own->is_in_batch && other->is_in_batch &&
+           is_much_longer(gap_us, was_displaced ? lock->max_normal_gap_us : own->last_gap_us);
+}
+
+/* Weighs a line at t_us that follows the line of another instance.  Under a lock, an instance waits
+ * for the other's work, so their lines keep a distance.  Without one, lines at random times soon
+ * almost coincide.  Lines at a fixed rate never may, but they keep the rate of a single instance.
+ */
+static void weigh_handover(struct work_lock *lock, const struct work_interval *own, int64_t t_us,
+                           bool is_turn) {
+    enum { COINCIDENCE = 12 }; /* a fraction of the gap */
+    const int64_t gap_us = t_us - own->last_us, distance_us = t_us - lock->last_us;
+    const bool keeps_rate = own->rate_changes == 0 && is_same_rate(gap_us, own->last_gap_us) &&
+                            (lock->solo_gap_us == 0 || !is_much_longer(gap_us, lock->solo_gap_us));
+    const int64_t close_us =
+        keeps_rate
+            ? CLOSE_LINES_US
+            : time_min(time_max(gap_us / COINCIDENCE, CLOSE_LINES_US / 5), CLOSE_LINES_US / 2);
+
+    lock->concurrency += !is_turn && distance_us < close_us ? CLOSE_LINE_WEIGHT : -1;
+    lock->concurrency = (int)time_min(time_max(lock->concurrency, 0), CONCURRENCY_MAX);
+}
+
+/* Counts the lines of others in the gap that `node` ends at t_us, as overlaps or as a turn. */
+static void check_gap(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+    const struct work_interval *own = &lock->interval[node];
+    const int64_t gap_us = t_us - own->last_us;
+    if (lock->last_worker == node || (self->every_us > 0 && is_much_longer(gap_us, self->every_us)))
+        return;
+
+    const bool needs_proof = may_pass_each_line(self, lock);
+    if (needs_proof)
+        weigh_handover(lock, own, t_us,
+                       is_turn(self, lock, own, &lock->interval[lock->last_worker], gap_us));
+    if (lock->concurrency >= CONCURRENCY_PROVEN && self->last_fault_us == 0)
+        lock->turn_count = 0; /* they were no turns after all */
+
+    bool has_turn = false;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        const struct work_interval *other = &lock->interval[i];
+        if (i == node || other->last_us <= own->last_us)
+            continue;
+
+        if (is_turn(self, lock, own, other, gap_us) ||
+            (needs_proof && lock->concurrency < CONCURRENCY_PROVEN))
+            has_turn = true;
+        else
+            add_overlap(self, lock, node, i, time_max(own->last_us, other->first_us),
+                        other->last_us);
+    }
+
+    lock->turn_count += has_turn;
+}
+
+/* Call before lock->last_worker is set to `node`. */
 static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     struct work_interval *current = &lock->interval[node];
     for (uint8_t other = 0; other < NODES_MAX && self->groups.has_job; other++)
         lock->interval[other].is_closed |= other != node;
 
-    track_cadence(self, lock, node, t_us);
-    if (!continues_interval(self, lock, node, t_us)) {
-        begin_interval(self, lock, node, t_us);
-    } else {
-        for (uint8_t other = 0; other < NODES_MAX; other++) {
-            const struct work_interval *interval = &lock->interval[other];
-            if (other != node && interval->last_us > current->last_us)
-                add_overlap(self, lock, node, other, time_max(current->last_us, interval->first_us),
-                            interval->last_us);
-        }
-    }
+    const bool continues = continues_interval(self, lock, node, t_us);
+    if (continues)
+        check_gap(self, lock, node, t_us);
+    if (lock->last_worker == node && lock->warm_up_handover_count == 0)
+        lock->solo_gap_us = time_max(lock->solo_gap_us, t_us - current->last_us);
 
+    track_cadence(self, lock, node, t_us);
+    if (!continues)
+        begin_interval(self, lock, node, t_us);
+
+    current->is_in_batch = lock->last_worker == node;
     current->last_us = t_us;
     add_slow_overlaps(self, lock, node);
     end_gap(self, lock, t_us);
@@ -468,6 +561,7 @@ static void reset_overlaps(struct work *self) {
     for (uint8_t i = 0; i < self->lock_count; i++) {
         self->lock[i].overlap = self->longest_overlap;
         self->lock[i].split_brain_us = 0;
+        self->lock[i].turn_count = 0;
         memset(&self->lock[i].overlap_sum, 0, sizeof self->lock[i].overlap_sum);
     }
 }
@@ -531,8 +625,9 @@ static void on_end_line(struct work *self, const struct event *event, int64_t t_
 
 static void set_worker(const struct work *self, struct work_lock *lock, uint8_t node,
                        int64_t t_us) {
-    lock->handover_count +=
-        lock->last_worker != node && lock->last_worker != NODE_NONE && self->last_fault_us == 0;
+    const bool is_handover = lock->last_worker != node && lock->last_worker != NODE_NONE;
+    lock->handover_count += is_handover && self->last_fault_us == 0;
+    lock->warm_up_handover_count += is_handover && !lock->is_cadence_learned;
     if (self->uses_begin_end) {
         learn_period(self, lock, t_us);
         lock->begin_count++;
@@ -560,11 +655,11 @@ static void on_line(struct work *self, const struct event *event) {
     if (self->nodes_elect_leader && self->ready_us == TIME_NEVER)
         skip_first_election(self, lock, t_us);
 
+    if (!self->uses_begin_end)
+        on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
     set_worker(self, lock, event->node, t_us);
     if (self->uses_begin_end)
         on_begin(self, lock, event, t_us);
-    else
-        on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
 }
 
 static void end_store_wait(struct work_instance *instance, int64_t t_us) {
@@ -693,6 +788,8 @@ struct node_set work_leaders(const struct work *self, int64_t now_us) {
 
     const struct work_lock *lock = &self->lock[0];
     const struct node_set workers = work_workers(self, 0, now_us);
+    if (work_lock_is_undecided(self, 0) && lock->concurrency < CONCURRENCY_PROVEN)
+        return set_intersect(workers, set_of(lock->last_worker));
     if (!work_is_scheduled(self))
         return workers;
     if (!set_is_empty(workers))
@@ -759,9 +856,14 @@ struct overlap_sum work_overlap_sum_at(const struct work *self, uint8_t lock_ind
     return lock.overlap_sum;
 }
 
+bool work_lock_is_undecided(const struct work *self, uint8_t lock_index) {
+    return self->lock[lock_index].turn_count >= TURNS_MIN;
+}
+
 bool work_lock_is_intermittent(const struct work *self, uint8_t lock_index) {
-    return work_is_scheduled(self) || (self->uses_begin_end && lock_index < self->lock_count &&
-                                       self->lock[lock_index].sampled_gap_count > 0);
+    return work_is_scheduled(self) || work_lock_is_undecided(self, lock_index) ||
+           (self->uses_begin_end && lock_index < self->lock_count &&
+            self->lock[lock_index].sampled_gap_count > 0);
 }
 
 bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap) {
@@ -802,6 +904,10 @@ static void add_lock_until(const struct work *self, uint8_t lock_index, int64_t 
     else if (lock.is_cadence_learned && set_is_empty(active_instances(self, &lock)))
         metrics->down_at_us = time_min(
             metrics->down_at_us, lock.last_us + idle_timeout_us(self, &lock) + WORK_LAG_US + 1);
+    if (!self->uses_begin_end)
+        metrics->longest_gap_us =
+            time_max(metrics->longest_gap_us,
+                     time_max(lock.longest_gap_us, now_us - WORK_LAG_US - lock.last_us));
     add_metrics(metrics, &lock, is_down);
 }
 

@@ -11,6 +11,7 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
 #include "systems/subject/trace/client_summary.h"
 
 /* Instances may alternate between jobs.  Such a handover is no failover, and the time between two
@@ -56,9 +57,16 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     if (self->leadership == LEADERSHIP_NEVER)
         return;
 
+    const struct work *work = &system_state(state)->work;
     const struct availability now = state_availability(state, now_us);
     summary_set_availability(self, &now);
-    ignore_handovers(self, &now, work_is_scheduled(&system_state(state)->work));
+    ignore_handovers(self, &now, work_is_scheduled(work));
+
+    /* Clients resolve an outage of WRITES_GAP_US, so a 0 means the same for a service. */
+    const int64_t gap_us = work_metrics(work, now_us).longest_gap_us;
+    self->is_upper_bound = self->downtime_us == 0 && gap_us > WRITES_GAP_US;
+    if (self->is_upper_bound)
+        self->downtime_us = gap_us;
 
     /* Roles derived from work are not leadership claims; they only lag behind the work. */
     if (system_state(state)->has_roles_by_work)
