@@ -17,6 +17,22 @@ WORK = "while echo job; do sleep 0.1; done"
 FLOCK = f"""-- sh -c 'flock $IDLE_FILE sh -c "{WORK}"'"""  # a crash frees this lock
 MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # a crash does not free this lock
 
+# Reads from the first of the hosts in its arguments, and moves to the next after an error.
+LEDGER_READER = """
+import itertools, socket, sys, time
+
+for host in itertools.cycle(sys.argv[1:]):
+    with socket.socket(type=socket.SOCK_DGRAM) as link:
+        link.settimeout(0.3)
+        try:
+            link.connect((host, 7000))
+            while link.send(b"read -") and link.recv(9000):
+                print("served", flush=True)
+                time.sleep(0.1)
+        except OSError:
+            time.sleep(0.1)
+"""
+
 
 def rerun(cli, row, arguments):
     """Runs the saved scenario of a row."""
@@ -123,7 +139,7 @@ def test_shards_that_repeat_their_faults_add_up(cli):
 
     assert merged.returncode == PASS
     assert merged.stdout.count("worst of 2") == 2
-    assert re.search(r"kill-all +>\S+ s +>", merged.stdout)
+    assert re.search(r"kill-all +- +>", merged.stdout)
     assert "missing or incomplete shards: 1/2" in cli.explain("2.json")
 
 
@@ -162,6 +178,16 @@ def test_a_setting_that_is_in_force_is_not_recommended(cli):
     assert row["fault_us"] >= 3 * SECOND_US
     assert row["display"]["advice"]
     assert "min-replicas-to-write" not in str(row["display"]["advice"])
+
+
+@pytest.mark.parametrize("hosts, code", [("B", FAIL), ("B C", PASS)])
+def test_a_rolling_restart_holds_each_node_down_for_the_application(cli, hosts, code):
+    cli.write("reader.py", LEDGER_READER)
+    options = f"--set wait-timeout=15s --app 'python3 reader.py {hosts}' --works served"
+    row = cli.survey("rolling-restart", f"{options} -- tests/data/systems/ledger.py")
+
+    assert row["exit"] == code, row["reason"]
+    assert row["phases"]["fault"]["targets"] == ["B" if code == FAIL else "C"]
 
 
 # ---- links ----
