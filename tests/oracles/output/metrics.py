@@ -216,10 +216,10 @@ class Metrics:
     def is_certainly_down(self):
         return not self.cluster.has_clients and self.first_us is not None and not may_commit(self.cluster.at(self.now_us))
 
-    def may_be_down(self):
+    def may_be_down(self, client=None):
         if not self.cluster.has_clients:
             return self.leader_is_lost()
-        return any(until_us == self.now_us for _, until_us in self.write_outages())
+        return any(until_us == self.now_us for _, until_us in self.write_outages(client))
 
     def leader_stayed(self):
         first = next((snapshot.acting() for snapshot in self.snapshots if snapshot.acting()), frozenset())

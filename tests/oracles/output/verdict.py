@@ -56,11 +56,12 @@ def writes_are_lost(metrics, lost, acknowledged):
 
 
 def are_the_downtimes(metrics, listed):
-    parts = [re.fullmatch(r"(.+) (?:on ([A-J])|outside the cluster)", part).groups() for part in listed.split(", ")]
+    parts = [re.fullmatch(r"(at least )?(.+) (?:on ([A-J])|outside the cluster)", part).groups() for part in listed.split(", ")]
     external = [None] * bool(metrics.cluster.header.get("external_client"))
-    return ([name for _, name in parts] == metrics.cluster.with_client() + external and
-            any(span != "0 s" for span, _ in parts) and
-            all(matches_duration(span, *(metrics.downtime(name) if name else metrics.downtime())) for span, name in parts))
+    return ([name for _, _, name in parts] == metrics.cluster.with_client() + external and
+            any(span != "0 s" for _, span, _ in parts) and
+            all(metrics.may_be_down(name) for goes_on, _, name in parts if goes_on) and
+            all(matches_duration(span, *(metrics.downtime(name) if name else metrics.downtime())) for _, span, name in parts))
 
 
 def are_the_stale_reads(metrics, count, span, client, server, began):

@@ -18,6 +18,7 @@
 struct client_summary {
     bool has_external_client; /* if true, summary.downtime_us is that of the external client */
     int64_t client_downtime_us[CLIENTS_MAX]; /* indexed by node or CLIENT_EXTERNAL */
+    bool is_client_down[CLIENTS_MAX];        /* its last outage has not ended */
     uint64_t client_restarts, slow_writes;   /* as in struct writes */
     int64_t stale_reads;
     struct stale_interval longest_stale; /* only if stale_reads > 0 */
@@ -33,8 +34,8 @@ const struct summary_source *client_summary_source(const struct state *state);
  * the failover is measured. */
 bool client_summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
 
-/* Appends "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster", unless no
- * client had downtime. */
+/* Appends "downtime of each client: at least 10.1 s on A, 0 s on B, 0.8 s outside the cluster",
+ * unless no client had downtime. */
 void summary_describe_clients(const struct summary *self, struct text *out);
 /* Appends one line each for repeated writes, client restarts and writes without a timely reply, if
  * there were any.  Each line begins with `prefix`. */

@@ -18,6 +18,10 @@
 
 /* ---- metrics ---- */
 
+static bool ends_in_outage(const struct write_metrics *metrics) {
+    return metrics->until_us - metrics->last_durable_us > WRITES_GAP_US;
+}
+
 /* Fills in the downtime of each client and the stale reads.  Zero stale reads are reported only
  * after a read-back. */
 static void measure_clients(struct summary *self, const struct state *state, int64_t now_us) {
@@ -27,10 +31,13 @@ static void measure_clients(struct summary *self, const struct state *state, int
     const struct node_set with_client = system_state(state)->client_nodes;
 
     for (uint8_t client = 0; client < CLIENTS_MAX && writes->client_span_count > 0; client++) {
-        if (set_has(with_client, client) ||
-            (client == CLIENT_EXTERNAL && writes->has_external_client))
-            clients->client_downtime_us[client] =
-                writes_metrics_of_client(writes, client, 0, now_us).downtime_us;
+        if (!set_has(with_client, client) &&
+            (client != CLIENT_EXTERNAL || !writes->has_external_client))
+            continue;
+
+        const struct write_metrics metrics = writes_metrics_of_client(writes, client, 0, now_us);
+        clients->client_downtime_us[client] = metrics.downtime_us;
+        clients->is_client_down[client] = ends_in_outage(&metrics);
     }
 
     if (stale->count > 0 || (stale->lookups > 0 && writes_are_checked(writes)))
@@ -48,7 +55,7 @@ static void measure_writes(struct summary *self, const struct state *state, int6
     const struct write_metrics metrics = writes_metrics(writes, 0, now_us);
     self->downtime_us = metrics.downtime_us;
     self->longest_outage = state_longest_write_outage(state, 0, now_us);
-    self->is_ongoing[SUMMARY_DOWNTIME] = metrics.until_us - metrics.last_durable_us > WRITES_GAP_US;
+    self->is_ongoing[SUMMARY_DOWNTIME] = ends_in_outage(&metrics);
     self->is_longest_outage_ongoing = self->is_ongoing[SUMMARY_DOWNTIME] &&
                                       metrics.longest_gap_from_us >= metrics.last_durable_us;
     self->split_brain_us = metrics.split_brain_us;
@@ -157,7 +164,8 @@ void summary_describe_clients(const struct summary *self, struct text *out) {
         if (clients->client_downtime_us[client] == SUMMARY_UNMEASURED)
             continue;
 
-        text_appendf(out, "%s%s", before, summary_time(clients->client_downtime_us[client]).data);
+        text_appendf(out, "%s%s%s", before, clients->is_client_down[client] ? "at least " : "",
+                     summary_time(clients->client_downtime_us[client]).data);
         if (client == CLIENT_EXTERNAL)
             text_append(out, " outside the cluster");
         else
