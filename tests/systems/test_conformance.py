@@ -51,6 +51,7 @@ class Adapter:
     healthy: Cluster = Cluster()
     own_client: str = "true"  # a shell command that must succeed under `exec leader`
     wipe: Wipe = Wipe()
+    known_defect: str | None = None  # a pattern for a true failure that only some runs show
 
 
 TWO_NODES = Cluster("-n 2")  # the survivor is not a majority
@@ -114,6 +115,8 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=Cluster(settings="stream.num_replicas=2"),
         logged_reason="NO quorum",
+        # In NATS 2.9, a former leader's file can keep a message in place of an acknowledged one.
+        known_defect="that the leader does not have",
     ),
     "pacemaker": Adapter(
         ROLE_ONLY,
@@ -191,7 +194,15 @@ from ringleader.server import Server
 
 
 def run(server, run=Server.run):
-    log(" ".join(["observed files:", *sorted(os.listdir(NODE_DIR))]))
+    command = server.command
+
+    def first_command():
+        server.command = command
+        words = command() if callable(command) else command
+        log(" ".join(["observed files:", *sorted(os.listdir(NODE_DIR))]))
+        return words
+
+    server.command = first_command
     return run(server)
 
 
@@ -270,6 +281,9 @@ def test_a_healthy_cluster_passes(cli, system):
 
 def test_a_healthy_cluster_fails_over_three_times(cli, system):
     row = kill_leader(cli, system, row="repeated-failover", RINGLEADER_ASSUME_QUIET="")
+    defect = TABLE[system].known_defect
+    if defect and row["exit"] == FAIL and re.search(defect, row["reason"]):
+        pytest.xfail(row["reason"])
     rounds = row["passed_rounds"]
 
     assert row["exit"] == PASS, row["reason"]

@@ -5,6 +5,8 @@ import os
 import pytest
 from configs import DATA, assignment, configured, head_values
 from ringleader import UsageError
+from ringleader.config import ConfigFile, Reason
+from ringleader.formats.zookeeper import quorum_lines
 from ringleader.settings import redact_values
 from ringleader.formats.nats import with_setting_name
 from ringleader.verbs import is_overridden
@@ -286,3 +288,126 @@ def test_a_pod_needs_the_configuration_that_it_names():
     pod = (DATA / "configs/kube-scheduler.yaml").read_text()
     with pytest.raises(UsageError, match="give that file, too"):
         configured("kubernetes", files={"pod": pod, "B:own": SCHEDULER})
+
+
+# ---- an empty, missing or partial list of peers stays so ----
+
+
+def untested(system):
+    """Returns the settings that the verdict line names."""
+    changes = (change for file in system.config_files for change in file.changes)
+    relocations = Reason.ADDRESS, Reason.PEERS, Reason.PATH, Reason.PROCESS
+    return {change.name for change in changes if change.reason not in relocations}
+
+
+def nats_conf(number, routes):
+    urls = ", ".join(f"nats://route:secret@n{route}.example.com:6222" for route in routes)
+    return f"server_name: n{number}\njetstream {{}}\ncluster {{ name: c, routes: [{urls}] }}"
+
+
+def vault_hcl(number, peers):
+    joins = "".join(
+        f'retry_join {{ leader_api_addr = "https://n{peer}:8200" }}\n' for peer in peers
+    )
+    return f'storage "raft" {{\nnode_id = "n{number}"\n{joins}}}'
+
+
+@pytest.mark.parametrize("name, text", [("nats", nats_conf), ("vault", vault_hcl)])
+@pytest.mark.parametrize(
+    "peers, nodes", [("", ""), ("1", "A"), ("3", "C"), ("33", "C"), ("23", "BC"), ("123", "ABC")]
+)
+def test_each_seed_becomes_the_node_that_it_names(name, text, peers, nodes):
+    system = configured(
+        name, files={f"n{i}": text(i, peers if i == 1 else "123") for i in (1, 2, 3)}
+    )
+    assert system.seeds == [*nodes]
+
+
+def test_seeds_that_name_no_node_are_for_the_verdict_line():
+    system = configured("nats", files={f"n{i}": nats_conf(i, "9") for i in (1, 2, 3)})
+    assert (system.seeds, untested(system)) == ([*"ABC"], {"cluster.routes"})
+
+
+@pytest.mark.parametrize(
+    "text, nodes",
+    [
+        ("ui = true", "ABC"),  # the storage is ours
+        ('storage "raft" { retry_join { auto_join = "provider=aws" } }', "ABC"),
+        ('{"storage": {"raft": {"retry_join": [{"leader_api_addr": "http://x"}]}}}', "A"),
+    ],
+)
+def test_vault_has_other_forms_of_seeds(text, nodes):
+    assert configured("vault", files={"file": text}).seeds == [*nodes]
+
+
+@pytest.mark.parametrize(
+    "line, nodes", [('address = "x:1,y:1"', "AB"), ("", "A"), ('discovery_srv = "x"', "ABC")]
+)
+def test_vault_knows_as_many_etcd_servers_as_its_file(line, nodes):
+    system = configured(
+        "vault", files={"file": f'storage "etcd" {{\nha_enabled = true\n{line}\n}}'}
+    )
+    assert system.etcd_hosts([*"ABC"]) == [*nodes]
+
+
+@pytest.mark.parametrize(
+    "seal, is_automatic",
+    [
+        ("", False),
+        ('seal "shamir" {}', False),
+        ('seal "awskms" { disabled = "true" }', False),
+        ('seal "awskms" {}', True),
+    ],
+)
+def test_vault_is_unsealed_by_an_operator_unless_its_file_has_a_seal(seal, is_automatic):
+    system = configured("vault", files={"file": f"{raft('x')}\n{seal}"})
+
+    assert system.unseals_itself == is_automatic
+    assert system.procedures.get("kill") == (None if is_automatic else "unseal")
+
+
+@pytest.mark.parametrize(
+    "name, text, expected",
+    [
+        ("etcd", f"{CLUSTER}ETCD_NAME=x\nETCD_ENABLE_GRPC_GATEWAY=true", ""),
+        ("etcd", f"{CLUSTER}ETCD_NAME=other", "initial-cluster"),
+        ("etcd", "pre-vote: true", "initial-cluster"),
+        ("etcd", "discovery-srv: example.com\ndiscovery: ''", "initial-cluster discovery-srv"),
+        ("zookeeper", f"{zoo_cfg()}4lw.commands.whitelist=*", ""),
+        ("zookeeper", "tickTime=1\noraclePath=/x", "server.N oraclePath"),
+        ("nats", nats_conf(1, "23"), ""),
+        ("nats", "jetstream {}\nleafnodes {}", "cluster leafnodes"),
+    ],
+)
+def test_a_change_of_behaviour_is_for_the_verdict_line(name, text, expected):
+    assert untested(configured(name, files={"file": text})) == set(expected.split())
+
+
+def test_a_member_without_the_list_of_the_others_is_alone():
+    assert configured("etcd", files={"A:a": "ETCD_NAME=x", "B,C:b": CLUSTER}).is_alone
+    assert not configured("etcd", files={"A:a": "ETCD_NAME=x", "b": CLUSTER}).is_alone
+    assert configured("zookeeper", files={"A:a": "tickTime=1", "B,C:b": zoo_cfg()}).is_standalone
+    assert not configured("zookeeper", files={"a": "tickTime=1"}).is_standalone
+
+
+@pytest.mark.parametrize(
+    "name, one, other",
+    [
+        ("etcd", CLUSTER, CLUSTER.replace("z=", "w=")),
+        ("zookeeper", zoo_cfg(), zoo_cfg(observer=13)),
+    ],
+)
+def test_lists_of_other_members_are_not_merged(name, one, other):
+    with pytest.raises(UsageError, match="lists other members"):
+        configured(name, files={"A:one": one, "B:other": other})
+
+
+def test_etcd_keeps_the_flags_that_decide_how_it_starts_again():
+    text = f"{CLUSTER}ETCD_FORCE_NEW_CLUSTER=true\nETCD_INITIAL_CLUSTER_STATE=existing"
+    kept = {"force-new-cluster": "true", "initial-cluster-state": "existing"}
+    assert configured("etcd", files={"file": text}).user_config == kept
+
+
+def test_a_hierarchical_quorum_gets_our_ids():
+    file = ConfigFile("zoo.cfg", f"{zoo_cfg()}group.1=11:13\ngroup.2=12\nweight.13=11")
+    assert quorum_lines(file) == ["group.1=1:3", "group.2=2", "weight.3=11"]

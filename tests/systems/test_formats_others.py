@@ -1,4 +1,4 @@
-"""The files of keepalived, Pacemaker, RabbitMQ, MongoDB and Memcached."""
+"""The files of keepalived, Pacemaker, RabbitMQ, Redis, MongoDB and Memcached."""
 
 import pytest
 from configs import DATA, assignment, configured, head_values
@@ -196,11 +196,51 @@ def test_only_the_classic_backend_lists_the_members(backend, count, expected):
     assert head_values(system, "config-nodes") == expected
 
 
+@pytest.mark.parametrize(
+    "text, nodes",
+    [
+        ("heartbeat = 5", ""),
+        ("cluster_formation.classic_config.nodes.1 = rabbit@q1", "A"),
+        ("cluster_formation.peer_discovery_backend = dns", "ABC"),
+    ],
+)
+def test_a_blank_node_contacts_only_the_seeds_in_its_file(text, nodes):
+    assert configured("rabbitmq", files={"rabbitmq.conf": text}).seeds == [*nodes]
+
+
 def test_fragments_are_layered_on_the_files_of_single_nodes():
     files = {f"{i}.conf": f"listeners.tcp.1 = 192.0.2.{i}:5672\nheartbeat = 5" for i in (1, 2, 3)}
     system = configured("rabbitmq", files=files | {"last.conf": "heartbeat = 7"})
     assert list(assignment(system).values()) == [*"ABC", "ABC"]
     assert system.configured_settings() == {"heartbeat": "7"}
+
+
+# ---- Redis ----
+
+
+@pytest.mark.parametrize(
+    "follows, masters",
+    [
+        ("-11", "AAA"),
+        ("2-2", "BBB"),
+        ("-1-", "AAC"),
+        ("-12", "AAB"),
+        ("2-", "BBB"),
+        ("---", "AAA"),
+        ("9", "AAA"),
+    ],
+)
+def test_each_redis_follows_the_node_that_its_file_names(follows, masters):
+    """Each character is a file: the number of the host in its `replicaof`, or `-` for none."""
+    files = {
+        f"{i}.conf": f"bind 192.0.2.{i}\n"
+        + ("" if host == "-" else f"replicaof 192.0.2.{host} 6379")
+        for i, host in enumerate(follows, 1)
+    }
+    system = configured("redis", files=files)
+
+    assert "".join(system.initial_masters([*"ABC"]).values()) == masters
+    assert ("unset\t1.conf\treplicaof" in head_values(system, "replaced")) == (follows == "---")
 
 
 # ---- MongoDB ----

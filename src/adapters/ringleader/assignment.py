@@ -140,10 +140,13 @@ class Assignment:
         """Returns a node's files of `kind`: at most one, unless the kind is layered."""
         return self._files_by_node[self._index(node)][kind]
 
+    def files_by_node(self, kind: FileKind) -> list[tuple[ConfigFile, ...]]:
+        """Returns the files() of every possible node, by index. Also works outside a node."""
+        return [tuple(by_kind[kind]) for by_kind in self._files_by_node]
+
     def layers(self, kind: FileKind) -> list[tuple[ConfigFile, ...]]:
         """Returns each distinct, non-empty result of files(), for checks across nodes."""
-        layers = (tuple(by_kind[kind]) for by_kind in self._files_by_node)
-        return list(dict.fromkeys(filter(None, layers)))
+        return list(dict.fromkeys(filter(None, self.files_by_node(kind))))
 
     def all_files(self, kind: FileKind) -> list[ConfigFile]:
         """Returns all nodes' files of `kind`, without included files."""
@@ -175,6 +178,26 @@ class Assignment:
         index = self._index(node)
         values = *self._identities[index].values(), *self._addresses[index].values()
         return {*re.findall(r"[\w.-]+", " ".join([*values, *self.member(node).names]))}
+
+    def described_names(self, kind: FileKind) -> list[set[str]]:
+        """Returns the names and addresses of each node that the files of `kind` describe, for
+        peers.relocate(). If all nodes have the same files, that is one node."""
+        by_node = self.files_by_node(kind)
+        count = max(2, self.highest_node + 1) if len(set(by_node)) > 1 else 1
+        return [
+            {
+                value
+                for file in files
+                for read in (kind.identity, kind.address)
+                for value in _non_empty(self._cached_call(read, file)).values()
+            }
+            for files in by_node[:count]
+        ]
+
+    def nodes_by_identity(self, setting: str) -> dict[str, str]:
+        """Maps each value of `setting` in a node's own files to the first such node."""
+        nodes = zip([*NODES, *LETTERS[len(NODES) :]], self._identities, strict=False)
+        return {item[setting]: node for node, item in reversed(list(nodes)) if setting in item}
 
     # ---- queries for the header ----
 
@@ -270,14 +293,22 @@ class Assignment:
         ]
 
     def _read_members(self, roots: Iterable[ConfigFile]) -> None:
+        advice = "give only the file with the current list, as a template for all nodes"
+        first_lists: dict[FileKind | None, Sequence[Member]] = {}
         for file in roots:
             kind = self._kind_of[file.path]
             members = kind.members(file) if kind else ()
             if members and self.members and len(members) != len(self.members):
                 raise file.error(
                     f"it lists {len(members)} members, and another file {len(self.members)}; "
-                    "give only the file with the current list, as a template for all nodes"
+                    + advice
                 )
+            for member in (member for member in members if member.names):
+                peers = (one for one in first_lists.setdefault(kind, members) if one.names)
+                if not any(
+                    one.kind == member.kind and {*one.names} & {*member.names} for one in peers
+                ):
+                    raise file.error(f"it lists other members than another file; {advice}")
             self.members = self.members or members
 
     # ---- nodes ----

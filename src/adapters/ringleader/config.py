@@ -169,6 +169,10 @@ class ConfigFile:
     def mark_dropped(self, name: str, reason: Reason) -> None:
         self.changes.append(Change(name, reason, is_replaced=False))
 
+    def mark_missing_include(self, name: str, path: str) -> None:
+        """Marks an include directive whose files were not given. A wildcard may match nothing."""
+        self.mark_dropped(name, Reason.PATH if {*path} & {*"*?["} else Reason.BEHAVIOUR)
+
     def accepts(self, name: str, value: object, rules: Rules) -> bool:
         """Returns true if a setting is used unchanged. Records its secrets and any change."""
         self.secrets += find_secrets(name, value, rules.secrets)

@@ -1,11 +1,14 @@
 """Coordination between nodes: at startup, when spares join or leave, and in health checks."""
 
 import os
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
+from ringleader.assignment import Assignment, FileKind
+from ringleader.config import ConfigFile, Reason
 from ringleader.errors import Failed, Refused, UsageError, attempt, wait_until
 from ringleader.node import NODE, NODES, SHARED_DIR, SPARE, WAS_READY, Marker, write_lines
 from ringleader.options import Option
+from ringleader.peers import relocate
 from ringleader.server import START_REQUESTED, stop_server
 
 
@@ -73,6 +76,26 @@ def require_same_settings(settings: Mapping[str, object]) -> None:
     attempt(os.link, local, first)
     if mismatched := set(local.read_text().splitlines()) ^ set(first.read_text().splitlines()):
         raise UsageError(f"{min(mismatched).partition('=')[0]} must be the same on all nodes")
+
+
+def relocate_seeds(
+    config: Assignment,
+    kind: FileKind,
+    setting: str,
+    read: Callable[[Sequence[ConfigFile]], Sequence[str] | None],
+) -> list[str]:
+    """Returns the nodes that stand for this node's seeds. `read` returns the addresses in a node's
+    files, or None for all nodes. A list that cannot be mapped is marked, and becomes all nodes."""
+    seeds = {}
+    for files in config.layers(kind):
+        if (addresses := read(files)) is not None:
+            hosts = [address.rpartition("@")[2] for address in addresses]
+            seeds[files] = relocate(hosts, config.described_names(kind))
+            if seeds[files] is None:
+                files[-1].mark_replaced(setting, Reason.BEHAVIOUR)
+
+    own = seeds.get(tuple(config.files(kind)))
+    return list(NODES) if own is None else own
 
 
 def choose_successor(eligible: Iterable[str], target: str | None) -> str:

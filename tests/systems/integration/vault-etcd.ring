@@ -4,5 +4,6 @@
 +0s  expect leader B within 10P
 +0s  expect role A exited within 1P
 +0s  revive A
++0s  call unseal A
 +0s  call join C
 +0s  expect ready within 10P

@@ -1,5 +1,5 @@
 # A node that has lost its disk gets a new etcd member, and is unsealed by hand.
-# ringleader run vault-replace-etcd.ring --timeouts short --config tests/data/configs/vault-etcd.hcl -- vault unseal=manual
+# ringleader run vault-replace-etcd.ring --timeouts short --config tests/data/configs/vault-etcd.hcl -- vault
 +1s  crash B
 +0s  wipe B
 +0s  revive B

@@ -15,15 +15,16 @@ ELECTION_SETTINGS = ("heartbeat-interval", "election-timeout", "pre-vote")
 RULES = Rules(
     replaced={
         Reason.ADDRESS: "name listen-peer-urls listen-client-urls *advertise-*-urls",
-        Reason.PEERS: "initial-cluster initial-cluster-state",
+        Reason.PEERS: "initial-cluster",
         Reason.PATH: "data-dir",
         Reason.ACCESS: "enable-grpc-gateway",
     },
     dropped={
         Reason.ADDRESS: "listen-*",
         Reason.SERVICE: "*distributed-tracing*",
-        Reason.PEERS: "discovery* force-new-cluster",
-        Reason.PATH: "wal-dir config-file",
+        Reason.BEHAVIOUR: "discovery discovery-srv discovery-endpoints config-file",
+        Reason.PEERS: "discovery-*",
+        Reason.PATH: "wal-dir",
         Reason.CERTIFICATE: "*-transport-security *-file *cert-* *tls* cipher-suites",
         Reason.PROCESS: "log-* debug enable-log-rotation *memory-mlock version",
         Reason.ACCESS: "host-whitelist",
@@ -32,6 +33,7 @@ RULES = Rules(
 
 PEER_URLS = "initial-advertise-peer-urls"
 
+_PEER_SOURCES = ("initial-cluster", "discovery", "discovery-srv", "discovery-endpoints")
 _FLAG_VARIABLES = ("DAEMON_ARGS", "ETCD_OPTS")
 # etcd ignores unknown names, so it would accept any program's file.
 _DISTINCTIVE_NAME = re.compile(
@@ -101,7 +103,7 @@ def _parse_environment(file: ConfigFile) -> Tree:
 
 
 def _parse_yaml(file: ConfigFile) -> Tree:
-    return {str(name): value for name, value in file.yaml().items() if value is not None}
+    return {str(name): value for name, value in file.yaml().items() if value not in (None, "")}
 
 
 def filter_variables(file: ConfigFile) -> Tree:
@@ -121,6 +123,13 @@ def _filter(file: ConfigFile, settings: Tree) -> Tree:
     if "key=" in str(settings.get("auth-token")):
         file.mark_dropped("auth-token", Reason.CERTIFICATE)
         del settings["auth-token"]
+
+    names = [name for member in _members(settings) for name in member.names]
+    lists_itself = names and _identity(settings)["name"] in ("", *names)
+    if settings.get("initial-cluster") and not lists_itself:
+        file.mark_replaced("initial-cluster", Reason.BEHAVIOUR)
+    if str(settings.get("enable-grpc-gateway")).lower() == "true":
+        del settings["enable-grpc-gateway"]
 
     no_secrets = ("auth-token", "initial-cluster-token")
     tokens = {name: settings.pop(name) for name in no_secrets if name in settings}
@@ -150,6 +159,12 @@ def _members(settings: Tree) -> list[Member]:
         return []
     names = dict.fromkeys(entry.partition("=")[0].strip() for entry in entries)
     return [Member([name]) for name in names]
+
+
+def names_peers(file: ConfigFile) -> bool:
+    """Returns true if a file has a list of members, or a way to discover them."""
+    settings = _parse_yaml(file) if _is_yaml(file) else _parse_environment(file)
+    return any(settings.get(name) for name in _PEER_SOURCES)
 
 
 def _kind(

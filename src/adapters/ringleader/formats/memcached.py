@@ -10,7 +10,8 @@ from ringleader.config import ConfigFile, Reason, Rules
 RULES = Rules(
     replaced={Reason.ADDRESS: "listen port", Reason.PATH: "logfile"},
     dropped={
-        Reason.PATH: "pidfile unix-* memory-file ext_*",
+        Reason.PATH: "pidfile unix-*",
+        Reason.BEHAVIOUR: "memory-file ext_*",
         Reason.CERTIFICATE: "enable-ssl ssl_*",
         Reason.PROCESS: "daemon user lock-memory enable-largepages enable-coredumps",
         Reason.ACCESS: "enable-sasl auth-file protocol",

@@ -17,7 +17,7 @@ RULES = Rules(
     },
     dropped={
         Reason.ADDRESS: "net.ipv6",
-        Reason.PEERS: "sharding.*",
+        Reason.BEHAVIOUR: "sharding.*",
         Reason.CERTIFICATE: "net.tls.* net.ssl.* security.*encryption* security.kmip.* "
         "security.vault.* setParameter.tls* setParameter.*ssl* setParameter.ocsp*",
         Reason.PATH: "net.unixDomainSocket.* *Path",

@@ -38,11 +38,13 @@ _RULES = Rules(
     },
     dropped={
         Reason.ADDRESS: "client_advertise cluster.advertise cluster.cluster_advertise "
-        "http_base_path prof_port websocket ws mqtt",
-        Reason.PEERS: "gateway leaf leafnodes cluster.authorization jetstream.extension_hint",
+        "http_base_path prof_port",
+        Reason.SERVICE: "websocket ws mqtt",
+        Reason.BEHAVIOUR: "gateway leaf leafnodes jetstream.extension_hint",
         Reason.CERTIFICATE: "tls cluster.tls https https_port ocsp* jetstream.tpm",
         Reason.PROCESS: "log* *syslog pid_file pidfile ports_file_dir trace*",
-        Reason.ACCESS: "operator operators trusted* resolver* authorization.auth_callout",
+        Reason.ACCESS: "operator operators trusted* resolver* authorization.auth_callout "
+        "cluster.authorization",
     },
     secrets="jetstream.*key jetstream.ek",
 )
@@ -77,7 +79,7 @@ def _included_paths(value: Any) -> Iterator[str]:
 def _record_missing_includes(file: ConfigFile) -> None:
     for path, parts in file.parts.items():
         if not parts:
-            file.mark_dropped(f"include {PurePath(path).name}", Reason.PATH)
+            file.mark_missing_include(f"include {PurePath(path).name}", path)
         for part in parts:
             _record_missing_includes(part)
 
@@ -145,6 +147,17 @@ def filter_settings(file: ConfigFile) -> Tree:
         file.mark_dropped("authorization.token", Reason.ACCESS)
         del kept["authorization"]["token"]
     return kept
+
+
+def routes_of(files: Sequence[ConfigFile]) -> list[str] | None:
+    """Returns the URLs of a node's routes, or None if its file has no cluster."""
+    cluster = _parse(files[0], os.environ).get("cluster")
+    if cluster is None:
+        return None
+    routes = cluster.get("routes", [])
+    return re.findall(
+        r"[^,\s]+", ",".join(map(str, routes)) if isinstance(routes, list) else str(routes)
+    )
 
 
 def _address(file: ConfigFile) -> dict[str, str]:

@@ -1,26 +1,30 @@
 """Parses rabbitmq.conf."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from ringleader.assignment import FileKind, Member
 from ringleader.config import ConfigFile, Reason, Rules, specific_host
-from ringleader.settings import with_prefix
+from ringleader.settings import merge, with_prefix
 
 RULES = Rules(
     replaced={
         Reason.ADDRESS: "listeners.tcp*",
-        Reason.PEERS: "cluster_formation.*",
+        Reason.PEERS: "cluster_formation.*_backend cluster_formation.classic_config.* "
+        "cluster_formation.dns.* cluster_formation.k8s.* cluster_formation.consul.* "
+        "cluster_formation.etcd.* cluster_formation.aws.*",
         Reason.PROCESS: "log.*",
         Reason.ACCESS: "loopback_users*",
     },
     dropped={
         Reason.CERTIFICATE: "*ssl* trust_store.*",
-        Reason.PATH: "*load_definitions definitions.* *data_dir",
-        Reason.ADDRESS: "distribution.listener.* proxy_protocol",
+        Reason.PATH: "*data_dir",
+        Reason.ADDRESS: "distribution.listener.*",
+        Reason.BEHAVIOUR: "*load_definitions definitions.* disk_free_limit.* "
+        "cluster_formation.node_cleanup.* cluster_formation.proxy.*",
         Reason.INSTALLED: "management* prometheus.* mqtt.* stomp.* web_* stream.*",
-        Reason.ACCESS: "auth_* default_permissions.*",
-        Reason.PROCESS: "disk_free_limit.* total_memory_available_override_value",
+        Reason.ACCESS: "auth_* default_permissions.* proxy_protocol",
+        Reason.PROCESS: "total_memory_available_override_value",
     },
 )
 
@@ -38,6 +42,7 @@ _KNOWN_SETTING = re.compile(
     r"|collect_statistics|queue_(master|leader|index)_|mnesia_|mirroring_sync|hipe_compile"
     r"|background_gc|delegate_count|reverse_dns|proxy_protocol|password_hashing)[^\s=]*\s*="
 )
+_ALLOWS_GUEST = (("loopback_users", "none"), ("loopback_users.guest", "false"))
 _ERLANG_TERMS = re.compile(r"\{\s*rabbit\w*\s*,\s*\[")
 
 
@@ -53,7 +58,16 @@ def _settings(file: ConfigFile) -> Mapping[str, str]:
 
 
 def filter_settings(file: ConfigFile) -> Mapping[str, str]:
-    return file.filter(_settings(file), RULES)
+    settings = _settings(file).items()
+    return file.filter(dict(item for item in settings if item not in _ALLOWS_GUEST), RULES)
+
+
+def seeds_of(files: Iterable[ConfigFile]) -> list[str] | None:
+    """Returns the nodes that a blank node contacts, or None if a service discovers all of them."""
+    formation = with_prefix(merge(*map(_settings, files)), "cluster_formation.")
+    if "classic" not in formation.get("peer_discovery_backend", "classic_config"):
+        return None
+    return list(dict.fromkeys(with_prefix(formation, "classic_config.nodes.").values()))
 
 
 def _has_settings(file: ConfigFile) -> bool:
@@ -68,11 +82,9 @@ def _address(file: ConfigFile) -> dict[str, str]:
 
 
 def _members(file: ConfigFile) -> list[Member]:
-    """Only the classic backend uses the list. A single entry is just a seed."""
-    formation = with_prefix(_settings(file), "cluster_formation.")
-    backend = formation.get("peer_discovery_backend", "classic_config")
-    nodes = dict.fromkeys(with_prefix(formation, "classic_config.nodes.").values())
-    return [Member()] * len(nodes) if "classic" in backend and len(nodes) > 1 else []
+    """A single entry is just a seed."""
+    nodes = seeds_of([file]) or ()
+    return [Member()] * len(nodes) if len(nodes) > 1 else []
 
 
 RABBITMQ_FILE = FileKind(

@@ -18,7 +18,7 @@ RULES = Rules(
         Reason.ADDRESS: "*announce-ip* *announce-*port *announce-hostname *announce-client-* "
         "bind-source-addr cluster-port cluster-preferred-endpoint-type rdma-*",
         Reason.PEERS: "sentinel?*-epoch",
-        Reason.PATH: "pidfile unixsocket* include aclfile",
+        Reason.PATH: "pidfile unixsocket*",
         Reason.INSTALLED: "loadmodule",
         Reason.CERTIFICATE: "tls-*",
         Reason.COMMAND: "sentinel?*-script",
@@ -29,6 +29,7 @@ RULES = Rules(
 # A token as the server parses it: a quote may open anywhere, and its end closes the token.
 _WORD = re.compile(r"""(?=\S)([^\s"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|[^'])*)'|(\S*))""")
 _ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "a": "\a"}
+_REPLICAOF = ("replicaof", "slaveof")
 _NAME = re.compile(r"(sentinel )?[a-z][\w.-]*")
 # Nearly all other directives contain a dash, unlike the names in other formats.
 _KNOWN_NAME = re.compile(
@@ -99,12 +100,22 @@ def filter_directives(file: ConfigFile) -> list[Directive]:
         if line.name == "user":
             file.secrets += [word[1:] for word in line.words if word.startswith((">", "#"))]
 
+        is_as_needed = str(line).lower() == "protected-mode no"
         if line.name in ("include", "aclfile") and (parts := file.parts.get(line.words[0])):
             file.mark_replaced(line.name, Reason.PATH)
             kept += [item for part in parts for item in filter_directives(part)]
-        elif file.accepts(line.name, line.words[-1], RULES):
+        elif line.name in ("include", "aclfile"):
+            file.mark_missing_include(line.name, line.words[0])
+        elif is_as_needed or file.accepts(line.name, line.words[-1], RULES):
             kept.append(line)
     return kept
+
+
+def master_address(files: Sequence[ConfigFile]) -> str:
+    """Returns HOST:PORT from a server's `replicaof`, or "" if it begins as a master."""
+    lines = [line for file in files for line in _with_includes(file) if line.name in _REPLICAOF]
+    address = ":".join(lines[-1].words[:2]) if lines else ""
+    return "" if address.lower() == "no:one" else address
 
 
 # ---- file detection ----
@@ -146,7 +157,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
 def _server_address(file: ConfigFile) -> dict[str, str]:
     """Includes the role, so complete master and replica files differ even with the same port."""
     lines = list(_with_includes(file))
-    role = "replica" if value_of(lines, "replicaof", "slaveof") else "master"
+    role = "replica" if master_address([file]) else "master"
     return _address(file) | ({"role": role} if value_of(lines, "port", "bind", "dir") else {})
 
 

@@ -1,6 +1,6 @@
 """Parses a Vault server's configuration, in HCL or JSON."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from ringleader.assignment import FileKind
@@ -81,7 +81,47 @@ def _parse(file: ConfigFile) -> Tree:
 
 
 def filter_settings(file: ConfigFile) -> Tree:
-    return file.filter(_parse(file), RULES)
+    tree = _parse(file)
+    listener = tree.get("listener", {})
+    if isinstance(listener, dict) and _is_on(flatten(listener).get("tcp.tls_disable")):
+        del listener["tcp"]["tls_disable"]
+    return file.filter(tree, RULES)
+
+
+def _values(value: Any, name: str) -> Iterator[Any]:
+    """Yields every value with this name, at any depth, also from repeated stanzas."""
+    for item in value if isinstance(value, list) else ():
+        if not isinstance(value, Block):
+            yield from _values(item, name)
+        elif item[0] == name:
+            yield item[1]
+        else:
+            yield from _values(item[1], name)
+
+
+def seeds_of(files: Sequence[ConfigFile]) -> list[str] | None:
+    """Returns the addresses in `retry_join`. Returns None if a cloud's API lists the nodes, or if
+    the files have no storage raft."""
+    if storage_of(files) != "raft":
+        return None
+    blocks = parse_blocks(next(file for file in reversed(files) if _parse(file).get("storage")))
+    return None if any(_values(blocks, "auto_join")) else [*_values(blocks, "leader_api_addr")]
+
+
+def etcd_addresses(files: Iterable[ConfigFile]) -> list[str]:
+    """Returns the addresses of the storage etcd, or [] if there is none or DNS lists them."""
+    etcd = merge_layers(map(_parse, files)).get("storage", {}).get("etcd")
+    if not etcd or "discovery_srv" in etcd:
+        return []
+    return str(etcd.get("address", "127.0.0.1")).split(",")
+
+
+def has_auto_unseal(files: Iterable[ConfigFile]) -> bool:
+    seals = merge(*({"seal": _parse(file).get("seal", {})} for file in files)).get("seal")
+    return isinstance(seals, dict) and any(
+        kind != "shamir" and isinstance(seal, dict) and not _is_on(seal.get("disabled"))
+        for kind, seal in seals.items()
+    )
 
 
 def merge_layers(trees: Iterable[Tree]) -> Tree:

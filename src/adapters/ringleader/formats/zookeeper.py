@@ -8,16 +8,18 @@ from ringleader.settings import Tree
 
 RULES = Rules(
     replaced={
-        Reason.ADDRESS: "clientPort admin.enableServer",
-        Reason.PEERS: "server.* dynamicConfigFile standaloneEnabled peerType",
+        Reason.ADDRESS: "clientPort",
+        Reason.SERVICE: "admin.enableServer",
+        Reason.PEERS: "server.* group.* weight.* dynamicConfigFile peerType",
         Reason.PATH: "dataDir dataLogDir",
         Reason.ACCESS: "4lw.commands.whitelist",
     },
     dropped={
-        Reason.ADDRESS: "clientPortAddress admin.* observerMasterPort",
+        Reason.ADDRESS: "clientPortAddress admin.*",
         Reason.SERVICE: "metricsProvider.*",
-        Reason.PEERS: "group.* weight.* version",
-        Reason.PATH: "oraclePath traceFile",
+        Reason.PEERS: "version",
+        Reason.PATH: "traceFile",
+        Reason.BEHAVIOUR: "oraclePath observerMasterPort",
         Reason.CERTIFICATE: "*ssl* secureClientPort* *portUnification",
         Reason.ACCESS: "authProvider.* *sasl* quorum.auth.* kerberos.* enforce.auth.* "
         "requireClientAuthScheme",
@@ -25,6 +27,7 @@ RULES = Rules(
     secrets="*superDigest",
 )
 
+FORCED = {"admin.enableServer": "false", "4lw.commands.whitelist": "*"}
 OBSERVER = "observer"
 SERVER_ID = "myid"
 
@@ -99,10 +102,28 @@ def is_for_observer(file: ConfigFile) -> bool:
     return file.assignments("#!").get("peerType", "").lower() == OBSERVER
 
 
+def quorum_lines(file: ConfigFile) -> list[str]:
+    """Returns the groups and weights of a hierarchical quorum, with our IDs, which count from 1."""
+    ids = {str(theirs): str(ours) for ours, theirs in enumerate(_servers(file), 1)}
+
+    def relocate(text: str) -> str:
+        return re.sub(r"\d+", lambda number: ids.get(number[0], f"100{number[0]}"), text)
+
+    return [
+        f"{name}={relocate(value)}" if name.startswith("group.") else f"{relocate(name)}={value}"
+        for item in (file, *_included_files(file))
+        for name, value in item.assignments("#!").items()
+        if name.startswith(("group.", "weight."))
+    ]
+
+
 def filter_settings(file: ConfigFile) -> Tree:
     for part in _included_files(file):
         part.filter(part.assignments("#!"), RULES)  # only to record the changes
-    return file.filter(file.assignments("#!"), RULES)
+    settings = file.assignments("#!").items()
+    return file.filter(
+        {name: value for name, value in settings if FORCED.get(name) != value}, RULES
+    )
 
 
 ZOO_FILE = FileKind(

@@ -31,6 +31,7 @@ from ringleader.formats.etcd import (
     YAML_FILE,
     filter_variables,
     filter_yaml,
+    names_peers,
 )
 from ringleader.membership import (
     activate_spare,
@@ -45,6 +46,7 @@ from ringleader.membership import (
 from ringleader.network import Reconnector
 from ringleader.node import (
     CLIENT_HOSTS,
+    IS_SINGLE_NODE,
     NODE,
     NODE_DIR,
     NODES,
@@ -52,6 +54,7 @@ from ringleader.node import (
     RUN_DIR,
     SHARED_DIR,
     SPARE,
+    WAS_READY,
     Marker,
     address_of,
     write_lines,
@@ -90,6 +93,7 @@ FORCES_NEW_CLUSTER = Marker("force-new-cluster", RUN_DIR)
 
 PREFIX = "ringleader/writes/"  # of our clients' keys
 QUOTA = "quota-backend-bytes"
+PER_START = ("initial-cluster-state", "force-new-cluster")  # the setup and actions override them
 ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
 CONFIG_ERROR = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"| C \| \S+ (.*)'
 
@@ -207,6 +211,11 @@ class Etcd(System):
         self.user_config = {
             name: value for name, value in user_config.items() if name not in self.overrides
         }
+        files = [*self.config.files(YAML_FILE), *self.config.files(VARIABLES_FILE)]
+        self.is_alone = bool(self.config.members and files) and not any(map(names_peers, files))
+        if not IS_SINGLE_NODE:
+            self.list_defaults(["initial-cluster"])
+
         self._members: dict[str, Tree] = {}
         self._voters_differ = False
 
@@ -224,7 +233,6 @@ class Etcd(System):
     def variables(self) -> Mapping[str, str]:
         return {
             "ETCD_ENDPOINTS": f"{{hosts:{CLIENT_PORT}}}",
-            "ETCDCTL_ENDPOINTS": f"{{hosts:{CLIENT_PORT}}}",
             "ETCD_HOST": "{host}",
             "ETCD_PORT": str(CLIENT_PORT),
         }
@@ -248,7 +256,10 @@ class Etcd(System):
             PEER_URLS: peer_url(self.config.identity_owner(PEER_URLS)),
             "data-dir": str(DATA),
         }
-        flags = member_settings(registered_as("member")) | identity | self.overrides
+        flags = member_settings([NODE] if self.is_alone else registered_as("member")) | identity
+        if not WAS_READY:  # the file of a running cluster may say `existing`
+            flags["initial-cluster-state"] = "new"
+        flags |= self.overrides
         if JOINED.exists():
             flags |= parse_flags(JOINED.read_text().split())
         if FORCES_NEW_CLUSTER:
@@ -256,7 +267,9 @@ class Etcd(System):
             flags["force-new-cluster"] = "true"
 
         if not self.has_yaml:
-            return ["etcd", *as_flags(flags)]
+            # etcd rejects a flag that it also finds as a variable.
+            variables = pick(self.user_config, PER_START)
+            return ["etcd", *as_flags(variables | flags)]
 
         # With a file, etcd ignores all other flags.
         path = RUN_DIR / "etcd.conf.yml"
@@ -269,7 +282,10 @@ class Etcd(System):
     def start(self) -> int:
         register_as("spare" if self.spare else "member")
         wait_for_turn(registered_as("member"))
-        popen = {"cwd": NODE_DIR, "env": environment({} if self.has_yaml else self.user_config)}
+        variables = {
+            name: value for name, value in self.user_config.items() if name not in PER_START
+        }
+        popen = {"cwd": NODE_DIR, "env": environment({} if self.has_yaml else variables)}
         config_error = CONFIG_ERROR if self.config_files else ""
         return Server(
             self._command, config_error=config_error, settings=self.user_config, popen=popen

@@ -93,7 +93,9 @@ def write_kubeconfig() -> None:
 
 def run_api_server(overrides: Mapping[str, str]) -> int:
     write_kubeconfig()
-    run_program("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", "key")
+    if not Path("key").exists():  # a new key would invalidate the tokens of service accounts
+        key = run_program("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout")
+        write_lines(Path("key"), key.splitlines())
     write_lines(Path("tokens"), [f"{TOKEN},ring,ring,system:masters"])
 
     # SIGTERM must not reach etcd: the API server needs it for a graceful shutdown.
@@ -271,8 +273,8 @@ class Kubernetes(System):
         if IS_API_SERVER:
             return run_api_server(self.overrides if IS_SINGLE_NODE else {})
 
-        # A scheduler that starts too early backs off for a long time.
-        wait_until(lambda: api_get("/readyz"), every_s=0.3)
+        # A scheduler that starts too early backs off for a long time, which would delay the setup.
+        wait_until(lambda: WAS_READY or api_get("/readyz"), every_s=0.3)
         return Server(
             self._scheduler_command(),
             "always",

@@ -33,6 +33,7 @@ from ringleader.formats.nats import (
     Logins,
     filter_settings,
     render_lines,
+    routes_of,
     with_setting_name,
 )
 from ringleader.membership import (
@@ -40,6 +41,7 @@ from ringleader.membership import (
     become_spare,
     register_as,
     registered_as,
+    relocate_seeds,
     spare_option,
 )
 from ringleader.network import Reconnector
@@ -164,7 +166,7 @@ class Nats(System):
         ringleader -- nats ping_interval=2s jetstream.max_file_store=1G stream.num_replicas=2
 
     --config takes one file for a node, and those that it includes. Files that differ in server_name
-    or an address go to one node each. `routes` are replaced, so -n decides the number of nodes.
+    or an address go to one node each. `routes` are only seeds, so -n decides the number of nodes.
     JetStream is enabled if the file does not mention it. Where there are users, our clients get
     their own, and an application gets the first whose password is not hashed. The command line
     takes any setting of that file, and after `stream.` those of the stream. A directory of
@@ -211,7 +213,7 @@ class Nats(System):
         for file, tree in trees.items():
             if len(trees) == 1 and tree["jetstream"].pop("unique_tag", None):
                 # All nodes have the same tags.
-                file.mark_dropped("jetstream.unique_tag", Reason.PEERS)
+                file.mark_dropped("jetstream.unique_tag", Reason.BEHAVIOUR)
 
         # A node without a file has to be in the cluster of the others.
         names = (tree.get("cluster", {}).get("name") for tree in trees.values())
@@ -220,6 +222,12 @@ class Nats(System):
         self.logins = Logins(user_config)
         self.configuration = merge({"cluster": cluster}, user_config, *overrides)
         self._logged_errors: set[str] = set()
+
+        # By default, one route leads to this server itself: the first election counts the routes.
+        self.seeds = relocate_seeds(self.config, SERVER_FILE, "cluster.routes", routes_of)
+        for file, tree in trees.items():
+            if "name" not in tree.get("cluster", {}):
+                file.mark_replaced("cluster.name" if "cluster" in tree else "cluster", Reason.UNSET)
 
     def version(self) -> str:
         return "NATS " + run_program("nats-server", "-v").split()[-1].lstrip("v")
@@ -240,8 +248,8 @@ class Nats(System):
     def start(self) -> int:
         os.chdir(NODE_DIR)
         register_as("spare" if self.spare else "member")
-        # The first election counts the routes as servers, so one must lead to this server itself.
-        routes = [f"nats://{member}:{ROUTE_PORT}" for member in registered_as("member")]
+        seeds = (node for node in registered_as("member") if node in self.seeds)
+        routes = [f"nats://{node}:{ROUTE_PORT}" for node in seeds]
         managed = {
             SERVER_NAME: self.config.identity_owner(SERVER_NAME),
             "http_port": MONITOR_PORT,

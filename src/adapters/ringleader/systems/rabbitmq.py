@@ -24,12 +24,14 @@ from ringleader import (
     action,
 )
 from ringleader.errors import error_message, failures, wait_until
-from ringleader.formats.rabbitmq import RABBITMQ_FILE, filter_settings
+from ringleader.formats.rabbitmq import RABBITMQ_FILE, filter_settings, seeds_of
 from ringleader.membership import (
     activate_spare,
     choose_successor,
     register_as,
     registered_as,
+    relocate_seeds,
+    require_spare,
     spare_option,
 )
 from ringleader.network import Reconnector
@@ -42,6 +44,7 @@ from ringleader.node import (
     RUN_DIR,
     SHARED_DIR,
     USE_SHORT_TIMEOUTS,
+    WAS_READY,
     Marker,
     log,
     write_lines,
@@ -56,6 +59,7 @@ pika = Library("pika", errors=("exceptions.AMQPError",))
 PORT = 5672
 QUEUE = "writes"
 HAS_QUEUE = Marker("has-queue")
+IS_JOINING = Marker("joining", RUN_DIR)  # an action stands in for `rabbitmqctl join_cluster`
 STUCK_S = 2
 
 POLL_INTERVAL = "raft.adaptive_failure_detector.poll_interval"
@@ -202,6 +206,7 @@ class RabbitMQ(System):
         self.conf = merge(
             SHORT_SETTINGS if USE_SHORT_TIMEOUTS else {}, *user_config, self.overrides
         )
+        self.seeds = relocate_seeds(self.config, RABBITMQ_FILE, "cluster_formation", seeds_of)
         self._leaderless_s = self._progress_s = time.monotonic()
         self._committed = ""
 
@@ -259,9 +264,12 @@ class RabbitMQ(System):
             **({"RABBITMQ_FEATURE_FLAGS": "-khepri_db"} if self.metadata == "mnesia" else {}),
         }
 
-    def start(self) -> int:
-        os.chdir(NODE_DIR)
-        register_as("spare" if self.spare else "member")
+    def _command(self) -> list[str]:
+        """Writes the files. Only a blank node reads the seeds. Setup and the actions join it
+        whatever its own list says."""
+        members = sorted({NODE, *registered_as("member")})
+        seeds = [node for node in members if node in self.seeds or IS_JOINING or not WAS_READY]
+        IS_JOINING.clear()
 
         settings = {
             **self.conf,
@@ -269,16 +277,21 @@ class RabbitMQ(System):
             "log.console.use_colors": "off",
             "cluster_formation.peer_discovery_backend": "classic_config",
         }
-        for i, host in enumerate(sorted({NODE, *registered_as("member")}), 1):
+        for i, host in enumerate(seeds, 1):
             settings[f"cluster_formation.classic_config.nodes.{i}"] = f"rabbit@{host}"
         write_lines(NODE_DIR / "rabbitmq.conf", (f"{key} = {settings[key]}" for key in settings))
 
         cookie = NODE_DIR / ".erlang.cookie"
         cookie.touch(0o600)
         cookie.write_text("ring")
+        return ["rabbitmq-server", "-eval", EVALUATOR]
 
-        command = ["rabbitmq-server", "-eval", EVALUATOR]
-        return Server(command, config_error=CONFIG_ERROR, popen={"env": self._environment()}).run()
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        register_as("spare" if self.spare else "member")
+        return Server(
+            self._command, config_error=CONFIG_ERROR, popen={"env": self._environment()}
+        ).run()
 
     def channel(self, host: str) -> Any:
         url = self.url(host, port_of(host, PORT))
@@ -393,6 +406,8 @@ class RabbitMQ(System):
     @action
     def join(self) -> str:
         """Starts this spare, which finds the cluster, and runs `rabbitmq-queues grow`."""
+        require_spare()
+        IS_JOINING.set()
         activate_spare()
         self._add_replicas()
         return f"{NODE} has joined the cluster"
@@ -417,6 +432,7 @@ class RabbitMQ(System):
             "rabbitmqctl", f"--node=rabbit@{peer}", "forget_cluster_node", f"rabbit@{NODE}"
         )
         shutil.rmtree(NODE_DIR / "data", ignore_errors=True)
+        IS_JOINING.set()
         start_server()
         self._add_replicas()
         return f"{NODE} was removed from the cluster, and has joined it again"

@@ -11,7 +11,7 @@ from typing import Any
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
-from ringleader.config import ConfigFile, Reason
+from ringleader.config import ConfigFile, Reason, specific_host
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.redis import (
     SENTINEL_FILE,
@@ -21,6 +21,7 @@ from ringleader.formats.redis import (
     Directive,
     directives,
     filter_directives,
+    master_address,
     value_of,
 )
 from ringleader.membership import (
@@ -50,6 +51,7 @@ from ringleader.node import (
     address_of,
     write_lines,
 )
+from ringleader.peers import host_key
 from ringleader.process import Process
 from ringleader.proxy import Proxy, proxies
 from ringleader.server import Server, run_manager
@@ -98,7 +100,7 @@ def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
 
     others = {line.words[0] for line in monitors} - {monitors[0].words[0]}
     for name in sorted(others):
-        file.mark_dropped(f"sentinel monitor {name}", Reason.PEERS)
+        file.mark_dropped(f"sentinel monitor {name}", Reason.BEHAVIOUR)
 
     def is_retained(line: Directive) -> bool:
         is_of_other = line.name.startswith("sentinel ") and line.words[0] in others
@@ -129,8 +131,9 @@ def wait_for_listener(process: Process, port: int) -> bool:
 
 class Redis(RedisBase):
     """Each member runs a Redis and a Sentinel, and a monitor only a Sentinel. The first member
-    begins as the master. A Redis that exits is restarted, as by Debian's unit. A proxy runs
-    HAProxy, which looks for `role:master`. A store of one node is a standalone Redis.
+    begins as the master, unless only some files have `replicaof`: then those without it do. A Redis
+    that exits is restarted, as by Debian's unit. A proxy runs HAProxy, which looks for
+    `role:master`. A store of one node is a standalone Redis.
 
     Our client asks the Sentinels for the master, and stays with it until a request fails. The
     master is named `mymaster`, unless a sentinel.conf says otherwise.
@@ -210,6 +213,7 @@ class Redis(RedisBase):
             with_first_master(local_files) if local_files else default_lines
         )
         self.master_name = monitor.words[0]
+        self._monitored = ":".join(monitor.words[1:3])
         self.quorum = self.overrides.pop("quorum", monitor.words[-1])
         self.sentinel_overrides = {
             name: self.overrides.pop(name) for name in SENTINEL_SETTINGS if name in self.overrides
@@ -220,6 +224,10 @@ class Redis(RedisBase):
         self._sentinel_checked_s = time.monotonic()
         self._sentinel_waited_s = 0
         self._complete_login()
+        self._has_replicaof = any(map(master_address, self.config.layers(SERVER_FILE)))
+        addresses = map(SERVER_FILE.address, self.config.all_files(SERVER_FILE))
+        if sum("role" in address for address in addresses) > 1:  # one file is a template
+            self.list_defaults([] if self._has_replicaof else ["replicaof"])
         for config in proxy_configs:
             config.ports_without_login = self._ports_without_login()
 
@@ -291,40 +299,77 @@ class Redis(RedisBase):
         nodes = reversed(sentinel_nodes())
         return {initial_id(self.config.identity_owner(SENTINEL_ID, node)): node for node in nodes}
 
+    def _node_at(self, address: str, nodes: Iterable[str]) -> str | None:
+        """Returns the only one of `nodes` whose own files have the host of HOST:PORT, or the port
+        if that is a loopback address."""
+        name = host_key(address) if specific_host(address) else address.rpartition(":")[2]
+        found = [node for node in nodes if name in map(host_key, self.config.names_of(node))]
+        return found[0] if len(found) == 1 else None
+
+    def initial_masters(self, members: Sequence[str]) -> dict[str, str]:
+        """Returns the node that each member's file follows, or the member itself for a master."""
+        files = {node: self.config.files(SERVER_FILE, node) for node in members}
+        addresses = {node: master_address(files[node]) for node in members}
+        copies = self.config.nodes_without_file.get(SERVER_FILE, ())
+        candidates = [node for node in members if not addresses[node]]
+        masters = [node for node in candidates if files[node] and NODES.index(node) not in copies]
+        if not self._has_replicaof or not masters:
+            masters = [*candidates, *members][:1]
+
+        def followed(node: str) -> str:
+            others = [other for other in members if other != node]
+            return addresses[node] and self._node_at(addresses[node], others) or masters[0]
+
+        return {node: node if node in masters else followed(node) for node in members}
+
+    def _initial_master(self) -> str:
+        """Returns the node that this node's sentinel.conf names."""
+        masters = self.initial_masters(registered_as("member"))
+        first = next(node for node in masters if masters[node] == node)
+        return self._node_at(self._monitored, masters) or first
+
+    def _initial_replicas(self) -> list[str]:
+        """Returns the replicas that Sentinel finds at that node."""
+        master, masters = self._initial_master(), self.initial_masters(registered_as("member"))
+        return [node for node in masters if masters[node] == master != node]
+
     def _known_peer_lines(self) -> Iterator[str]:
         """Yields the known peers, which Sentinel would take up to ten seconds to discover."""
-        for node in registered_as("member")[1:]:
+        for node in self._initial_replicas():
             yield f"sentinel known-replica {self.master_name} {address_of(node)} {PORT}"
 
         for identity, node in self._sentinels_by_id().items():
             other = f"known-sentinel {self.master_name} {address_of(node)} {SENTINEL_PORT}"
             yield f"sentinel {'myid' if node == NODE else other} {identity}"
 
-    def _write_files(self, master: str, knows_others: bool = False) -> None:
-        follows = [] if master == IP else [f"replicaof {master} {PORT}"]
+    def _write_files(self, current_master: str | None = None) -> None:
+        """Writes the files for the master at this address, or else as they were first deployed.
+        Only the first start gets a Sentinel's ID and peers, which are state."""
+        master = current_master or address_of(self._initial_master())
+        initial = self.initial_masters(registered_as("member")).get(NODE)
+        followed = address_of(initial) if initial and not current_master else master
+        follows = [] if followed == IP else [f"replicaof {followed} {PORT}"]
         server = [*self.server_lines(), *self.listening_lines(PORT), *follows]
         write_lines(NODE_DIR / "redis.conf", server)
 
         quorum = self.quorum or len(sentinel_nodes()) // 2 + 1
         sentinel = [
             f"sentinel monitor {self.master_name} {master} {PORT} {quorum}",
-            *(self._known_peer_lines() if knows_others else ()),
+            *(() if WAS_READY else self._known_peer_lines()),
             *self.sentinel_lines(),
             *self.listening_lines(SENTINEL_PORT),
         ]
         write_lines(NODE_DIR / "sentinel.conf", sentinel)
 
     def _prepare_files(self) -> None:
-        """Writes the files if needed. Existing files record the current master. Only the first
-        start gets a Sentinel's ID and peers, which are state."""
-        first = address_of(registered_as("member")[0])
-        has_files = (NODE_DIR / "sentinel.conf").exists()
-        if WAS_READY and (self.files != "keep" or not has_files):
-            self._write_files(next(self.masters(), first) if self.files == "ask" else first)
-        elif not has_files:
-            self._write_files(first, knows_others=True)
-            if first != IP:  # a replica that starts too early loses a second
-                wait_until(lambda: is_listening(first, PORT), timeout_s=3, every_s=0.03)
+        """Writes the files if needed. Existing files record the current master."""
+        if self.files != "keep" or not (NODE_DIR / "sentinel.conf").exists():
+            asks = WAS_READY and self.files == "ask"
+            self._write_files(next(self.masters(), None) if asks else None)
+
+        first = self._initial_master()
+        if not WAS_READY and first != NODE:  # a replica that starts too early loses a second
+            wait_until(lambda: is_listening(first, PORT), timeout_s=3, every_s=0.03)
 
     # ---- starting ----
 
@@ -335,7 +380,7 @@ class Redis(RedisBase):
             raise UsageError(
                 f"a quorum of {self.quorum} needs more than {len(NODES)} nodes: see -n"
             )
-        if NODE in MEMBERS[1:]:
+        if self.initial_masters(MEMBERS).get(NODE, NODE) != NODE:
             self.check_replica_login()
 
         can_log_in = value_of(self.user_sentinel_config, "sentinel auth-pass")
@@ -429,10 +474,10 @@ class Redis(RedisBase):
         return filter(None, (attempt(self.named_master, node) for node in sentinel_nodes()))
 
     def can_fail_over(self) -> bool:
-        replicas = len(registered_as("member")) - 1
         if not self.runs_sentinel:
             return True
 
+        replicas = len(self._initial_replicas())
         sentinel = self.connection(port=SENTINEL_PORT)
         known = sentinel.sentinel_slaves(self.master_name)
         known += sentinel.execute_command("SENTINEL SENTINELS", self.master_name)

@@ -6,8 +6,16 @@ from dataclasses import replace
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
+from ringleader.config import Reason
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.redis import SERVER_FILE, Directive, directives, filter_directives, value_of
+from ringleader.formats.redis import (
+    SERVER_FILE,
+    Directive,
+    directives,
+    filter_directives,
+    master_address,
+    value_of,
+)
 from ringleader.membership import (
     activate_spare,
     choose_successor,
@@ -126,6 +134,8 @@ class RedisCluster(RedisBase):
                 raise file.error(
                     f"a file with `cluster-enabled no` is for the system {self.product.lower()}"
                 )
+            if master_address([file]):  # which a server in cluster mode rejects
+                file.mark_dropped("replicaof", Reason.BEHAVIOUR)
         self.list_defaults(["cluster-enabled"], (line.name for line in self.user_config))
 
     def failover_s(self) -> float:

@@ -24,14 +24,26 @@ from ringleader import (
     action,
 )
 from ringleader.client import PrimaryClient
+from ringleader.config import specific_host
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.vault import NODE_ID, SERVER_FILE, filter_settings, merge_layers, storage_of
+from ringleader.formats.vault import (
+    NODE_ID,
+    SERVER_FILE,
+    etcd_addresses,
+    filter_settings,
+    has_auto_unseal,
+    merge_layers,
+    seeds_of,
+    storage_of,
+)
 from ringleader.membership import (
     activate_spare,
     await_position,
     become_spare,
     register_as,
     registered_as,
+    relocate_seeds,
+    require_spare,
     spare_option,
 )
 from ringleader.network import is_listening
@@ -46,6 +58,7 @@ from ringleader.node import (
     SHARED_DIR,
     USE_SHORT_TIMEOUTS,
     WAS_READY,
+    Marker,
     log,
     write_lines,
 )
@@ -69,6 +82,7 @@ CONFIGURATION = RUN_DIR / "vault.json"
 SECRETS = SHARED_DIR / "secrets"  # the unseal key and the root token
 SNAPSHOT = SHARED_DIR / "snapshot"
 ETCD_JOIN_FLAGS = RUN_DIR / "etcd-join-flags"  # from the action `replace-etcd`
+IS_JOINING = Marker("joining", RUN_DIR)  # `join` stands in for `operator raft join`
 APPLICATION_TOKEN = "ringleader"
 
 # The faults of a survey that can restart a server, which is then sealed.
@@ -240,17 +254,9 @@ def check_etcd() -> None:
         raise Failed("its etcd member answers no read")
 
 
-def storage_addresses(storage: str, node_id: str) -> Tree:
-    if storage == "raft":
-        peers = [{"leader_api_addr": url_of(peer)} for peer in MEMBERS if peer != NODE]
-        return {"path": str(NODE_DIR), NODE_ID: node_id, "retry_join": peers}
-
-    hosts = ["127.0.0.1"] if storage == "consul" else storage_servers()
-    return {"address": ",".join(f"http://{host}:{STORAGE_PORTS[storage]}" for host in hosts)}
-
-
 class Vault(System):
     """Vault, by default on its own Raft. It has one Shamir key, also in place of a stanza `seal`.
+    If your files have no such stanza, a node that restarts stays sealed until `unseal`.
 
     A node counts as the leader if sys/health says that it is active. The others are not asked,
     because they name a failed leader until the next one is elected. Our client puts secrets into a
@@ -300,7 +306,8 @@ class Vault(System):
 
     unsealing = Option(
         "auto",
-        "a node that restarts is unsealed automatically, or stays sealed until `unseal`",
+        "a node that restarts is unsealed automatically, or stays sealed until `unseal`; with "
+        "--config, the stanza `seal` decides",
         choices=("manual",),
         name="unseal",
     )
@@ -340,8 +347,15 @@ class Vault(System):
         self.autopilot = merge(
             SHORT_AUTOPILOT if is_short else {}, with_prefix(self.overrides, "autopilot.")
         )
+        self.seeds = relocate_seeds(self.config, SERVER_FILE, "storage.raft.retry_join", seeds_of)
         self._unsealer = Thread()
-        if self.unsealing == "auto":  # without `seal`, the user's nodes stay sealed after a restart
+        if "unseal" in self.option_values:
+            self.unseals_itself = all_unseal_themselves = self.unsealing == "auto"
+        else:
+            files = self.config.files(SERVER_FILE)
+            self.unseals_itself = not files or has_auto_unseal(files)
+            all_unseal_themselves = all(map(has_auto_unseal, layers))
+        if all_unseal_themselves:
             self.list_defaults(["seal"])
         else:
             self.procedures = dict.fromkeys(SEALING_FAULTS, "unseal")
@@ -388,15 +402,37 @@ class Vault(System):
         if not self.has_raft and not shutil.which(self.storage):
             raise UsageError(f"{self.storage} is not installed: {STORAGE_INSTALLS[self.storage]}")
 
-    def _write_configuration(self) -> None:
+    def etcd_hosts(self, servers: Sequence[str]) -> Sequence[str]:
+        """Returns as many of the etcd servers as this node's file names."""
+        addresses = etcd_addresses(self.config.files(SERVER_FILE))
+        if addresses and NODE in servers and not all(map(specific_host, addresses)):
+            servers = sorted(servers, key=lambda server: server != NODE)
+        return servers[: len(addresses) or None]
+
+    def _storage_addresses(self) -> Tree:
+        if not self.has_raft:
+            hosts = (
+                ["127.0.0.1"] if self.storage == "consul" else self.etcd_hosts(storage_servers())
+            )
+            urls = (url_of(host, STORAGE_PORTS[self.storage]) for host in hosts)
+            return {"address": ",".join(urls)}
+
+        # Only a blank node reads the list. Setup and `join` add it whatever its own list says.
+        seeds = [node for node in MEMBERS if node in self.seeds or IS_JOINING or not WAS_READY]
+        IS_JOINING.clear()
+        peers = [{"leader_api_addr": url_of(peer)} for peer in seeds if peer != NODE]
+        identity = {"path": str(NODE_DIR), NODE_ID: self.config.identity_owner(NODE_ID)}
+        return identity | ({"retry_join": peers} if peers else {})
+
+    def _command(self) -> list[str]:
+        """Writes the configuration."""
         parameters = {
             name: value if isinstance(value, str) else json.dumps(value)
             for name, value in self.parameters.items()
         }
-        addresses = storage_addresses(self.storage, self.config.identity_owner(NODE_ID))
         listener = {"address": f"0.0.0.0:{PORT}", "tls_disable": True}
         managed = {
-            "storage": {self.storage: parameters | addresses},
+            "storage": {self.storage: parameters | self._storage_addresses()},
             "listener": {"tcp": with_prefix(self.overrides, "listener.") | listener},
             "api_addr": url_of(NODE),
             "cluster_addr": f"https://{NODE}:{CLUSTER_PORT}",
@@ -404,9 +440,10 @@ class Vault(System):
         }
         settings = merge(self.user_config, with_prefix(self.overrides, "server."), managed)
         write_lines(CONFIGURATION, [json.dumps(settings)])
+        return ["vault", "server", self.server_pattern]
 
     def _unseal_again(self, _: Process) -> None:
-        if self.unsealing == "auto" and WAS_READY and not self._unsealer.is_alive():
+        if self.unseals_itself and WAS_READY and not self._unsealer.is_alive():
             self._unsealer = Thread(target=Api(timeout_s=2).unseal, daemon=True)
             self._unsealer.start()
 
@@ -422,11 +459,9 @@ class Vault(System):
                 Thread(target=keep_storage_running, args=[self.storage], daemon=True).start()
             wait_until(lambda: WAS_READY or storage_responds(self.storage))
 
-        self._write_configuration()
-        command = ["vault", "server", self.server_pattern]
         settings = merge(self.user_config, self.parameters)
         return Server(
-            command,
+            self._command,
             self.restart,
             config_error=CONFIG_ERROR,
             settings=settings,
@@ -570,13 +605,15 @@ class Vault(System):
             others = [node for node in servers if node != NODE]
             write_lines(ETCD_JOIN_FLAGS, etcd.replace_etcd_member(others))
             done = f"{NODE} is a new member of etcd"
-        return f"{done}; {self.unseal()}" if self.unsealing == "manual" else done
+        return done if self.unseals_itself else f"{done}; {self.unseal()}"
 
     @action
     def join(self) -> str:
         """Starts and unseals this spare, and waits until it votes."""
+        require_spare()
+        IS_JOINING.set()
         activate_spare()
-        if self.unsealing == "manual":
+        if not self.unseals_itself:
             self.unseal()
 
         def is_removed() -> bool:

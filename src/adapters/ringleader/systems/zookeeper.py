@@ -14,11 +14,13 @@ from typing import Any
 from ringleader import Advice, Client, Cost, Failed, Library, Role, System, UsageError, action
 from ringleader.errors import attempt, register_failure, wait_until
 from ringleader.formats.zookeeper import (
+    FORCED,
     OBSERVER,
     SERVER_ID,
     ZOO_FILE,
     filter_settings,
     is_for_observer,
+    quorum_lines,
 )
 from ringleader.membership import activate_spare, register_as, require_spare, spare_option
 from ringleader.network import Reconnector
@@ -211,7 +213,8 @@ class ZooKeeper(System):
     The lines `server.N` decide the number of nodes and the observers, also from the dynamic file
     that zoo.cfg names. As in ZooKeeper, they win over a file's peerType. A node has one zoo.cfg. Of
     several, each goes to the server whose entry is 0.0.0.0. A directory of `programs` is an
-    unpacked release, or its bin or lib, and needs only Java.
+    unpacked release, or its bin or lib, and needs only Java. `myid` counts as configuration: it is
+    deployed with zoo.cfg, also after a `wipe`.
 
     A name that ZooKeeper does not know is not an error: it becomes a system property. With
     reconfigEnabled=true, `join` and `remove` use `reconfig`. Otherwise they change only the list in
@@ -265,6 +268,11 @@ class ZooKeeper(System):
         self.is_dynamic = self.zoo_cfg.get("reconfigEnabled") == "true"
         self.list_defaults(["skipACL"] if self.is_dynamic else [], self.zoo_cfg)
 
+        files = self.config.files(ZOO_FILE)
+        self.is_standalone = bool(self.config.members and files) and not ZOO_FILE.members(files[0])
+        if not self.config.members and not IS_SINGLE_NODE:
+            self.list_defaults(["server.N"])
+
     def jars(self) -> list[Path]:
         """Returns the class path, which ends in the server's jar."""
         if releases := [release_jars(directory) for directory in self.program_dirs]:
@@ -304,25 +312,27 @@ class ZooKeeper(System):
                 return [line]
 
         others = (attempt(entry_path(node).read_text) for node in PEERS)
-        return sorted([self._local_entry(), *(entry.strip() for entry in others if entry)])
+        entries = sorted([self._local_entry(), *(entry.strip() for entry in others if entry)])
+        files = self.config.files(ZOO_FILE)
+        return entries + (quorum_lines(files[0]) if files else [])
 
     def _write_files(self) -> None:
         settings = {
             # Otherwise only a superuser may reconfigure.
             **({"skipACL": "yes"} if self.is_dynamic else {}),
+            **({} if self.config_files or IS_SINGLE_NODE else {"standaloneEnabled": "false"}),
             **self.zoo_cfg,
             "dataDir": NODE_DIR,
             "clientPort": CLIENT_PORT,
-            "admin.enableServer": "false",
-            "4lw.commands.whitelist": "*",
+            **FORCED,
         }
         lines = [f"{name}={value}" for name, value in settings.items()]
         owner = self.config.identity_owner(SERVER_ID)
-        if not IS_SINGLE_NODE:
+        if not IS_SINGLE_NODE and not self.is_standalone:
             entries = self._server_lines()
             if owner != NODE:  # reproduce a file that claims another server's entry
                 entries = [entry.replace(f"={owner}:", "=0.0.0.0:") for entry in entries]
-            lines += [*entries, "standaloneEnabled=false"]
+            lines += entries
 
         write_lines(ZOO_CFG, lines)
         write_lines(NODE_DIR / "myid", [NODES.index(owner) + 1])
@@ -353,7 +363,7 @@ class ZooKeeper(System):
     def role(self) -> Role | None:
         status = four_letter_word("srvr", ": ")
         mode = status.get("Mode")
-        if IS_SINGLE_NODE:
+        if IS_SINGLE_NODE or self.is_standalone:
             return Role("leader") if mode else None
 
         epoch = (NODE_DIR / "version-2/currentEpoch").read_text()  # Zxid may show an old epoch
