@@ -169,6 +169,10 @@ static void put_summary(FILE *out, const struct summary *summary) {
         fputs("    downtime_is_upper_bound: true\n", out);
     if (summary->app.is_measured)
         print(out, "    " SUMMARY_APP_KEY ": %" PRId64 "\n", summary->app.downtime_us);
+    if (summary->app.is_ongoing)
+        fputs("    app_downtime_goes_on: true\n", out);
+    if (summary->app.is_upper_bound)
+        fputs("    app_downtime_is_upper_bound: true\n", out);
 
     const char *busy = summary->machine_busy ? "true" : "false";
     print(out, "    machine_busy: %s\n", summary->has_load_data ? busy : "null");

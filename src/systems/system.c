@@ -728,6 +728,7 @@ static void apply_lifecycle_command(struct network *network, const struct comman
             return;
     }
 
+    self->startup.application.has_had_fault |= command_disturbs(command);
     if (command_is_note(command, NOTE_GAVE_UP))
         read_leaders_separately(self);
     if (command->kind == COMMAND_NOTE || command_compares_members(command) ||

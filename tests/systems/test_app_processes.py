@@ -12,6 +12,8 @@ pytestmark = pytest.mark.needs("redis")
 
 REDIS = "--timeouts short -- redis down-after-milliseconds=30000"
 
+PING = "redis-cli ping > /dev/null"  # successes count only if a node replies
+
 
 def apps(*commands):
     return " ".join(f"--app {shlex.quote(command)}" for command in commands)
@@ -23,7 +25,7 @@ def lines(run, log):
 
 @pytest.mark.slow
 def test_each_process_has_its_own_log_and_restarts_alone(cli):
-    steady = "echo first starts\nwhile sleep 0.1; do echo ticks; done"
+    steady = f"echo first starts\nwhile sleep 0.1; do {PING}; echo ticks; done"
     exits_once = "mkdir /tmp/began && exit 3; while sleep 0.1; do echo TOCKS >&2; done"
     options = f"{apps(steady, exits_once)} --works '(?i)tocks' --works ticks"
     run = cli.run(f"{options} --report report.md {REDIS}", "0s end")
@@ -45,7 +47,8 @@ def test_each_process_has_its_own_log_and_restarts_alone(cli):
 @pytest.mark.slow
 def test_a_process_that_listens_on_the_port_of_the_system_takes_over_localhost(cli):
     server = "exec redis-server --save '' --dbfilename own.rdb"
-    client = "while sleep 0.1; do redis-cli -h 127.0.0.1 config get dbfilename; done"
+    ask = "redis-cli -h 127.0.0.1 config get dbfilename"
+    client = f"while sleep 0.1; do redis-cli -h $REDIS_HOST ping; {ask}; done"
     run = cli.run(f"{apps(server, client)} --works own.rdb {REDIS}", "0s end")
 
     assert run["exit"] == PASS
@@ -54,7 +57,7 @@ def test_a_process_that_listens_on_the_port_of_the_system_takes_over_localhost(c
 @pytest.mark.slow
 def test_a_flood_of_output_does_not_hide_the_other_processes(cli):
     flood = "yes noise >&2 & yes noise"
-    worker = "while sleep 0.1; do echo works; done"
+    worker = f"while sleep 0.1; do {PING}; echo works; done"
     cli.write("idle.ring", "0s end")
     done = cli(f"run idle.ring -q {apps(flood, worker)} --works works {REDIS}")
 
@@ -69,9 +72,9 @@ def test_a_flood_of_output_does_not_hide_the_other_processes(cli):
         (apps("true", " "), "--app: expected a program"),
         ("--request a --request b", "--request takes one value, but was given twice"),
         (f"--works {'a' * 100} --works {'b' * 100}", "the combined patterns exceed 199 bytes"),
-        (r"--ends '(a)' --ends '(b)\1'", r"refer to the previous group as \g{-1}"),
+        ("--app true" + " --works a" * 9, "--works: at most 8 are allowed"),
     ],
-    ids=["nine", "long", "empty", "requests", "long-patterns", "reference"],
+    ids=["nine", "long", "empty", "requests", "long-patterns", "nine-patterns"],
 )
 def test_a_repeated_option_that_cannot_be_honored_is_rejected(cli, options, error):
     done = cli(f"survey redis {options}")

@@ -78,6 +78,21 @@ def test_too_few_samples_for_a_baseline_are_inconclusive(cli):
     assert "too few samples" in run["reason"]
 
 
+def test_an_application_that_exits_with_an_error_is_inconclusive(cli):
+    run = cli.run(f"--app 'echo 1 failed, 1 passed; exit 1' --works passed {REDIS}", "0s end")
+
+    assert run["exit"] == INCONCLUSIVE
+    assert "exited with an error" in run["reason"]
+
+
+def test_successes_without_the_cluster_are_inconclusive(cli):
+    row = inject(cli, "kill", f"{app('workers.py --pretends')} {SAVES} --set wait-timeout=20s")
+
+    assert row["exit"] == INCONCLUSIVE
+    assert "without exchanging packets" in row["reason"]
+    assert "app_downtime_us" not in row["summary"]
+
+
 # ---- a partial recovery ----
 
 
@@ -110,13 +125,23 @@ def test_twin_a_pool_that_follows_a_switchover_passes(cli):
 
 
 def test_an_application_that_stays_slow_fails_under_max_downtime(cli):
-    slow = app("workers.py --pause 0.1 --pause-after-error 6")
+    slow = app("workers.py --pause 0.1 --pause-after-error 3")
     row = fails(cli, "kill", f"{slow} {SAVES} --max-downtime 25s", 180)
     before, after = numbers("throughput fell from N/s to N/s", row["reason"])
 
     assert "within --max-downtime" in row["reason"]
     assert "its longest gap grew from" in row["reason"]
     assert after < before / 4
+    assert row["app"]["control"]["throughput_per_s"] > 4 * after
+    assert row["reason"] in explained(cli, row)
+
+
+def test_twin_an_application_that_slows_down_without_the_fault_too_passes(cli):
+    slow = app("workers.py --pause 0.05 --slows-after 12")
+    row = passes(cli, "kill", f"{slow} {SAVES} --max-downtime 25s")
+
+    assert row["app"]["control"]["throughput_per_s"] < 7
+    assert explained(cli, row).startswith("PASS")
 
 
 def test_twin_an_application_that_speeds_up_again_passes(cli):
@@ -228,7 +253,7 @@ def test_a_worker_that_never_works_again_fails_although_the_throughput_is_back(c
     worker = 'workers.py --pinned 1 --says "mail sent"'
     row = fails(cli, FAILOVER, f"{app(PRODUCER, worker)} {BOTH_WORK}")
 
-    assert "the second --app stopped working" in row["reason"]
+    assert "the second --app stopped working, and --works `mail sent` stopped" in row["reason"]
     assert row["app"]["symptom"] == "silent"
 
 
@@ -237,6 +262,14 @@ def test_twin_a_producer_and_a_worker_that_both_return_pass(cli):
     row = passes(cli, FAILOVER, f"{app(PRODUCER, worker)} {BOTH_WORK}")
 
     assert "its recovery was not checked" not in explained(cli, row)
+
+
+def test_twin_processes_with_the_same_command_may_swap_roles(cli):
+    # The holder of the file lock gives it up for good at its first error.
+    command = f"flock turn {APPS}/workers.py --quits; sleep 999"
+    row = passes(cli, FAILOVER, f"--app '{command}' --app '{command}' {SAVES}")
+
+    assert "order saved" in row.log("app-1") and "order saved" in row.log("app-2")
 
 
 # ---- the reason ----

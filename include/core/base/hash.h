@@ -17,10 +17,11 @@ static inline uint64_t hash_string(const char *string) {
     return hash_bytes(string, strlen(string));
 }
 
-/* Returns a hash of `line` that ignores its decimal and hexadecimal digits. */
+/* Returns a hash of `line` that ignores its decimal and hexadecimal digits, punctuation and blanks.
+ */
 static inline uint64_t hash_without_numbers(const char *line) {
     uint64_t hash = 0;
-    for (const char *at = line; *at != '\0'; at++)
-        hash = isxdigit((unsigned char)*at) ? hash : hash * 31 + (unsigned char)*at;
+    for (const unsigned char *at = (const unsigned char *)line; *at != '\0'; at++)
+        hash = isxdigit(*at) || ispunct(*at) || *at == ' ' ? hash : hash * 31 + *at;
     return hash;
 }

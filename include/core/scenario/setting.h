@@ -126,12 +126,11 @@ enum setting_type {
     VALUE_CHOICE,   /* char[], one of setting_info.choices */
     VALUE_COMMAND,  /* char[], a shell command; never read from a file */
     VALUE_COMMANDS, /* char[][PROGRAM_BYTES], repeatable shell commands; never read from a file */
-    /* char[], repeatable regular expressions joined into one; never read from a file. */
-    VALUE_PATTERN,
-    VALUE_PATHS, /* char[], repeatable paths, one per line; never read from a file */
-    VALUE_PORTS, /* like VALUE_OTHER, but repeatable; never read from a file */
-    VALUE_OTHER, /* handled by setting_info.read and setting_info.print */
-    VALUE_LIST,  /* like VALUE_OTHER; in an option, `+` and `,` separate the items */
+    VALUE_PATTERN,  /* like VALUE_PATHS, for regular expressions */
+    VALUE_PATHS,    /* char[], repeatable paths, one per line; never read from a file */
+    VALUE_PORTS,    /* like VALUE_OTHER, but repeatable; never read from a file */
+    VALUE_OTHER,    /* handled by setting_info.read and setting_info.print */
+    VALUE_LIST,     /* like VALUE_OTHER; in an option, `+` and `,` separate the items */
 };
 
 struct setting_info {

@@ -81,7 +81,7 @@ enum app_symptom {
     APP_SYMPTOM_GAPS,    /* served, but with repeated gaps */
     APP_SYMPTOM_SLOW,
     APP_SYMPTOM_ERRORS, /* too many requests fail */
-    APP_SYMPTOM_SILENT, /* one of its processes no longer works */
+    APP_SYMPTOM_SILENT, /* a process or a --works pattern no longer succeeds */
 };
 
 struct app_metrics {
@@ -96,8 +96,9 @@ struct app_metrics {
 #define SUMMARY_APP_KEY "app_downtime_us"
 struct app_summary {
     bool is_measured;
-    bool is_ongoing, is_busy; /* as in struct summary */
-    int64_t downtime_us;      /* the total */
+    bool is_ongoing, is_busy, is_upper_bound; /* as in struct summary */
+    int64_t downtime_us;                      /* the total */
+    double control_throughput; /* in a run without the fault, or 0 if there was none */
 
     bool has_jobs;
     int64_t lost_jobs; /* may be SUMMARY_UNMEASURED */
@@ -108,10 +109,17 @@ struct app_summary {
     /* The recovery limit that the application missed while the cluster was available, or 0. */
     int64_t missed_limit_us;
     enum app_symptom symptom;
-    /* APP_SYMPTOM_SILENT: which process; see systems/subject/trace/app_baseline.h. */
+    /* APP_SYMPTOM_SILENT: which source, if any (see systems/subject/trace/app_baseline.h), and
+     * which pattern, or "". */
     uint8_t silent_source;
+    char silent_pattern[56];
     struct app_metrics before, after;
 };
+
+/* Returns the downtime that was observed, which is 0 if downtime_us is only an upper bound. */
+static inline int64_t summary_app_observed_us(const struct app_summary *self) {
+    return self->is_upper_bound ? 0 : self->downtime_us;
+}
 
 /* How many scheduled jobs finished more than once, or never. */
 struct job_summary {

@@ -89,6 +89,7 @@ struct test_request {
     X(STORES_WITH_LOST_WRITES, "stores_with_lost_writes", SUM)                                     \
     X(STORES_WITH_SPLIT_BRAIN, "stores_with_split_brain", SUM)                                     \
     X(APPS_WITH_EXITS, "apps_with_exits", SUM)                                                     \
+    X(APPS_NOT_RECOVERED, "apps_not_recovered", SUM)                                               \
     X(APP_OUTAGE_US, "longest_app_outage_us", MAXIMUM)                                             \
     X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* minimum passed runs */                       \
     X(MODEL_STATES, "model_states", SUM)

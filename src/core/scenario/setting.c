@@ -342,42 +342,19 @@ static bool add_command(struct settings *self, enum setting setting, const char 
     return statement_fail(error, 1, "at most %d are allowed", (int)(info->bytes / PROGRAM_BYTES));
 }
 
-/* Returns true if the regular expression has a numbered backreference, such as \1 or \g{1}. */
-static bool has_numbered_reference(const char *pattern) {
-    for (const char *at = pattern; (at = strchr(at, '\\')) != NULL && at[1] != '\0'; at += 2) {
-        const char *number = at[1] == 'g' ? at + 2 + (at[2] == '{') : at + 1;
-        if (*number >= '1' && *number <= '9')
-            return true;
-    }
-
-    return false;
-}
-
-/* Appends a regular expression to the setting as another alternative. */
 static bool add_pattern(struct settings *self, enum setting setting, const char *pattern,
                         struct statement_error *error) {
     const struct setting_info *info = setting_info_of(setting);
     char *stored = (char *)self + info->offset;
-    if (pattern[0] == '\0' || strlen(pattern) >= info->bytes)
+    const size_t used = strlen(stored);
+    if (pattern[0] == '\0' || strlen(pattern) >= info->bytes || strchr(pattern, '\n') != NULL)
         return statement_fail(error, 1, "expected a part of a line, of 1 to %d bytes",
                               (int)info->bytes - 1);
-    if (stored[0] != '\0' && has_numbered_reference(pattern))
-        return statement_fail(error, 1,
-                              "repeated patterns are joined, which renumbers their groups; "
-                              "refer to the previous group as \\g{-1}");
 
-    /* The parentheses confine an option such as (?i) to its own pattern. */
-    struct text joined = text_local_exact(PROGRAM_BYTES);
-    if (stored[0] != '\0')
-        text_appendf(&joined, "(?:%s)|", stored);
-    text_append(&joined, pattern);
-    if (joined.truncated || joined.length >= info->bytes)
-        return statement_fail(error, 1, "the combined patterns exceed %d bytes",
-                              (int)info->bytes - 1);
-
-    memcpy(stored, joined.data, joined.length + 1);
     self->specified_mask |= UINT64_C(1) << setting;
-    return true;
+    return text_format_exact(stored + used, info->bytes - used, "%s%s", used > 0 ? "\n" : "",
+                             pattern) ||
+           statement_fail(error, 1, "the combined patterns exceed %d bytes", (int)info->bytes - 1);
 }
 
 static bool add_path(struct settings *self, enum setting setting, const char *path,
@@ -653,8 +630,8 @@ static void append_value(const struct settings *self, enum setting setting, stru
 
 /* Returns true if the values of a repeated option are stored separately. */
 static bool has_items(enum setting setting) {
-    return setting_info_of(setting)->type == VALUE_PATHS ||
-           setting_info_of(setting)->type == VALUE_COMMANDS;
+    const enum setting_type type = setting_info_of(setting)->type;
+    return type == VALUE_PATHS || type == VALUE_PATTERN || type == VALUE_COMMANDS;
 }
 
 /* Appends each value of a repeated option, shell-quoted, after `before` and a blank. */
@@ -665,7 +642,7 @@ static void append_items(const struct settings *self, enum setting setting, cons
     for (size_t at = 0; at < info->bytes && items[at] != '\0';) {
         struct text item = text_local(PROGRAM_BYTES);
         text_append_n(&item, items + at,
-                      strcspn(items + at, info->type == VALUE_PATHS ? "\n" : ""));
+                      strcspn(items + at, info->type == VALUE_COMMANDS ? "" : "\n"));
         text_appendf(out, "%s ", before);
         text_append_shell_word(out, item.data);
 

@@ -209,6 +209,7 @@ struct summary summary_of_app(const struct summary *self) {
     app.downtime_us = self->app.is_measured ? self->app.downtime_us : SUMMARY_UNMEASURED;
     app.is_ongoing[SUMMARY_DOWNTIME] = self->app.is_ongoing;
     app.is_busy[SUMMARY_DOWNTIME] = self->app.is_busy;
+    app.is_upper_bound = self->app.is_upper_bound;
     return app;
 }
 
@@ -331,12 +332,16 @@ static void describe_in_full(const struct summary *self, enum summary_metric met
         text_append(out, " (" SUMMARY_ONGOING ")");
 }
 
+static struct short_text format_app_downtime(const struct app_summary *app) {
+    return short_format("%s%s%s", app->is_upper_bound ? SUMMARY_LESS_THAN : "",
+                        summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
+}
+
 static void describe_app(const struct app_summary *app, struct text *out) {
     if (app->downtime_us == 0)
         text_append(out, "no " SUMMARY_APP_NAME);
     else
-        text_appendf(out, SUMMARY_APP_NAME " %s%s%s", summary_time(app->downtime_us).data,
-                     app->is_busy ? SUMMARY_BUSY_MARK : "",
+        text_appendf(out, SUMMARY_APP_NAME " %s%s", format_app_downtime(app).data,
                      app->is_ongoing ? " (" SUMMARY_ONGOING ")" : "");
 }
 
@@ -365,8 +370,7 @@ void summary_describe_app(const struct app_summary *self, struct text *out) {
     else if (self->downtime_us == 0)
         text_append(out, "your application had no downtime");
     else
-        text_appendf(out, "your application had %s%s of downtime",
-                     summary_time(self->downtime_us).data, self->is_busy ? SUMMARY_BUSY_MARK : "");
+        text_appendf(out, "your application had %s of downtime", format_app_downtime(self).data);
 
     if (self->lost_jobs > 0)
         append_job_count(self->lost_jobs, "lost", ", ", out);

@@ -42,9 +42,10 @@ static bool is_worse(const struct entry *entry, const struct entry *other) {
     if (failed_by == SUMMARY_LOST_WRITES)
         return entry->summary.lost_writes > other->summary.lost_writes;
     if (failed_by == SURVEY_FAILED_BY_APP ||
-        (entry->exit_code == EXIT_PASS &&
-         entry->summary.app.downtime_us != other->summary.app.downtime_us))
-        return entry->summary.app.downtime_us > other->summary.app.downtime_us;
+        (entry->exit_code == EXIT_PASS && summary_app_observed_us(&entry->summary.app) !=
+                                              summary_app_observed_us(&other->summary.app)))
+        return summary_app_observed_us(&entry->summary.app) >
+               summary_app_observed_us(&other->summary.app);
 
     /* An outage that no subject could avoid says nothing about this subject. */
     if (entry->exit_code == EXIT_PASS &&
@@ -75,7 +76,7 @@ const struct entry *survey_worst_entry(const struct results *results) {
 static bool has_several_outages(const struct entry *entry) {
     const struct summary *summary = &entry->summary;
     const int64_t total_us =
-        summary->app.is_measured ? summary->app.downtime_us : summary->downtime_us;
+        summary->app.is_measured ? summary_app_observed_us(&summary->app) : summary->downtime_us;
     const int64_t longest_us = entry->metrics[SURVEY_OUTAGE_US];
     return longest_us > 0 && total_us - longest_us >= OUTAGE_MIN_US;
 }
@@ -83,7 +84,7 @@ static bool has_several_outages(const struct entry *entry) {
 static void describe_downtime(const struct entry *entry, const char *fault, struct text *out) {
     const struct app_summary *app = &entry->summary.app;
     text_appendf(out, "%s caused the most downtime", fault);
-    if (app->downtime_us > 0)
+    if (summary_app_observed_us(app) > 0)
         text_appendf(out, " of your application, %s%s%s", app->is_ongoing ? "at least " : "",
                      summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
     else
@@ -115,7 +116,7 @@ static void describe_worst(const struct entry *worst, struct text *out) {
         text_appendf(out, "%s caused %s of split brain", fault,
                      summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
     else if (worst->exit_code == EXIT_PASS &&
-             (summary->app.downtime_us > 0 || summary->downtime_us > 0))
+             (summary_app_observed_us(&summary->app) > 0 || summary->downtime_us > 0))
         describe_downtime(worst, is_baseline ? "the run without any fault" : fault, out);
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit_code == EXIT_USAGE)
         text_append(out, worst->reason);
@@ -156,20 +157,20 @@ static void append_worst_of_app(const struct results *results, const struct entr
     const struct entry *found = NULL;
     for (size_t i = 0; i < results->count; i++) {
         const struct entry *entry = results->entries[i];
-        if (entry->summary.app.is_measured &&
-            (found == NULL || app_rank(entry) > app_rank(found) ||
-             (app_rank(entry) == app_rank(found) &&
-              entry->summary.app.downtime_us > found->summary.app.downtime_us)))
+        if (entry->summary.app.is_measured && (found == NULL || app_rank(entry) > app_rank(found) ||
+                                               (app_rank(entry) == app_rank(found) &&
+                                                summary_app_observed_us(&entry->summary.app) >
+                                                    summary_app_observed_us(&found->summary.app))))
             found = entry;
     }
 
     if (found == NULL || worst->metrics[SURVEY_FAILED_BY] == SURVEY_FAILED_BY_APP ||
-        (worst->exit_code == EXIT_PASS && worst->summary.app.downtime_us > 0 &&
+        (worst->exit_code == EXIT_PASS && summary_app_observed_us(&worst->summary.app) > 0 &&
          app_rank(found) == 0))
         return;
 
     text_append(out, "; ");
-    if (found != worst && (found->summary.app.downtime_us > 0 || app_rank(found) > 0))
+    if (found != worst && (summary_app_observed_us(&found->summary.app) > 0 || app_rank(found) > 0))
         text_appendf(out, "in the row %s, ", found->group);
     summary_describe_app(&found->summary.app, out);
 }

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "harness/survey/survey_control.h"
 #include "harness/survey/survey_evidence.h"
 #include "harness/survey/survey_faults.h"
 #include "harness/survey/survey_links.h"
@@ -177,6 +178,7 @@ void survey_run_execute(struct campaign_run *run, struct survey_shared *shared) 
     spec.min_duration_us = TIME_NEVER;
     spec.skips_member_check = true; /* the recovery phase includes it */
     run_execute(&spec, &observer, &run->result);
-
     free(self);
+
+    survey_control_execute(run);
 }

@@ -298,6 +298,7 @@ static void count_anomalies(int64_t *total, const struct run_result *result) {
     total[TOTAL_STORES_WITH_SPLIT_BRAIN] += result->verdict.store.split_brain_us > 0;
 
     total[TOTAL_APPS_WITH_EXITS] += system->app.exit_count > 0;
+    total[TOTAL_APPS_NOT_RECOVERED] += result->verdict.summary.app.is_ongoing;
     total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], system->app.worst.length_us);
 }
 
@@ -475,7 +476,8 @@ void search_clusters_describe(const struct results *results, struct text *out) {
     append_count(total[TOTAL_CLUSTERS_INCONCLUSIVE], "had no verdict", out);
 
     if (total[TOTAL_APP_OUTAGE_US] > 0)
-        text_appendf(out, "; the longest outage of your application took %s",
+        text_appendf(out, "; the longest outage of your application took %s%s",
+                     total[TOTAL_APPS_NOT_RECOVERED] > 0 ? "at least " : "",
                      summary_time(total[TOTAL_APP_OUTAGE_US]).data);
 }
 

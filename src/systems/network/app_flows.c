@@ -2,6 +2,9 @@
  * until the client closes it. */
 #include "systems/network/app_flows.h"
 
+#include <net/ethernet.h>
+#include <netinet/in.h>
+
 #include "core/base/time.h"
 #include "systems/network/connections.h"
 #include "systems/node/sandbox.h"
@@ -10,12 +13,14 @@
 #define HANDSHAKE_US US_PER_S /* data this early in a connection may be just the login */
 /* Maximum time from a proxy's accept() to its upstream connection. */
 #define PROXY_DELAY_US (2 * US_PER_S)
-enum { SENDER_AT = 11 }; /* the last byte of the Ethernet source is the sandbox + 1 */
+enum { RECEIVER_AT = 5, SENDER_AT = 11 }; /* the last byte of an address is the sandbox + 1 */
+enum { TYPE_AT = 12, PROTOCOL_AT = 23, ICMP_TYPE_AT = 34 }; /* in a frame without IP options */
 
-void app_flows_init(struct app_flows *self, uint16_t port, struct node_set proxies,
-                    uint16_t proxy_port) {
-    self->proxy_port = proxy_port;
-    self->port = port;
+void app_flows_init(struct app_flows *self, const struct traffic_sampler *traffic,
+                    struct node_set proxies, uint16_t proxy_port) {
+    self->traffic = traffic;
+    self->port = traffic->ports[0].number;
+    self->proxy_port = proxy_port != 0 ? proxy_port : self->port;
     self->proxies = proxies;
 }
 
@@ -54,19 +59,53 @@ static void record_address(struct app_flows *self, const struct tcp_endpoint *se
     self->has_other_address |= address != self->first_address;
 }
 
+static bool is_side_port(const struct app_flows *self, const struct tcp_endpoint *server) {
+    for (size_t i = 1; i < self->traffic->port_count; i++) {
+        if (self->traffic->ports[i].number == server->port)
+            return server->node >= NODES_MAX || !set_has(self->proxies, server->node);
+    }
+
+    return false;
+}
+
+/* Returns true for a UDP datagram or an answer to a ping, addressed to the application alone. */
+static bool is_datagram_reply(struct payload frame) {
+    const uint64_t protocol = payload_read_number(frame, PROTOCOL_AT, 1);
+    return frame.data[RECEIVER_AT] == SANDBOX_APP + 1 && (frame.data[0] & 1) == 0 &&
+           payload_read_number(frame, TYPE_AT, 2) == ETHERTYPE_IP &&
+           (protocol == IPPROTO_UDP ||
+            (protocol == IPPROTO_ICMP && payload_read_number(frame, ICMP_TYPE_AT, 1) == 0));
+}
+
+/* A handshake, a reset and a TCP keepalive are not replies. */
+static void count_reply(struct app_flows *self, const struct segment *segment, bool is_sent) {
+    if (is_sent) {
+        self->awaits_reply |= segment->has_data;
+    } else if ((segment->flags & (FLAG_SYN | FLAG_RST)) == 0) {
+        self->reply_count += segment->has_data || self->awaits_reply;
+        self->awaits_reply = false;
+    }
+}
+
 void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,
                        int64_t now_us) {
     struct segment segment;
     const bool is_app = client == SANDBOX_APP;
-    if (self->port == 0 || (!is_app && !set_has(self->proxies, client)) || length <= SENDER_AT ||
-        !segment_parse((uint8_t)(frame[SENDER_AT] - 1), frame, length, &segment))
+    if (self->traffic == NULL || (!is_app && !set_has(self->proxies, client)) ||
+        length <= SENDER_AT)
         return;
+    if (!segment_parse((uint8_t)(frame[SENDER_AT] - 1), frame, length, &segment)) {
+        self->reply_count += is_app && is_datagram_reply((struct payload){ frame, length });
+        return;
+    }
 
     const bool is_sent = segment.from.node == client, is_syn = (segment.flags & FLAG_SYN) != 0;
     const struct tcp_endpoint *client_end = is_sent ? &segment.from : &segment.to;
     const struct tcp_endpoint *server = is_sent ? &segment.to : &segment.from;
     if (is_app && is_sent && is_syn)
         record_address(self, server);
+    if (is_app && !is_side_port(self, server))
+        count_reply(self, &segment, is_sent);
     if (server->node >= NODES_MAX ||
         server->port != (set_has(self->proxies, server->node) ? self->proxy_port : self->port))
         return;

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
+#include "systems/network/traffic.h"
 #include "systems/subject/trace/app_connections.h"
 
 enum { APP_FLOWS_MAX = 512 }; /* beyond this, the longest idle connection is evicted */
@@ -27,6 +28,7 @@ struct app_flow {
 
 /* A zeroed struct ignores all frames. */
 struct app_flows {
+    const struct traffic_sampler *traffic; /* borrowed, for its ports */
     uint16_t port, proxy_port;
     struct node_set proxies;
     struct app_flow flows[APP_FLOWS_MAX];
@@ -37,12 +39,18 @@ struct app_flows {
     /* The first IP address and port that the application contacted, on any port. */
     uint64_t first_address;
     bool has_other_address;
+
+    /* Packets in which a node sent data to the application, or acknowledged its data.  All ports
+     * count, except the system's side ports. */
+    uint64_t reply_count;
+    bool awaits_reply;
 };
 
-/* Starts tracking connections to proxy_port on the nodes in `proxies`, and to `port` on all other
- * nodes. */
-void app_flows_init(struct app_flows *self, uint16_t port, struct node_set proxies,
-                    uint16_t proxy_port);
+/* Starts tracking connections to proxy_port (0: the client port) on the nodes in `proxies`, and to
+ * the client port on all other nodes.  That is the first port of `traffic`; the rest are side
+ * ports. */
+void app_flows_init(struct app_flows *self, const struct traffic_sampler *traffic,
+                    struct node_set proxies, uint16_t proxy_port);
 
 /* Processes an Ethernet frame that the sandbox `client` sent or received at now_us. */
 void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,

@@ -67,11 +67,10 @@ enum err virtual_network_label_ports(struct virtual_network *self, const char *p
                             text_excerpt(ports, 200), TRAFFIC_PORTS_MAX);
 
     const struct trace_header *header = &self->host->header;
-    const uint16_t port = self->traffic.ports[0].number;
-    const uint16_t proxy_port = system_setup(header)->assignment.proxy_port;
     if (system_setup(header)->has_app)
-        app_flows_init(&self->app_flows, port, header->programs.kinds.declared[KIND_PROXY],
-                       proxy_port != 0 ? proxy_port : port);
+        app_flows_init(&self->app_flows, &self->traffic,
+                       header->programs.kinds.declared[KIND_PROXY],
+                       system_setup(header)->assignment.proxy_port);
     return ERR_NONE;
 }
 

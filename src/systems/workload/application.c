@@ -38,6 +38,10 @@ static const struct system_setup *setup_of(const struct application *self) {
     return system_setup(&self->host->header);
 }
 
+static bool has_worked(const struct application *self, uint8_t source) {
+    return self->baseline.signal[source].count > 0;
+}
+
 static int64_t parse_time_us(const struct application *self, const char **at) {
     return instance_output_to_cluster_us(instance_output_parse_number(at),
                                          network_of(self)->now_us);
@@ -62,6 +66,7 @@ static void emit(struct application *self, struct event *event, bool is_ready) {
 }
 
 static void flush(struct application *self, enum system_event_kind kind, bool is_ready) {
+    const bool lacks_reply = self->reply_count == self->flows->reply_count;
     for (uint8_t i = 0; i < APP_SOURCES; i++) {
         struct pending_count *pending =
             kind == SYSTEM_EVENT_APP_SERVED ? &self->sources[i].served : &self->sources[i].failed;
@@ -70,8 +75,16 @@ static void flush(struct application *self, enum system_event_kind kind, bool is
 
         struct event event = event_of(self, kind, i, pending->last_us);
         system_event(&event)->app_count = pending->count;
+        if (kind == SYSTEM_EVENT_APP_SERVED) {
+            system_event(&event)->matched_works = pending->matched_works;
+            system_event(&event)->lacks_reply = lacks_reply;
+            self->reply_count = self->flows->reply_count;
+        } else {
+            system_event(&event)->names_error = pending->names_error;
+        }
+
         emit(self, &event, is_ready);
-        pending->count = 0;
+        *pending = (struct pending_count){ 0 };
     }
 }
 
@@ -124,13 +137,13 @@ static void add_pending(struct pending_count *self, int64_t count, int64_t t_us)
     self->last_us = t_us;
 }
 
-static void on_served(struct application *self, uint8_t source, int64_t count, int64_t served_us,
-                      bool is_ready) {
-    /* Lines printed during a successful start recur after each restart, and are not errors. */
-    for (uint8_t i = 0; i < APP_SOURCES && !is_ready; i++)
+static void on_served(struct application *self, uint8_t source, int64_t count, int64_t served_us) {
+    /* Lines printed before any fault are not errors, unless they come from a failed start. */
+    for (uint8_t i = 0; i < APP_SOURCES && !self->has_had_fault; i++)
         repeats_clear(&self->sources[i].errors,
                       i != APP_REQUESTS &&
-                          (self->baseline.source[i].count > 0 || self->sources[i].exits == 0));
+                          (has_worked(self, setup_first_same_app(setup_of(self), i)) ||
+                           self->sources[i].exits == 0));
     add_pending(&self->sources[source].served, count, served_us);
 }
 
@@ -139,12 +152,14 @@ static void on_work(struct application *self, uint8_t source, const char *at, bo
     struct event event = event_of(self, SYSTEM_EVENT_APP_JOB, source, parse_time_us(self, &at));
     struct system_event *fields = system_event(&event);
     const int64_t merged = instance_output_parse_number(&at);
+    const uint8_t works = (uint8_t)instance_output_parse_number(&at);
     if (kind < WORK_PIECE || kind > WORK_ENDS || *at++ != '\t')
         return;
 
     self->has_matched[kind] = true;
+    self->sources[source].served.matched_works |= works;
     if (kind != WORK_BEGINS)
-        on_served(self, source, 1 + merged, fields->printed_us, is_ready);
+        on_served(self, source, 1 + merged, fields->printed_us);
     if (*at == '\t')
         return;
 
@@ -162,18 +177,20 @@ static void on_work(struct application *self, uint8_t source, const char *at, bo
 static void on_other_line(struct application *self, uint8_t index, const char *line) {
     struct application_source *source = &self->sources[index];
     const int64_t now_us = network_of(self)->now_us;
-    if (repeats_add(&source->errors, line, now_us) || index == APP_REQUESTS)
+    if (repeats_add(&source->errors, line, now_us) || index == APP_REQUESTS) {
         add_pending(&source->failed, 1, now_us);
+        source->failed.names_error |= stderr_tail_is_error_line(line);
+    }
     text_copy(source->last_line, sizeof source->last_line, line);
 }
 
-static void on_exit_line(struct application *self, uint8_t index, const char *at) {
+static void on_exit_line(struct application *self, uint8_t index, const char *at, bool is_ready) {
     struct application_source *source = &self->sources[index];
     const uint8_t status = (uint8_t)instance_output_parse_number(&at);
     struct event event = event_of(self, SYSTEM_EVENT_APP_EXIT, index, parse_time_us(self, &at));
     system_event(&event)->exit_status = status;
     text_copy(event.custom_text, sizeof event.custom_text, at);
-    network_emit(network_of(self), &event);
+    emit(self, &event, is_ready);
 
     source->exits++;
     source->started_us = 0;
@@ -200,11 +217,11 @@ static void on_process_line(struct application *self, const char *line, bool is_
         return;
 
     if (text_starts_with(line, "work "))
-        on_work(self, (uint8_t)index, rest, is_ready);
+        on_work(self, setup_first_same_app(setup_of(self), (uint8_t)index), rest, is_ready);
     else if (text_starts_with(line, "output "))
         on_other_line(self, (uint8_t)index, rest);
     else if (text_starts_with(line, "exit "))
-        on_exit_line(self, (uint8_t)index, rest);
+        on_exit_line(self, (uint8_t)index, rest, is_ready);
     else if (text_starts_with(line, "started "))
         self->sources[index].started_us = network_of(self)->now_us;
 }
@@ -215,7 +232,7 @@ void application_handle_line(struct application *self, const char *line, bool is
     if (text_starts_with(line, "process "))
         on_process_line(self, rest, is_ready);
     else if (text_starts_with(line, "succeeded "))
-        on_served(self, APP_REQUESTS, 1, parse_time_us(self, &rest), is_ready);
+        on_served(self, APP_REQUESTS, 1, parse_time_us(self, &rest));
     else if (text_starts_with(line, "failed "))
         on_other_line(self, APP_REQUESTS, rest);
     else if (text_starts_with(line, "clock "))
@@ -232,10 +249,6 @@ void application_handle_line(struct application *self, const char *line, bool is
 
 /* ---- startup ---- */
 
-static bool has_worked(const struct application *self, uint8_t source) {
-    return self->baseline.source[source].count > 0;
-}
-
 /* Returns a process that has not started yet, or APP_SOURCES.  A single process counts as started
  * once requests succeed. */
 static uint8_t find_unstarted(const struct application *self) {
@@ -246,7 +259,7 @@ static uint8_t find_unstarted(const struct application *self) {
         const struct application_source *process = &self->sources[i];
         const bool stays_up = process->started_us > 0 &&
                               network_of(self)->now_us - process->started_us >= PROCESS_START_US;
-        if (!has_worked(self, i) && !stays_up &&
+        if (!has_worked(self, setup_first_same_app(setup_of(self), i)) && !stays_up &&
             (found == APP_SOURCES || process->exits > self->sources[found].exits))
             found = i;
     }
@@ -266,8 +279,8 @@ static void describe_unmatched(const struct application *self, struct text *out)
 
     for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
         if (patterns[kind][0] != '\0' && !self->has_matched[kind]) {
-            text_appendf(out, "no output line of your application has matched %s `%s`",
-                         patterns_option_name(kind), text_excerpt(patterns[kind], 50));
+            text_append(out, "no output line of your application has matched ");
+            patterns_describe_option(setup, kind, out);
             return;
         }
     }
@@ -310,15 +323,15 @@ bool application_poll_start(struct application *self, uint8_t leader) {
                                                   : set_first(header_system_nodes(header));
         self->blocked_on = NODE_NONE;
         self->requested_us = now_us;
-        self->baseline.idle_timeout_us = setup_of(self)->idle_timeout_us;
+        app_baseline_init(&self->baseline, setup_of(self));
     }
 
     if (!setup_of(self)->has_app)
         return self->stage == APPLICATION_RUNNING;
 
     const bool is_served = now_us - baseline->all.last_us <= app_baseline_max_gap_us(baseline);
-    return has_started(self) &&
-           ((is_served && app_baseline_is_complete(baseline)) || is_too_sparse(self));
+    return has_started(self) && ((is_served && app_baseline_is_complete(baseline)) ||
+                                 baseline->has_failed_exit || is_too_sparse(self));
 }
 
 void application_describe_startup_delay(const struct application *self, struct text *out) {

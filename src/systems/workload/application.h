@@ -28,6 +28,8 @@ enum application_stage {
 struct pending_count {
     uint32_t count;
     int64_t last_us;
+    uint8_t matched_works; /* these two are as in struct system_event */
+    bool names_error;
 };
 
 /* One process of the application, or the runner of the --request command. */
@@ -50,6 +52,8 @@ struct application {
     uint8_t entry_node; /* the node that {host} and localhost point to */
     /* Times of the start request, the last flush of pending counts, and the last status event. */
     int64_t requested_us, flushed_us, status_us;
+    uint64_t reply_count; /* of `flows`, at the last event with successes */
+    bool has_had_fault;   /* set by the caller */
     struct app_baseline baseline;
     struct application_source sources[APP_SOURCES];
     bool has_matched[WORK_ENDS + 1]; /* by enum work_kind */

@@ -70,9 +70,10 @@ static void report(const struct instance_output *self, const char *word, const c
 static void report_work(const struct instance_output *self, const struct pending_line *pending) {
     const struct pattern_match *match = &pending->match;
     char rest[sizeof *match + 100];
-    ENSURE(text_format_exact(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s",
-                             (int)match->kind, pending->printed_us, pending->count - 1, match->lock,
-                             match->line.job, match->line.token, match->line.text));
+    ENSURE(text_format_exact(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %d %s\t%s\t%s\t%s",
+                             (int)match->kind, pending->printed_us, pending->count - 1,
+                             match->works, match->lock, match->line.job, match->line.token,
+                             match->line.text));
     report(self, "work ", rest);
 }
 
@@ -121,7 +122,9 @@ static void on_match(struct instance_output *self, const struct pattern_match *m
         pending->reported_us = 0;
     }
 
+    const uint8_t merged_works = pending->count > 0 ? pending->match.works : 0;
     pending->match = *match;
+    pending->match.works |= merged_works;
     pending->printed_us = self->written_us;
     pending->count++;
     self->matched_us = self->written_us;

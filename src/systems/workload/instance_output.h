@@ -4,11 +4,11 @@
  * The service prints to pseudo-terminals, because most programs buffer their output to a pipe.  All
  * output is copied to a log, and ringleader receives these lines:
  *
- *     work KIND TIME MERGED TEXTS  a pattern matched; KIND is an enum work_kind, and TEXTS are
- *                                  the lock, job, token and line, separated by tabs
- *     output LINE                  a line that shows no work; only while reports_unmatched is set
- *     exit STATUS TIME TAIL        the service has exited
- *     clock TIME                   every line up to this time has been reported
+ *     work KIND TIME MERGED WORKS TEXTS
+ *                                  a pattern matched; KIND and WORKS are as in struct
+ * pattern_match, and TEXTS are the lock, job, token and line, separated by tabs output LINE a line
+ * that shows no work; only while reports_unmatched is set exit STATUS TIME TAIL        the service
+ * has exited clock TIME                   every line up to this time has been reported
  *
  * Times are microseconds of sys_real_ns(), which is the same clock in all sandboxes.
  */

@@ -19,8 +19,13 @@
 enum { MATCH_STEPS_MAX = 200000 };
 
 struct patterns {
-    pcre2_code *code[PATTERN_KINDS];
-    pcre2_match_data *match[PATTERN_KINDS];
+    int count;
+    struct pattern {
+        enum work_kind kind;
+        int index; /* among those of its kind */
+        pcre2_code *code;
+        pcre2_match_data *match;
+    } items[PATTERN_KINDS * PATTERNS_MAX]; /* by ascending kind */
     pcre2_match_context *limits;
 };
 
@@ -29,14 +34,29 @@ const char *patterns_option_name(enum work_kind kind) {
     return options[kind];
 }
 
-static enum err compile(struct patterns *self, enum work_kind kind, const char *source,
+void patterns_describe_option(const struct system_setup *setup, enum work_kind kind,
+                              struct text *out) {
+    const char *const sources[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
+    char pattern[PATTERN_BYTES];
+    text_append(out, patterns_option_name(kind));
+    for (int i = 0; setup_get_pattern(sources[kind], i, pattern); i++)
+        text_appendf(out, "%s `%s`", i > 0 ? " or" : "", text_excerpt(pattern, 50));
+}
+
+static enum err compile(struct patterns *self, enum work_kind kind, int index, const char *source,
                         struct err_info *info) {
     PCRE2_UCHAR message[120];
     PCRE2_SIZE offset;
     int error;
-    self->code[kind] = pcre2_compile((PCRE2_SPTR)source, PCRE2_ZERO_TERMINATED, PCRE2_DUPNAMES,
-                                     &error, &offset, NULL);
-    if (self->code[kind] == NULL && error != PCRE2_ERROR_HEAP_FAILED) {
+    if (index == PATTERNS_MAX)
+        return err_describe(info, ERR_USAGE, "%s: at most %d are allowed; join some with `|`",
+                            patterns_option_name(kind), PATTERNS_MAX);
+
+    struct pattern *pattern = &self->items[self->count++];
+    *pattern = (struct pattern){ .kind = kind, .index = index };
+    pattern->code = pcre2_compile((PCRE2_SPTR)source, PCRE2_ZERO_TERMINATED, PCRE2_DUPNAMES, &error,
+                                  &offset, NULL);
+    if (pattern->code == NULL && error != PCRE2_ERROR_HEAP_FAILED) {
         (void)pcre2_get_error_message(error, message, sizeof message);
         return err_describe(info, ERR_USAGE,
                             "%s is not a valid regular expression: %s, after `%.*s`; escape a "
@@ -44,9 +64,9 @@ static enum err compile(struct patterns *self, enum work_kind kind, const char *
                             patterns_option_name(kind), (const char *)message, (int)offset, source);
     }
 
-    if (self->code[kind] != NULL)
-        self->match[kind] = pcre2_match_data_create_from_pattern(self->code[kind], NULL);
-    if (self->match[kind] == NULL)
+    if (pattern->code != NULL)
+        pattern->match = pcre2_match_data_create_from_pattern(pattern->code, NULL);
+    if (pattern->match == NULL)
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
     return ERR_NONE;
@@ -62,14 +82,14 @@ enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns
     }
 
     (void)pcre2_set_match_limit(self->limits, MATCH_STEPS_MAX);
-    for (int kind = 0; kind < PATTERN_KINDS; kind++) {
-        if (sources[kind] == NULL || sources[kind][0] == '\0')
-            continue;
-
-        const enum err err = compile(self, (enum work_kind)kind, sources[kind], info);
-        if (err != ERR_NONE) {
-            patterns_close(self);
-            return err;
+    for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
+        char source[PATTERN_BYTES];
+        for (int i = 0; sources[kind] != NULL && setup_get_pattern(sources[kind], i, source); i++) {
+            const enum err err = compile(self, kind, i, source, info);
+            if (err != ERR_NONE) {
+                patterns_close(self);
+                return err;
+            }
         }
     }
 
@@ -81,9 +101,9 @@ void patterns_close(struct patterns *self) {
     if (self == NULL)
         return;
 
-    for (int kind = 0; kind < PATTERN_KINDS; kind++) {
-        pcre2_match_data_free(self->match[kind]);
-        pcre2_code_free(self->code[kind]);
+    for (int i = 0; i < self->count; i++) {
+        pcre2_match_data_free(self->items[i].match);
+        pcre2_code_free(self->items[i].code);
     }
 
     pcre2_match_context_free(self->limits);
@@ -114,22 +134,27 @@ static void copy_group(pcre2_match_data *match, const char *name, char *out, siz
 }
 
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out) {
-    static const enum work_kind order[] = { WORK_ENDS, WORK_BEGINS, WORK_PIECE };
-    for (size_t i = 0; i < COUNT_OF(order); i++) {
-        const pcre2_code *code = self->code[order[i]];
-        pcre2_match_data *match = self->match[order[i]];
-        if (code == NULL ||
-            pcre2_match(code, (PCRE2_SPTR)line, strlen(line), 0, 0, match, self->limits) <= 0)
+    const struct pattern *found = NULL;
+    uint8_t works = 0;
+    for (const struct pattern *pattern = self->items; pattern < self->items + self->count;
+         pattern++) {
+        if (pcre2_match(pattern->code, (PCRE2_SPTR)line, strlen(line), 0, 0, pattern->match,
+                        self->limits) <= 0)
             continue;
 
-        *out = (struct pattern_match){ .kind = order[i] };
-        copy_group(match, "lock", out->lock, sizeof out->lock);
-        copy_group(match, "job", out->line.job, sizeof out->line.job);
-        copy_group(match, "token", out->line.token, sizeof out->line.token);
-        return true;
+        if (pattern->kind == WORK_PIECE)
+            works |= (uint8_t)(1 << pattern->index);
+        if (found == NULL || pattern->kind > found->kind)
+            found = pattern;
     }
+    if (found == NULL)
+        return false;
 
-    return false;
+    *out = (struct pattern_match){ .kind = found->kind, .works = works };
+    copy_group(found->match, "lock", out->lock, sizeof out->lock);
+    copy_group(found->match, "job", out->line.job, sizeof out->line.job);
+    copy_group(found->match, "token", out->line.token, sizeof out->line.token);
+    return true;
 }
 
 /* ---- checking ---- */
@@ -183,17 +208,23 @@ static enum err add_groups(struct system_setup *setup, enum work_kind kind, cons
     return err;
 }
 
-static bool has_job_group(const pcre2_code *code) {
-    return code != NULL &&
-           pcre2_substring_number_from_name(code, (PCRE2_SPTR) "job") != PCRE2_ERROR_NOSUBSTRING;
+static bool has_job_group(const struct patterns *self, enum work_kind kind) {
+    for (int i = 0; i < self->count; i++) {
+        if (self->items[i].kind == kind &&
+            pcre2_substring_number_from_name(self->items[i].code, (PCRE2_SPTR) "job") !=
+                PCRE2_ERROR_NOSUBSTRING)
+            return true;
+    }
+
+    return false;
 }
 
 /* An application's processes share their jobs, so only the name pairs two lines. */
-static enum err check_job_pairs(const struct patterns *self, struct err_info *info) {
-    pcre2_code *const *code = self->code;
-    if (code[WORK_BEGINS] == NULL ||
-        (has_job_group(code[WORK_BEGINS]) &&
-         has_job_group(code[code[WORK_ENDS] != NULL ? WORK_ENDS : WORK_PIECE])))
+static enum err check_job_pairs(const struct patterns *self, const struct system_setup *setup,
+                                struct err_info *info) {
+    if (setup->begins[0] == '\0' ||
+        (has_job_group(self, WORK_BEGINS) &&
+         has_job_group(self, setup->ends[0] != '\0' ? WORK_ENDS : WORK_PIECE)))
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE,
@@ -215,13 +246,11 @@ enum err patterns_check(struct system_setup *setup, struct err_info *info) {
                          patterns_option_name(match.kind), text_excerpt(sources[match.kind], 100));
 
     setup->groups = (struct pattern_groups){ 0 };
-    for (int kind = 0; kind < PATTERN_KINDS && err == ERR_NONE; kind++) {
-        if (patterns->code[kind] != NULL)
-            err = add_groups(setup, (enum work_kind)kind, patterns->code[kind], info);
-    }
+    for (int i = 0; i < patterns->count && err == ERR_NONE; i++)
+        err = add_groups(setup, patterns->items[i].kind, patterns->items[i].code, info);
 
     if (err == ERR_NONE && setup->has_app)
-        err = check_job_pairs(patterns, info);
+        err = check_job_pairs(patterns, setup, info);
     patterns_close(patterns);
     return err;
 }

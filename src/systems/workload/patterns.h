@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "core/base/error.h"
+#include "core/base/text.h"
 #include "core/trace/event.h"
 #include "runtime/program/process.h"
 #include "systems/subject/trace/events.h"
@@ -22,13 +23,14 @@ struct patterns;
 /* A matched line in the form used by its event, with secrets redacted. */
 struct pattern_match {
     enum work_kind kind;
+    uint8_t works; /* bit i is set if the --works pattern at index i matches */
     char lock[EVENT_WORD_BYTES];
     struct work_line line;
 };
 
-/* Compiles a pattern for each enum work_kind.  A source of NULL or "" means no pattern.  The caller
- * closes *out, which is NULL on failure.  On a syntax error, returns ERR_USAGE with the option and
- * the position.  May also return ERR_NO_MEMORY. */
+/* Compiles the patterns of each enum work_kind, one per line.  A source of NULL or "" means none.
+ * The caller closes *out, which is NULL on failure.  On a syntax error or too many patterns,
+ * returns ERR_USAGE with the option.  May also return ERR_NO_MEMORY. */
 enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns **out,
                        struct err_info *info);
 /* Validates the patterns of `setup` and sets its `groups`.  Returns the errors of patterns_open(),
@@ -43,3 +45,6 @@ bool patterns_match(struct patterns *self, const char *line, struct pattern_matc
 
 /* Returns a static string such as "--works". */
 const char *patterns_option_name(enum work_kind kind);
+/* Appends an option with its patterns: "--works `a` or `b`". */
+void patterns_describe_option(const struct system_setup *setup, enum work_kind kind,
+                              struct text *out);

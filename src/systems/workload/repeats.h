@@ -1,5 +1,6 @@
 /* Finds the error that a program keeps printing.  Lines count as the same if they differ only in
- * their numbers.  Lines printed during normal operation are not errors. */
+ * numbers and punctuation, as two lists of addresses do.  Lines printed during normal operation are
+ * not errors. */
 #pragma once
 
 #include <stdbool.h>

@@ -212,6 +212,7 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
     fields->work_kind = (uint8_t)((uint64_t)instance_output_parse_number(&at) % PATTERN_KINDS);
     fields->printed_us = instance_output_parse_number(&at);
     fields->merged_line_count = (uint32_t)instance_output_parse_number(&at);
+    (void)instance_output_parse_number(&at); /* all --works patterns mean the same here */
 
     struct work_line *line = work_line(&event);
     parse_field(&at, event.custom_name, sizeof event.custom_name);
@@ -493,10 +494,8 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
         text_appendf(&text, "within %s, no line of the %s matched", short_seconds(waited_us).data,
                      subject_noun(self));
 
-    text_appendf(&text, " %s `%s`", patterns_option_name(first_pattern(self)),
-                 text_excerpt(self->work.uses_begin_end ? programs_setup(programs)->begins
-                                                        : programs_setup(programs)->works,
-                              50));
+    text_append_char(&text, ' ');
+    patterns_describe_option(programs_setup(programs), first_pattern(self), &text);
     text_append(&text, self->repeat_count > 0 ? "\nIts last lines were:" : "; it printed nothing");
     bool is_refused = false;
     for (int i = 0; i < SERVICE_UNMATCHED_LINES; i++) {

@@ -4,6 +4,7 @@
 import argparse
 import threading
 import time
+from unittest.mock import Mock
 
 import cluster
 import redis
@@ -16,7 +17,11 @@ parser.add_argument("--says", default="order saved")
 parser.add_argument("--proxy", action="store_true", help="connect to localhost")
 parser.add_argument("--pinned", type=int, default=0, help="bug: so many keep the first master")
 parser.add_argument("--pause-after-error", type=float, help="bug: it never speeds up again")
+parser.add_argument("--slows-after", type=float, help="then it pauses four times as long")
+parser.add_argument("--pretends", action="store_true", help="bug: an error ends its real work")
+parser.add_argument("--quits", action="store_true", help="at its first error after a success")
 options = parser.parse_args()
+started = time.monotonic()
 
 
 def connect(worker):
@@ -28,15 +33,21 @@ def connect(worker):
 
 
 def work(client):
-    pause_s = options.pause
+    pause_s, has_saved = options.pause, False
     while True:
         try:
             for _ in range(options.burst):
                 cluster.log(f"{options.says}: {client.incr('orders')}")
+                has_saved = True
         except redis.RedisError as error:
             cluster.log(f"ERROR {error}")
             pause_s = options.pause_after_error or pause_s
-        time.sleep(pause_s)
+            if options.quits and has_saved:
+                return
+            if options.pretends:
+                client = Mock()
+        is_slow = options.slows_after and time.monotonic() > started + options.slows_after
+        time.sleep(4 * pause_s if is_slow else pause_s)
 
 
 for client in [connect(worker) for worker in range(options.workers)]:

@@ -23,15 +23,18 @@ struct load {
     int on_ms, off_ms; /* for work in bursts */
     int fails_every;   /* if set, the events are requests and every n-th fails */
     bool has_worker;   /* a second process reports every fifth success */
-    const char *error;
+    int second_ms;     /* if set, a second --works pattern matches at this interval */
+    int reply_ms;      /* if set, the nodes reply only at this interval */
+    const char *error; /* printed twice a second */
 };
 
+enum { NEVER_MS = 100000000 };
 static const struct load fast = { .gap_ms = 100 }, stopped = { 0 };
 
 static struct monitor monitor;
 static struct job_history history;
 static struct trace_header header;
-static int64_t now_us, next_us, status_us;
+static int64_t now_us, next_us, status_us, second_us, reply_us;
 static uint64_t turns, random_state;
 
 static const struct app *app(void) {
@@ -103,11 +106,24 @@ static int64_t draw_gap_us(struct load load) {
     return MS(load.gap_ms);
 }
 
+/* Returns true once in each interval. */
+static bool is_due(int64_t *last_us, int interval_ms) {
+    if (now_us - *last_us < MS(interval_ms))
+        return false;
+
+    *last_us = now_us;
+    return true;
+}
+
 static void emit_request(struct load load) {
     const bool fails = load.fails_every > 0 && ++turns % (uint64_t)load.fails_every == 0;
+    struct event event = app_event(fails ? SYSTEM_EVENT_APP_ERROR : SYSTEM_EVENT_APP_SERVED,
+                                   load.fails_every > 0 ? APP_REQUESTS : 0);
+    system_event(&event)->matched_works =
+        load.second_ms > 0 && is_due(&second_us, load.second_ms) ? 2 : 1;
+    system_event(&event)->lacks_reply = !is_due(&reply_us, load.reply_ms);
     if (load.on_ms == 0 || now_us % MS(load.on_ms + load.off_ms) < MS(load.on_ms))
-        put_app(fails ? SYSTEM_EVENT_APP_ERROR : SYSTEM_EVENT_APP_SERVED,
-                load.fails_every > 0 ? APP_REQUESTS : 0);
+        monitor_handle_event(&monitor, &event);
     if (load.has_worker && ++turns % 5 == 0)
         put_app(SYSTEM_EVENT_APP_SERVED, 1);
 }
@@ -128,6 +144,12 @@ static void step(struct load load) {
     text_copy(app_status(&event)->error, APP_LINE_BYTES, load.error != NULL ? load.error : "");
     text_copy(app_status(&event)->oldest_job, WORK_JOB_BYTES, job_history_oldest_open(&history));
     monitor_handle_event(&monitor, &event);
+    if (app_status(&event)->error[0] == '\0')
+        return;
+
+    event = app_event(SYSTEM_EVENT_APP_ERROR, 0);
+    system_event(&event)->names_error = strstr(load.error, "Error") != NULL;
+    monitor_handle_event(&monitor, &event);
 }
 
 static void run_for(struct load load, int ms) {
@@ -135,19 +157,31 @@ static void run_for(struct load load, int ms) {
         step(load);
 }
 
+/* If a test sets these, all its runs have them. */
+static struct app_control control;
+static const char *works = "";
+
+static void reset_options(void) {
+    control = (struct app_control){ 0 };
+    works = "";
+}
+
 static void prepare(int max_downtime_ms) {
+    after_each_test = reset_options;
     header = (struct trace_header){ .subject = &subject_system,
                                     .engine = ENGINE_THREADS,
                                     .elect = { .nodes = 3, .policy = QUORUM_NONE },
                                     .max_downtime_us = MS(max_downtime_ms) };
     header.elect.timers.vote_timeout_us = MS(1000);
     system_setup(&header)->has_app = true;
+    system_setup(&header)->control = control;
+    assert_true(text_copy_exact(system_setup(&header)->works, PATTERN_BYTES, works));
 }
 
 /* Measures the baseline, for at most two minutes. */
 static void start(struct load load) {
     monitor_init(&monitor, &header, NULL);
-    now_us = next_us = status_us = 0;
+    now_us = next_us = status_us = second_us = reply_us = 0;
     put(EVENT_START, B);
     put(EVENT_START, C);
     start_leader(A);
@@ -155,6 +189,11 @@ static void start(struct load load) {
     while (!app_baseline_is_complete(&app()->baseline) && now_us < APP_DEFAULT_LIMIT_US)
         step(load);
     put(EVENT_READY, NODE_NONE);
+}
+
+/* Sets a control whose slowest window had this gap between successes. */
+static void set_control(int gap_ms, int longest_gap_ms) {
+    control = (struct app_control){ 100, MS(100 * gap_ms), MS(longest_gap_ms) };
 }
 
 static void begin(struct load load, int max_downtime_ms) {
@@ -197,13 +236,16 @@ static const char *report(void) {
 
 TEST(a_slow_rate_is_no_downtime_but_a_missed_success_is) {
     const struct load slow = { .gap_ms = 2000 };
+    set_control(2000, 0);
     begin(slow, 3000);
     run_for(slow, 20000);
-    assert_int_equal(verdict().summary.app.downtime_us, 0);
+    assert_true(verdict().summary.app.is_upper_bound);
+    assert_reason("your application had <2.0 s of downtime");
 
     next_us = app()->served_us + MS(4000);
     run_for(slow, 30000);
     assert_in_range(verdict().summary.app.downtime_us, MS(1900), MS(2100));
+    assert_false(verdict().summary.app.is_upper_bound);
     assert_int_equal(verdict().exit, EXIT_PASS);
 
     next_us = app()->served_us + MS(6000);
@@ -287,6 +329,7 @@ TEST(one_success_is_not_a_recovery) {
 }
 
 TEST(the_tolerance_is_a_quarter_of_the_throughput) {
+    set_control(100, 100);
     assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 125 }, 0), EXIT_PASS);
     assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 20 }, 0), EXIT_PASS);
     assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 150 }, 0), EXIT_VIOLATED);
@@ -321,9 +364,19 @@ TEST(an_error_that_stays_within_the_tolerance_is_mentioned) {
     const struct load most = { .gap_ms = 110, .error = "worker 8: Error: read-only" };
     assert_int_equal(exit_after_failover(fast, most, 0), EXIT_PASS);
     assert_non_null(strstr(report(), "still printing `worker 8: Error: read-only`"));
+
+    begin(fast, 0);
+    fail_over();
+    run_for((struct load){ .error = most.error }, 3000);
+    assert_int_equal(finish(fast), EXIT_PASS);
+    struct event lingering = app_event(SYSTEM_EVENT_APP_STATUS, NODE_NONE);
+    text_copy(app_status(&lingering)->error, APP_LINE_BYTES, most.error);
+    monitor_handle_event(&monitor, &lingering);
+    assert_null(strstr(report(), "printing"));
 }
 
 TEST(an_application_that_falls_back_to_polling_has_not_recovered) {
+    set_control(100, 100);
     assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 6000 }, 15000),
                      EXIT_VIOLATED);
     assert_reason("its longest gap grew from 100 ms to 6.0 s");
@@ -349,6 +402,7 @@ TEST(a_silent_process_is_named_even_after_a_gap) {
 }
 
 TEST(a_fault_without_a_failover_may_slow_the_application_down_until_the_repair) {
+    set_control(100, 100);
     const struct load slow = { .gap_ms = 400 };
     begin(fast, 10000);
     kill_node(C);
@@ -406,6 +460,7 @@ TEST(random_arrivals_seldom_decide_the_verdict) {
     for (size_t i = 0; i < COUNT_OF(gaps_ms); i++) {
         const struct load usual = { gaps_ms[i], .is_random = true };
         const struct load quarter = { 4 * gaps_ms[i], .is_random = true };
+        set_control(gaps_ms[i], 0);
         int healthy[EXIT_INCONCLUSIVE + 1] = { 0 }, broken[EXIT_INCONCLUSIVE + 1] = { 0 };
         for (int run = 0; run < RUNS; run++) {
             random_state = (uint64_t)run;
@@ -417,6 +472,129 @@ TEST(random_arrivals_seldom_decide_the_verdict) {
         assert_in_range(healthy[EXIT_PASS], RUNS * 9 / 10, RUNS);
         assert_in_range(broken[EXIT_PASS], 0, RUNS / 100);
     }
+}
+
+/* ---- patterns ---- */
+
+TEST(each_pattern_of_the_baseline_must_match_again_however_rare) {
+    static const int intervals_ms[] = { 500, 4000, 20000 };
+    works = "page shown\norder saved";
+
+    for (size_t i = 0; i < COUNT_OF(intervals_ms); i++) {
+        const struct load both = { .gap_ms = 100, .second_ms = intervals_ms[i] };
+        assert_int_equal(exit_after_failover(both, both, 15000), EXIT_PASS);
+        assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(3600));
+
+        assert_int_equal(exit_after_failover(both, fast, 15000), EXIT_VIOLATED);
+        assert_reason(": --works `order saved` stopped matching");
+    }
+}
+
+TEST(a_pattern_that_matches_only_at_startup_is_reported_as_unchecked) {
+    works = "page shown\nconnected";
+    prepare(15000);
+    monitor_init(&monitor, &header, NULL);
+    put(EVENT_START, B);
+    start_leader(A);
+    run_for((struct load){ .gap_ms = 100, .second_ms = 200 }, 2000);
+    while (!app_baseline_is_complete(&app()->baseline))
+        step(fast);
+
+    put(EVENT_READY, NODE_NONE);
+    fail_over();
+    assert_int_equal(finish(fast), EXIT_PASS);
+    EXPECT_TEXT(report(), "The baseline had no recurring line of --works `connected`, [...]");
+}
+
+/* ---- no evidence ---- */
+
+TEST(an_exit_with_an_error_is_inconclusive_only_before_the_fault) {
+    for (int status = 0; status <= 1; status++) {
+        for (int has_fault = 0; has_fault <= 1; has_fault++) {
+            begin(fast, 0);
+            if (has_fault)
+                fail_over();
+            struct event event = app_event(SYSTEM_EVENT_APP_EXIT, 0);
+            system_event(&event)->exit_status = (uint8_t)status;
+            monitor_handle_event(&monitor, &event);
+            assert_int_equal(finish(fast), status && !has_fault ? EXIT_INCONCLUSIVE : EXIT_PASS);
+        }
+    }
+}
+
+TEST(successes_without_replies_are_no_evidence) {
+    const struct load fake = { .gap_ms = 100, .reply_ms = NEVER_MS };
+    const struct load heartbeats = { .gap_ms = 100, .reply_ms = 10000 };
+    assert_int_equal(exit_after_failover(fast, fake, 15000), EXIT_INCONCLUSIVE);
+    assert_reason("without exchanging packets");
+    assert_false(verdict().summary.app.is_measured);
+
+    assert_int_equal(exit_after_failover(fake, fake, 15000), EXIT_INCONCLUSIVE);
+    assert_int_equal(exit_after_failover(fast, heartbeats, 15000), EXIT_INCONCLUSIVE);
+    assert_int_equal(exit_after_failover(heartbeats, heartbeats, 15000), EXIT_PASS);
+    assert_int_equal(exit_after_failover(fake, stopped, 15000), EXIT_VIOLATED);
+
+    /* It serves from a cache during the failover. */
+    begin(fast, 15000);
+    fail_over();
+    run_for(fake, 6000);
+    assert_int_equal(finish(fast), EXIT_PASS);
+}
+
+/* ---- the control ---- */
+
+TEST(lower_throughput_without_errors_fails_only_against_a_control) {
+    const struct load slow = { .gap_ms = 400 }, throttled = { .gap_ms = 400, .error = "throttled" };
+    const struct load failing = { .gap_ms = 400, .error = "Error: read-only" };
+    for (int limit_ms = 0; limit_ms <= 15000; limit_ms += 15000) {
+        reset_options();
+        assert_int_equal(exit_after_failover(fast, failing, limit_ms), EXIT_VIOLATED);
+        assert_false(app_needs_control(app()));
+        assert_int_equal(exit_after_failover(fast, throttled, limit_ms), EXIT_INCONCLUSIVE);
+        assert_int_equal(exit_after_failover(fast, slow, limit_ms), EXIT_INCONCLUSIVE);
+        assert_reason("no control");
+        assert_true(app_needs_control(app()) && verdict().summary.app.is_ongoing);
+
+        set_control(400, 400);
+        assert_int_equal(exit_after_failover(fast, slow, limit_ms), EXIT_PASS);
+        assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(3900));
+
+        set_control(200, 200);
+        assert_int_equal(exit_after_failover(fast, slow, limit_ms), EXIT_VIOLATED);
+        assert_reason("to 2.5/s, against 5.0/s in a control");
+    }
+}
+
+TEST(a_pattern_may_slow_down_with_the_whole_application) {
+    works = "page shown\norder saved";
+    set_control(200, 200);
+    assert_int_equal(exit_after_failover((struct load){ .gap_ms = 20, .second_ms = 1000 },
+                                         (struct load){ .gap_ms = 200, .second_ms = 10000 }, 20000),
+                     EXIT_PASS);
+}
+
+TEST(an_application_that_stops_fails_without_a_control) {
+    static const int slow_ms[] = { 0, 10000, 200000 };
+    for (size_t i = 0; i < 2 * COUNT_OF(slow_ms); i++) {
+        begin(fast, i % 2 == 0 ? 15000 : 0);
+        fail_over();
+        run_for(fast, 2000);
+        run_for((struct load){ .gap_ms = 400 }, slow_ms[i / 2]);
+        run_for(stopped, 2000);
+        assert_int_equal(finish(stopped), EXIT_VIOLATED);
+    }
+}
+
+TEST(pauses_that_the_control_also_has_are_not_downtime) {
+    const struct load pausing = { .gap_ms = 100, .on_ms = 2500, .off_ms = 1500 };
+    assert_int_equal(exit_after_failover(fast, pausing, 15000), EXIT_INCONCLUSIVE);
+    assert_true(app_needs_control(app()));
+
+    set_control(100, 1600);
+    assert_int_equal(exit_after_failover(fast, pausing, 15000), EXIT_PASS);
+    assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(5000));
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 1600 }, 15000),
+                     EXIT_VIOLATED);
 }
 
 /* ---- jobs ---- */
@@ -501,14 +679,14 @@ TEST(an_open_job_is_remembered_however_many_others_end) {
 
 TEST(a_new_error_that_keeps_occurring_is_reported) {
     static struct repeats repeats;
-    repeats_add(&repeats, "tick 0", 0);
+    repeats_add(&repeats, "peers: 10.0.0.1", 0);
     repeats_clear(&repeats, true);
 
     for (int i = 1; i <= 3; i++) {
         assert_string_equal(repeats_find_recurring(&repeats, MS(i)), "");
         repeats_add(&repeats, text_temp("order %d: READONLY", i), MS(i));
         repeats_add(&repeats, "    at save (orders.js:7)", MS(i));
-        repeats_add(&repeats, text_temp("tick %d", i), MS(i));
+        repeats_add(&repeats, text_temp("peers: 10.0.0.1, 10.0.0.%d", i), MS(i));
     }
 
     assert_string_equal(repeats_find_recurring(&repeats, MS(4)), "order 3: READONLY");

@@ -95,7 +95,9 @@ static void begin(bool has_proxy) {
     header.programs.kinds.declared[KIND_PROXY] = has_proxy ? set_of(D) : SET_EMPTY;
 
     memset(&flows, 0, sizeof flows);
-    app_flows_init(&flows, PORT, header.programs.kinds.declared[KIND_PROXY], PROXY_PORT);
+    static struct traffic_sampler traffic;
+    assert_true(traffic_init(&traffic, "79=client 80=side"));
+    app_flows_init(&flows, &traffic, header.programs.kinds.declared[KIND_PROXY], PROXY_PORT);
     history = (struct app_connection_history){ 0 };
     seen = (struct app_connections){ 0 };
     cluster = (struct app_cluster_view){ set_of(A), .is_available = true };
@@ -145,6 +147,31 @@ TEST(an_idle_connection_is_named_and_so_is_its_end) {
     EXPECT_TEXT(report(now_us), "It kept an idle connection to A, the old primary, and was served "
                                 "again when that connection was closed.");
     EXPECT_TEXT(report(now_us + MS(5000)), "It kept an idle connection to A, the old primary.");
+}
+
+TEST(only_data_or_its_acknowledgement_on_a_client_port_is_a_reply) {
+    begin(true);
+    const struct link link = open_link(APP, A, PORT);
+    pass(link, false, FLAG_ACK, 0); /* a keepalive */
+    pass(link, true, FLAG_ACK, 0);
+    request(open_link(APP, A, SIDE_PORT));
+    request(open_link(D, A, PORT)); /* the proxy's health check */
+    pass(link, false, FLAG_ACK, 1);
+    pass(link, true, FLAG_RST, 0);
+    assert_int_equal(flows.reply_count, 0);
+
+    request_once(APP, C);
+    request(open_link(APP, D, SIDE_PORT));
+    const struct link publisher = open_link(APP, B, PORT);
+    pass(publisher, false, FLAG_ACK, 1);
+    pass(publisher, true, FLAG_ACK, 0);
+    assert_int_equal(flows.reply_count, 3);
+
+    uint8_t datagram[HEADER_BYTES] = { [0] = 2, [5] = APP + 1, [11] = A + 1, [12] = 8, [23] = 17 };
+    app_flows_observe(&flows, APP, datagram, sizeof datagram, now_us);
+    datagram[0] = 1; /* multicast */
+    app_flows_observe(&flows, APP, datagram, sizeof datagram, now_us);
+    assert_int_equal(flows.reply_count, 4);
 }
 
 TEST(side_ports_spare_connections_and_other_nodes_are_no_symptom) {

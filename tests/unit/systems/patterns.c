@@ -29,6 +29,21 @@ TEST(a_group_is_rejected_unless_its_name_is_valid_for_the_option) {
     EXPECT_TEXT(rejection(&paired), "");
 }
 
+TEST(a_line_counts_for_each_works_pattern_that_it_matches) {
+    const char *const sources[PATTERN_KINDS] = { "(?i)saved\n(o)\\1\norder", "", "done" };
+    struct patterns *patterns;
+    struct pattern_match match;
+    struct err_info info;
+    assert_int_equal(patterns_open(sources, &patterns, &info), ERR_NONE);
+
+    assert_true(patterns_match(patterns, "order SAVED", &match));
+    assert_int_equal(match.works, 5);
+    assert_true(patterns_match(patterns, "book done", &match));
+    assert_true(match.kind == WORK_ENDS && match.works == 2);
+    assert_false(patterns_match(patterns, "ORDER", &match));
+    patterns_close(patterns);
+}
+
 TEST(long_values_that_differ_only_at_their_end_stay_different) {
     const char *const sources[PATTERN_KINDS] = { "no (?<job>x)|(?<lock>(?<job>.+))" };
     struct patterns *patterns;

@@ -4,6 +4,10 @@
  * The application is "served" whenever it reports a success.  Its successes before the first fault
  * form its baseline, with which later time windows are compared; see app_baseline.h and
  * assets/manual/applications.md.  Times are cluster time.
+ *
+ * Downtime is "quiet" if the application is merely slower or pauses, without errors, while the
+ * cluster is available.  It may do that by itself, so only a control (struct app_control) can show
+ * that a fault is to blame.
  */
 #pragma once
 
@@ -31,6 +35,7 @@ enum app_condition {
     APP_STARTING,
     APP_NO_BASELINE, /* too few successes for a baseline, so nothing is checked */
     APP_UNSTEADY,    /* slowed down before any fault, so nothing is checked */
+    APP_CRASHED,     /* exited with an error before any fault, so nothing is checked */
     APP_RECOVERED,
     APP_RECOVERING, /* served, but not yet confirmed to be back at the baseline */
     APP_STOPPED,
@@ -49,12 +54,13 @@ struct app_evidence {
 struct app_outage {
     int64_t from_us, until_us;
     int64_t length_us;       /* excludes healthy periods in between */
+    int64_t quiet_us;        /* the quiet part of length_us; 0 if there is a control */
     int64_t lag_us;          /* how long the cluster has been available since from_us */
     int64_t cluster_down_us; /* the cluster's longest outage in this period */
     bool is_overdue;         /* lag_us has reached app.recovery_limit_us */
 
     enum app_symptom symptom;
-    uint8_t silent_source;    /* for APP_SYMPTOM_SILENT */
+    uint32_t silent_signals;  /* bit set, for APP_SYMPTOM_SILENT */
     uint32_t gap_count;       /* gaps between successes that exceeded app_baseline_max_gap_us() */
     int64_t longest_gap_us;   /* excludes the gap that began the outage */
     struct app_window totals; /* counts since the first gap ended, or since the degradation began */
@@ -64,27 +70,40 @@ struct app_outage {
 /* Part of struct system_state.  All zero if the run has no application. */
 struct app {
     bool is_present, has_jobs;
-    uint8_t process_count;
-    int64_t recovery_limit_us; /* maximum time to recover after the cluster does */
-    int64_t max_downtime_us;   /* --max-downtime, or 0 */
+    uint8_t process_count, duplicate_processes; /* as in struct system_setup */
+    int64_t recovery_limit_us;                  /* maximum time to recover after the cluster does */
+    int64_t max_downtime_us;                    /* --max-downtime, or 0 */
+    char works[PATTERN_BYTES];
     struct app_baseline baseline;
+    struct app_control control;
     enum app_condition condition;
+
+    /* Each of these forbids a pass.  So that the run can go on, its cause is then tolerated. */
+    bool lacks_replies; /* successes without replies have lasted as long as an outage may */
+    bool lacks_control; /* an outage was too long, but only with its quiet part */
+    bool is_still_slow; /* the latest window needed that tolerance */
 
     /* Last success of the application, and of the built-in clients. */
     int64_t served_us, cluster_served_us;
-    int64_t source_served_us[APP_SOURCES]; /* last success of each source (see APP_SOURCES) */
-    struct app_evidence evidence;          /* latest snapshot */
+    int64_t signal_us[APP_SIGNALS]; /* last occurrence of each */
+    int64_t resumed_us;             /* end of the gap that began the latest outage */
+    int64_t error_us;               /* last failed request, failed exit or recurring error line */
+    int64_t unanswered_us;          /* time with successes but no replies, since the recovery */
+    int64_t longest_gap_us;         /* since the baseline, whether or not it was downtime */
+    struct app_evidence evidence;   /* latest snapshot */
     struct node_set past_leaders;
 
     /* The current leaders, and those before the active fault.  A change restarts the
      * observation. */
     struct node_set leaders, leaders_before_fault;
     int64_t last_fault_us; /* time of the last fault or repair, or 0 */
+    int64_t disturbed_us;  /* when the cluster last changed, was unavailable or had a bad link */
 
     /* The observation that confirms a recovery.  It restarts after downtime, and whenever the
      * cluster changes. */
     struct app_window window; /* from_us is 0 until a success opens it */
     int64_t observed_since_us;
+    double pace; /* the last window's share of the baseline's throughput if it was slow, else 1 */
     int good_points;               /* score of the latest consecutive windows near the baseline */
     int bad_count;                 /* number of consecutive windows below the baseline */
     struct app_window bad_windows; /* bad windows not yet counted as downtime */
@@ -93,8 +112,10 @@ struct app {
     int64_t lag_us;
     struct app_window totals;
     struct app_outage last;
-    struct app_outage worst; /* the first overdue outage if there is one, otherwise the longest */
-    int64_t downtime_us;
+    /* The first overdue outage, or else the longest that fails, or else the longest. */
+    struct app_outage worst;
+    int64_t downtime_us, quiet_us;
+    int64_t longest_quiet_us; /* in one outage */
     uint64_t outage_count, span_count;
     struct app_span {
         int64_t from_us, until_us;
@@ -121,7 +142,9 @@ static inline bool app_is_checked(const struct app *self) {
 static inline bool app_is_down(const struct app *self) {
     return self->condition >= APP_STOPPED;
 }
-/* Returns true if the outage exceeds the recovery limit or --max-downtime. */
+/* Returns true if a control could change the verdict or the downtime. */
+bool app_needs_control(const struct app *self);
+/* Returns true if the outage, less its quiet part, exceeds the recovery limit or --max-downtime. */
 bool app_outage_fails(const struct app *self, const struct app_outage *outage);
 /* Returns true if the application is down although the cluster has recovered, and
  * app_outage_fails() holds for its worst outage. */
@@ -143,4 +166,6 @@ bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us);
 /* Returns "your application" if there is only one process, else a name such as "the second --app"
  * or "--request". */
 struct short_text app_source_name(uint8_t process_count, uint8_t source);
+/* Appends the name of a source, or a phrase such as "--works `order saved`". */
+void app_append_signal_name(const struct app *self, uint8_t signal, struct text *out);
 void app_describe_event(const struct event *event, struct text *out);

@@ -123,18 +123,21 @@ struct system_event {
         /* READ: nodes that read writes back; empty if the system stores no data. */
         struct node_set readers;
         uint8_t server; /* STALE: the node that replied, or NODE_NONE */
-        /* APP_* except APP_STATUS: index of an --app process, or APP_REQUESTS. */
+        /* APP_* except APP_STATUS: index of an --app process, or APP_REQUESTS.  For APP_SERVED and
+         * APP_JOB, it is the first process with the same command. */
         uint8_t app_source;
         struct node_set finished_by; /* WORK: instances that finished this job before */
         uint8_t peer;                /* LOG: the node that the line is about, or NODE_NONE */
         uint8_t fenced_by;           /* FENCE: the requesting node */
     };
     union {
-        bool is_lost;              /* SERVED: these previously reported writes are lost */
-        bool is_from_request;      /* APP_STATUS: the error comes from --request */
-        uint8_t work_kind;         /* WORK APP_JOB: enum work_kind */
-        uint8_t impact;            /* IMPACT: enum impact */
-        uint8_t exit_status;       /* EXIT and *_EXIT: shell exit status */
+        bool is_lost;         /* SERVED: these previously reported writes are lost */
+        bool is_from_request; /* APP_STATUS: the error comes from --request */
+        bool lacks_reply;     /* APP_SERVED: no node has replied since the previous successes */
+        bool names_error;     /* APP_ERROR: a line has a word such as "error" */
+        uint8_t work_kind;    /* WORK APP_JOB: enum work_kind */
+        uint8_t impact;       /* IMPACT: enum impact */
+        uint8_t exit_status;  /* EXIT and *_EXIT: shell exit status */
         uint8_t comparison_result; /* COMPARED: enum comparison_result */
         uint8_t lag_status;        /* LAG: enum lag_status */
         uint8_t search_result;     /* SEARCHED: enum search_result */
@@ -147,7 +150,8 @@ struct system_event {
     union {
         /* ACKNOWLEDGED LOST: `node` is the acknowledging leader rather than the client's node. */
         bool by_leader;
-        uint8_t job_status; /* WORK APP_JOB: enum job_status */
+        uint8_t job_status;    /* WORK APP_JOB: enum job_status */
+        uint8_t matched_works; /* APP_SERVED: bit i stands for the --works pattern at index i */
     };
 };
 PRIVATE_DATA_FITS(struct system_event, struct event);

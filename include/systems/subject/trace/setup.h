@@ -21,6 +21,7 @@
 
 enum { PATTERN_BYTES = 200, ADAPTER_ADVICE_BYTES = 256, LOG_DIR_BYTES = 512 };
 enum { APP_PROCESSES_MAX = 8 }; /* maximum number of --app options */
+enum { PATTERNS_MAX = 8 };      /* for each of --works, --begins and --ends */
 #define STALE_FORBIDDEN_US LIMIT_ZERO_US
 
 /* The failures for which an adapter can supply advice. */
@@ -51,6 +52,13 @@ struct loss_limit {
 struct pattern_groups {
     bool has_lock, has_job, has_token;
     bool ends_have_job; /* --ends also has the capture group `job`; not written to traces */
+};
+
+/* How the application behaved in a control, which is a run of the same length without any fault.
+ * All zero if there was none. */
+struct app_control {
+    int64_t successes, window_us; /* of its slowest window */
+    int64_t longest_gap_us;
 };
 
 /* The part of a system that declares the leader down after a fixed timeout.  Both strings are "" if
@@ -117,13 +125,15 @@ struct system_setup {
     bool has_app;
     uint8_t app_count;                          /* number of processes, one per --app */
     char app[APP_PROCESSES_MAX][PROGRAM_BYTES]; /* their commands; "" after the last */
+    uint8_t app_duplicates; /* bit i: an earlier process has the same command as process i */
     char request_command[PROGRAM_BYTES];
     int64_t max_lost_jobs, max_duplicate_jobs;
     int64_t job_timeout_us; /* 0: JOB_TIMEOUT_US */
+    struct app_control control;
 
     /* For nodes that print their work: a custom system or a service (assets/manual/locks.md).  For
      * a service, system_version and `title` describe the lock store. */
-    /* PCRE2 regexes, or "". */
+    /* PCRE2 regexes, one per line, or "". */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES];
     struct pattern_groups groups;
     int64_t every_us;         /* --every: the period of a scheduled job, or 0 */
@@ -171,8 +181,13 @@ bool programs_are_service(const struct program_config *programs);
 /* Returns true if the nodes are checked by output lines that match --works or --begins.  Returns
  * false with --app, because the patterns then apply to the application. */
 bool programs_print_work(const struct program_config *programs);
+/* Copies the pattern at `index` of a list such as `works`.  Returns false, and sets `out` to "", if
+ * the list is shorter. */
+bool setup_get_pattern(const char *list, int index, char out[PATTERN_BYTES]);
 /* Returns the number of --app commands.  Returns 0 for a header that was read from a trace. */
 uint8_t setup_count_app_commands(const struct system_setup *setup);
+/* Returns the first --app process with the same command, which stands for all of them. */
+uint8_t setup_first_same_app(const struct system_setup *setup, uint8_t process);
 /* Returns true if the run starts the application's sandbox, with or without processes in it. */
 bool header_has_app_host(const struct trace_header *header);
 bool header_is_custom_system(const struct trace_header *header);

@@ -35,7 +35,7 @@ void app_checker_handle_event(struct monitor *monitor, const struct event *event
     struct system_monitor *checker = system_monitor(monitor);
     (void)event;
 
-    if (max_us > 0 && app->last.length_us > max_us &&
+    if (max_us > 0 && app->last.length_us - app->last.quiet_us > max_us &&
         checker->reported_long_outage < app->outage_count) {
         checker->reported_long_outage = app->outage_count;
         violations_add_overdue(&monitor->found, app->last.from_us + max_us, property,
@@ -113,6 +113,23 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
         .inconclusive_text =
             "your application slowed down before any fault, but its load must be steady",
     };
+    static const struct custom_unchecked_reason crashed = {
+        .text = "it exited with an error in its baseline",
+        .forbids_pass = true,
+        .inconclusive_text = "your application exited with an error before any fault",
+    };
+    static const struct custom_unchecked_reason no_replies = {
+        .text = "no node replied to it",
+        .forbids_pass = true,
+        .inconclusive_text =
+            "your application reported successes without exchanging packets with any serving node",
+    };
+    static const struct custom_unchecked_reason no_control = {
+        .text = "there was no control without the fault",
+        .forbids_pass = true,
+        .inconclusive_text = "your application's throughput fell without errors, and no control "
+                             "shows whether the fault is to blame",
+    };
     static const struct custom_unchecked_reason not_recovered = {
         .text = "the run ended before its recovery deadline",
         .forbids_pass = true,
@@ -134,7 +151,12 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
     if (!app_is_checked(app))
         return app->condition == APP_NO_BASELINE ? &too_sparse
                : app->condition == APP_UNSTEADY  ? &unsteady
+               : app->condition == APP_CRASHED   ? &crashed
                                                  : NULL;
+    if (app->lacks_replies || app->unanswered_us > 0)
+        return &no_replies;
+    if (app->lacks_control)
+        return &no_control;
     if (app->condition != APP_RECOVERED)
         return !app_outage_fails(app, &app->last) && app_cluster_is_available(app, now_us)
                    ? &not_recovered
@@ -156,8 +178,12 @@ void app_checker_describe_symptom(const struct app_summary *summary, struct text
                      summary_time(summary->worst_outage_us).data);
         return;
     case APP_SYMPTOM_SILENT:
-        text_appendf(out, "%s stopped working",
-                     app_source_name(APP_PROCESSES_MAX, summary->silent_source).data);
+        if (summary->silent_source < APP_SOURCES)
+            text_appendf(out, "%s stopped working%s",
+                         app_source_name(APP_PROCESSES_MAX, summary->silent_source).data,
+                         summary->silent_pattern[0] != '\0' ? ", and " : "");
+        if (summary->silent_pattern[0] != '\0')
+            text_appendf(out, "--works `%s` stopped matching", summary->silent_pattern);
         return;
     case APP_SYMPTOM_ERRORS:
         text_appendf(out, "its error rate rose from %.0f%% to %.0f%%, and ",
@@ -175,6 +201,9 @@ void app_checker_describe_symptom(const struct app_summary *summary, struct text
     text_appendf(out, "its throughput %s from %s/s to %s/s",
                  after->throughput < before->throughput ? "fell" : "went",
                  format_rate(before->throughput).data, format_rate(after->throughput).data);
+    if (summary->control_throughput > 0)
+        text_appendf(out, ", against %s/s in a control without the fault",
+                     format_rate(summary->control_throughput).data);
 }
 
 void app_checker_describe(const struct app_summary *summary, struct text *out) {

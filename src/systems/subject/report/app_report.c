@@ -6,7 +6,6 @@
 #include "core/base/time.h"
 #include "core/trace/summary.h"
 #include "report/timeline.h"
-#include "runtime/program/stderr_tail.h"
 #include "systems/subject/checker/app_checker.h"
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/report/app_advice.h"
@@ -60,6 +59,13 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
     if (!summary->is_measured || (!fails && !is_far_behind(app)))
         return;
 
+    if (app->lacks_control && !fails) {
+        text_append(out, "Your application slowed down: ");
+        app_checker_describe_symptom(summary, out);
+        text_append(out, ". `survey` runs a control without the fault, to compare.\n");
+        return;
+    }
+
     /* If this property was violated, the verdict already includes the metrics. */
     if (run->violated != PROPERTY_APPLICATION) {
         text_append(out, is_worst_outage_ongoing(app) ? "Your application did not recover: "
@@ -107,14 +113,16 @@ static void describe_jobs(const struct system_state *state, const struct trace_h
 
 static void describe_missing_baseline(const struct app *app, struct text *out) {
     const struct app_baseline *baseline = &app->baseline;
-    const uint8_t sparse = app_baseline_find_sparse_source(baseline);
+    const uint8_t sparse = app_baseline_find_sparse_signal(baseline);
     const uint64_t count =
-        sparse < APP_SOURCES ? baseline->source[sparse].count : baseline->all.count;
+        sparse < APP_REPLIES ? baseline->signal[sparse].count : baseline->all.count;
 
-    text_appendf(out, "Before any fault, %s succeeded %s time%s",
-                 sparse < APP_SOURCES ? app_source_name(app->process_count, sparse).data
-                                      : "your application",
-                 short_count(count).data, plural(count));
+    text_append(out, "Before any fault, ");
+    if (sparse < APP_REPLIES)
+        app_append_signal_name(app, sparse, out);
+    else
+        text_append(out, "your application");
+    text_appendf(out, " succeeded %s time%s", short_count(count).data, plural(count));
     if (baseline->all.longest_gap_us >= SLOW_GAP_US)
         text_appendf(out, ", with gaps of up to %s",
                      summary_time(baseline->all.longest_gap_us).data);
@@ -131,11 +139,18 @@ void app_report_describe(const struct finished_run *run, struct text *out) {
     describe_jobs(state, run->header, out);
     if (app->condition == APP_NO_BASELINE)
         describe_missing_baseline(app, out);
-    else if (app->baseline.all.longest_gap_us >= SLOW_GAP_US)
+    else if (app->baseline.all.longest_gap_us >= SLOW_GAP_US && app->downtime_us > 0)
         text_appendf(out,
                      "Your application had gaps of %s even without faults, so its measured "
                      "downtime may be off by that much.\n",
                      summary_time(app->baseline.all.longest_gap_us).data);
+
+    if (app->control.window_us > 0 && run->violated != PROPERTY_APPLICATION)
+        text_appendf(
+            out,
+            "In a control without the fault, your application's lowest throughput was %.1f/s and "
+            "its longest gap %s. The fault is blamed only for the difference.\n",
+            run->summary->app.control_throughput, summary_time(app->control.longest_gap_us).data);
 
     if (app->exit_count > 0) {
         text_appendf(out, "Your application was restarted after %s exit%s",
@@ -153,25 +168,28 @@ void app_report_describe_caveats(const struct app *app, struct text *out) {
     if (app->condition != APP_RECOVERED)
         return;
 
+    /* The error must have outlasted the first window of the recovery. */
     const struct app_evidence *evidence = &app->evidence;
-    if (app->last_fault_us > 0 && !evidence->is_from_request &&
-        stderr_tail_is_error_line(evidence->error))
-        text_appendf(out,
-                     "Your application is within the tolerance, but was still printing `%s`.\n",
-                     evidence->error);
-    else if (app->last_fault_us > 0 && evidence->is_from_request)
-        text_appendf(out,
-                     "Your application is within the tolerance, but requests were still failing "
-                     "with %s.\n",
-                     evidence->error);
+    if (app->last_fault_us > 0 && evidence->error[0] != '\0' &&
+        app->error_us - app->observed_since_us > app_baseline_window_us(&app->baseline))
+        text_appendf(
+            out,
+            evidence->is_from_request
+                ? "Your application is within the tolerance, but requests were still failing with "
+                  "%s.\n"
+                : "Your application is within the tolerance, but was still printing `%s`.\n",
+            evidence->error);
 
-    const bool has_lines = app->baseline.source[APP_REQUESTS].count == 0 || app->has_jobs;
-    for (uint8_t i = 0; i < app->process_count && app->process_count > 1 && has_lines; i++) {
-        if (app->baseline.source[i].count == 0)
-            text_appendf(out,
-                         "No output line of %s matched before the first fault, so its recovery was "
-                         "not checked.\n",
-                         app_source_name(app->process_count, i).data);
+    const bool has_lines = app->baseline.signal[APP_REQUESTS].count == 0 || app->has_jobs;
+    for (uint8_t i = 0; i < APP_FIRST_PATTERN + app->baseline.pattern_count; i++) {
+        const bool is_expected =
+            i >= APP_FIRST_PATTERN ||
+            (i < app->process_count && has_lines && (app->duplicate_processes >> i & 1) == 0);
+        if (is_expected && !app_baseline_has_signal(&app->baseline, i)) {
+            text_append(out, "The baseline had no recurring line of ");
+            app_append_signal_name(app, i, out);
+            text_append(out, ", so its recovery was not checked.\n");
+        }
     }
 }
 
@@ -220,11 +238,16 @@ void app_report_write(const struct finished_run *run, struct writer *out) {
         return;
 
     writer_begin(out, "app", '{');
-    writer_bool(out, "recovered", app->condition == APP_RECOVERED);
+    writer_bool(out, "recovered",
+                app->condition == APP_RECOVERED && summary->is_measured && !summary->is_ongoing);
     writer_put(out, "outages", app->outage_count);
     writer_put(out, "exits", app->exit_count);
     if (summary->is_measured)
         write_metrics(out, "baseline", &summary->before);
+    if (summary->control_throughput > 0)
+        write_metrics(out, "control",
+                      &(struct app_metrics){ summary->control_throughput,
+                                             .longest_gap_us = app->control.longest_gap_us });
     if (summary->is_measured && app->outage_count > 0) {
         writer_put(out, "symptom", symptoms[summary->symptom]);
         write_metrics(out, "outage", &summary->after);

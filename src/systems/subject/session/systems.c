@@ -254,6 +254,8 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
     const bool has_lines = setup->works[0] != '\0' || setup->ends[0] != '\0';
     setup->app_count = setup_count_app_commands(setup);
     setup->has_app = setup->app_count > 0;
+    for (uint8_t i = 0; i < setup->app_count; i++)
+        setup->app_duplicates |= (uint8_t)((setup_first_same_app(setup, i) != i) << i);
     if (!setup->has_app && setup->ends[0] != '\0')
         return err_describe(info, ERR_USAGE, "--ends needs --begins or --works");
     if (setup->every_us > 0)

@@ -2,6 +2,8 @@
  * second. */
 #include "systems/subject/trace/app.h"
 
+#include <string.h>
+
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -22,6 +24,8 @@
 /* The longest gap between reported writes of a cluster that is serving. */
 #define CLUSTER_GAP_US (2 * WRITES_LAG_US)
 
+#define NOTABLE_QUIET_US US_PER_S /* less is not worth a control */
+
 /* Points that a good window adds toward a recovery.  A window with unusually high throughput scores
  * less, because an application may drain a backlog and then stop again. */
 enum { NEAR_POINTS = 4, CATCHING_UP_POINTS = 1, RECOVERED_POINTS = APP_WINDOWS * NEAR_POINTS };
@@ -39,15 +43,21 @@ void app_init(struct state *state, const struct trace_header *header) {
     if (!setup->has_app)
         return;
 
-    system_state(state)->app = (struct app){
+    struct app *self = &system_state(state)->app;
+    *self = (struct app){
         .is_present = true,
         .has_jobs = setup->groups.has_job,
         .process_count = setup->app_count,
+        .duplicate_processes = setup->app_duplicates,
         .recovery_limit_us = recovery_limit_us(header),
         .max_downtime_us = header->max_downtime_us,
-        .baseline.idle_timeout_us = setup->idle_timeout_us,
+        .control = setup->control,
+        .pace = 1,
         .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
     };
+    app_baseline_init(&self->baseline, setup);
+    memcpy(self->works, setup->works, sizeof self->works);
+
     /* Otherwise `wait app settled` would time out before the application's deadline. */
     state->wait_timeout_us = time_max(state->wait_timeout_us, recovery_limit_us(header));
 }
@@ -123,7 +133,11 @@ static void track_cluster(struct app *self, const struct state *state, const str
 
     /* A rejoining node can also disrupt service.  Role changes during a fault are ignored, because
      * a partitioned node may change roles forever. */
-    if (!is_command && !has_moved && (event->kind != EVENT_ROLE || has_fault(state)))
+    const bool has_changed =
+        is_command || has_moved || (event->kind == EVENT_ROLE && !has_fault(state));
+    if (has_changed || state->link_faults != 0 || !app_cluster_is_available(self, event->t_us))
+        self->disturbed_us = event->t_us;
+    if (!has_changed)
         return;
 
     restart_observation(self, event->t_us);
@@ -134,7 +148,34 @@ static void track_cluster(struct app *self, const struct state *state, const str
 
 /* ---- downtime ---- */
 
-static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
+/* Returns the length beyond which an outage fails in any case. */
+static int64_t outage_limit_us(const struct app *self) {
+    return self->max_downtime_us > 0 ? time_min(self->max_downtime_us, self->recovery_limit_us)
+                                     : self->recovery_limit_us;
+}
+
+static bool has_control(const struct app *self) {
+    return self->control.window_us > 0;
+}
+
+static double control_throughput(const struct app *self) {
+    return app_window_throughput(&(struct app_window){
+        .until_us = self->control.window_us, .successes = (uint64_t)self->control.successes });
+}
+
+/* Returns true if there were errors since the last success, or in the last two windows. */
+static bool has_errors(const struct app *self, int64_t now_us) {
+    return self->error_us > 0 &&
+           self->error_us >
+               time_min(self->served_us, now_us - 2 * app_baseline_window_us(&self->baseline));
+}
+
+static bool is_quiet_gap(const struct app *self, int64_t until_us) {
+    return self->served_us > time_plus(self->disturbed_us, IN_FLIGHT_US) &&
+           !has_errors(self, until_us) && until_us - self->served_us <= outage_limit_us(self);
+}
+
+static void add_downtime(struct app *self, int64_t from_us, int64_t until_us, bool is_quiet) {
     const int64_t counted_us = app_last_span(self).until_us;
     from_us = time_max(from_us, counted_us);
     until_us = time_max(until_us, from_us);
@@ -153,10 +194,23 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
         until_us;
     self->last.length_us += until_us - from_us;
     self->downtime_us = time_plus(self->downtime_us, until_us - from_us);
+    if (is_quiet && !has_control(self)) {
+        self->last.quiet_us += until_us - from_us;
+        self->quiet_us += until_us - from_us;
+        self->longest_quiet_us = time_max(self->longest_quiet_us, self->last.quiet_us);
+    }
 
     restart_observation(self, until_us);
     if (self->jobs.stage != APP_JOBS_AWAITED)
         self->jobs.stage = APP_JOBS_NEED_RECOVERY;
+}
+
+/* Call when a period of quiet downtime has ended. */
+static void check_quiet_downtime(struct app *self) {
+    const struct app_outage *last = &self->last;
+    if (last->quiet_us > 0 && !app_outage_fails(self, last) &&
+        (last->lag_us >= self->recovery_limit_us || last->length_us > outage_limit_us(self)))
+        self->lacks_control = self->is_still_slow = true;
 }
 
 /* Updates the other members of the outage after its downtime has grown. */
@@ -166,31 +220,44 @@ static void update_outage(struct app *self, const struct state *state, enum app_
     last->totals = self->totals;
     last->totals.until_us = last->until_us;
     last->lag_us = self->lag_us;
-    last->is_overdue |=
-        last->lag_us >= self->recovery_limit_us && app_cluster_is_available(self, state->now_us);
+    last->is_overdue |= last->lag_us - last->quiet_us >= self->recovery_limit_us &&
+                        app_cluster_is_available(self, state->now_us);
     last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
+    last->evidence = self->evidence;
 
-    /* Keep the last error seen, because it disappears just before the outage ends. */
-    if (self->evidence.error[0] != '\0')
-        last->evidence = self->evidence;
-    last->evidence.connections = self->evidence.connections;
-
-    const bool is_worse = last->is_overdue || last->length_us >= self->worst.length_us;
+    const bool fails = app_outage_fails(self, last);
+    const bool is_worse = last->is_overdue || (fails != app_outage_fails(self, &self->worst)
+                                                   ? fails
+                                                   : last->length_us >= self->worst.length_us);
     if (last->from_us == self->worst.from_us || (is_worse && !self->worst.is_overdue))
         self->worst = *last;
 }
 
-/* Returns a source that was active in the baseline but has gone silent, or APP_SOURCES. */
-static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
-    for (uint8_t source = 0; source < APP_SOURCES; source++) {
-        const int64_t since_us =
-            is_overdue ? self->served_us - app_baseline_max_silence_us(&self->baseline, source)
-                       : self->observed_since_us;
-        if (self->baseline.source[source].count > 0 && self->source_served_us[source] < since_us)
-            return source;
-    }
+/* Returns the bit set of the baseline's signals that have not occurred since since_us. */
+static uint32_t signals_missing_since(const struct app *self, int64_t since_us) {
+    uint32_t missing = 0;
+    for (uint8_t signal = 0; signal < (self->lacks_replies ? APP_REPLIES : APP_SIGNALS); signal++)
+        missing |= (uint32_t)(app_baseline_has_signal(&self->baseline, signal) &&
+                              self->signal_us[signal] < since_us)
+                   << signal;
+    return missing;
+}
 
-    return APP_SOURCES;
+/* Once a signal has occurred again, it may slow down along with the whole application. */
+static bool is_overdue(const struct app *self, uint8_t signal) {
+    const int64_t silence_us =
+        self->served_us - time_max(self->signal_us[signal], self->resumed_us);
+    const double pace = self->signal_us[signal] > self->disturbed_us ? self->pace : 1;
+    return app_baseline_has_signal(&self->baseline, signal) &&
+           (double)silence_us * pace > (double)app_baseline_max_silence_us(&self->baseline, signal);
+}
+
+/* Returns the bit set of the sources and patterns that have gone silent. */
+static uint32_t silent_signals(const struct app *self) {
+    uint32_t silent = 0;
+    for (uint8_t signal = 0; signal < APP_REPLIES; signal++)
+        silent |= (uint32_t)is_overdue(self, signal) << signal;
+    return silent;
 }
 
 /* Records a gap up to until_us.  Downtime counts from when the next success was due. */
@@ -199,7 +266,10 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
     const int64_t gap_us = until_us - self->served_us;
     struct app_outage *last = &self->last;
 
-    add_downtime(self, time_min(due_us, until_us), until_us);
+    add_downtime(self, time_min(due_us, until_us), until_us,
+                 is_quiet_gap(self, until_us) && silent_signals(self) == 0);
+    if (gap_us > outage_limit_us(self))
+        last->quiet_us = 0; /* it has not paused, but stopped */
     last->gap_count += self->condition != APP_STOPPED;
     self->condition = APP_STOPPED;
 
@@ -211,7 +281,7 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
     if (gap_us > last->length_us * 3 / 4)
         symptom = APP_SYMPTOM_STOPPED;
     else if (last->symptom == APP_SYMPTOM_SILENT &&
-             find_silent_source(self, true) == last->silent_source)
+             (silent_signals(self) & last->silent_signals) != 0)
         symptom = APP_SYMPTOM_SILENT;
     else if (app_baseline_compare(&self->baseline, &self->totals) == APP_TOO_MANY_ERRORS)
         symptom = APP_SYMPTOM_ERRORS;
@@ -223,6 +293,7 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
 static void set_recovered(struct app *self) {
     self->condition = APP_RECOVERED;
     self->has_outage = false;
+    self->unanswered_us = 0;
     self->bad_count = 0;
     self->bad_windows = (struct app_window){ 0 };
 }
@@ -233,14 +304,14 @@ static void on_good_window(struct app *self, int points) {
     if (self->good_points < RECOVERED_POINTS)
         self->good_points += points;
 
-    if (self->good_points >= RECOVERED_POINTS && find_silent_source(self, false) == APP_SOURCES)
+    if (self->good_points >= RECOVERED_POINTS &&
+        signals_missing_since(self, self->observed_since_us) == 0)
         set_recovered(self);
     else if (self->condition == APP_DEGRADED)
         self->condition = APP_RECOVERING;
 }
 
-static void on_bad_window(struct app *self, const struct state *state, enum app_symptom symptom,
-                          uint8_t silent_source) {
+static void on_bad_window(struct app *self, const struct state *state, enum app_symptom symptom) {
     app_window_merge(&self->bad_windows, &self->window);
     self->good_points = 0;
     if (++self->bad_count < APP_WINDOWS)
@@ -253,7 +324,8 @@ static void on_bad_window(struct app *self, const struct state *state, enum app_
 
     const struct app_window bad = self->bad_windows;
     const bool is_new = !self->has_outage;
-    add_downtime(self, bad.from_us, bad.until_us);
+    const bool is_quiet = symptom == APP_SYMPTOM_SLOW && !has_errors(self, bad.until_us);
+    add_downtime(self, bad.from_us, bad.until_us, is_quiet);
     if (is_new && app_cluster_is_available(self, state->now_us))
         self->lag_us = self->last.length_us;
     if (self->bad_count == APP_WINDOWS)
@@ -261,44 +333,86 @@ static void on_bad_window(struct app *self, const struct state *state, enum app_
 
     self->bad_windows = (struct app_window){ 0 };
     self->condition = APP_DEGRADED;
-    self->last.silent_source = silent_source;
+    self->last.silent_signals = silent_signals(self);
     update_outage(self, state, symptom);
+    if (is_quiet)
+        check_quiet_downtime(self);
 }
 
 static void close_window(struct app *self, const struct state *state) {
     const enum app_comparison comparison = app_baseline_compare(&self->baseline, &self->window);
-    const uint8_t silent = find_silent_source(self, true);
+    const bool is_slow = comparison == APP_TOO_SLOW &&
+                         (!has_control(self) || app_window_throughput(&self->window) * 100 <
+                                                    control_throughput(self) * APP_MIN_PERCENT);
+    const struct app_window before = app_baseline_total(&self->baseline);
+    self->pace = comparison == APP_TOO_SLOW
+                     ? app_window_throughput(&self->window) / app_window_throughput(&before)
+                     : 1;
+    self->is_still_slow = self->lacks_control && (is_slow || self->window.has_skipped_pause);
 
-    if (silent != APP_SOURCES)
-        on_bad_window(self, state, APP_SYMPTOM_SILENT, silent);
+    if (silent_signals(self) != 0)
+        on_bad_window(self, state, APP_SYMPTOM_SILENT);
     else if (comparison == APP_TOO_MANY_ERRORS)
-        on_bad_window(self, state, APP_SYMPTOM_ERRORS, silent);
-    else if (comparison == APP_TOO_SLOW)
-        on_bad_window(self, state, APP_SYMPTOM_SLOW, silent);
+        on_bad_window(self, state, APP_SYMPTOM_ERRORS);
+    else if (is_slow && (!self->lacks_control || has_errors(self, self->served_us)))
+        on_bad_window(self, state, APP_SYMPTOM_SLOW);
     else
         on_good_window(self, comparison == APP_CATCHING_UP ? CATCHING_UP_POINTS : NEAR_POINTS);
 }
 
 /* ---- events ---- */
 
+/* Returns true if the time since the last success is downtime. */
 static bool is_gap(const struct app *self, int64_t until_us) {
-    return until_us - self->served_us > app_baseline_max_gap_us(&self->baseline);
+    const int64_t gap_us = until_us - self->served_us;
+    const int64_t own_us = self->control.longest_gap_us;
+    if (gap_us <= app_baseline_max_gap_us(&self->baseline))
+        return false;
+    if (is_quiet_gap(self, until_us))
+        return !self->lacks_control && gap_us > 2 * own_us;
+
+    /* One of its own pauses may also coincide with a change in the cluster. */
+    return gap_us > own_us + own_us / 4 || has_errors(self, until_us);
+}
+
+/* Returns false if the latest success is no evidence, because no node is replying. */
+static bool check_replies(struct app *self, int64_t gap_us) {
+    if (self->lacks_replies || !is_overdue(self, APP_REPLIES))
+        return true;
+
+    if (app_cluster_is_available(self, self->served_us))
+        self->unanswered_us += gap_us;
+    self->lacks_replies = self->unanswered_us > outage_limit_us(self);
+    self->good_points = 0;
+    if (self->condition == APP_RECOVERED)
+        self->condition = APP_RECOVERING;
+    return false;
 }
 
 static void on_served(struct app *self, const struct state *state, int64_t served_us) {
-    if (is_gap(self, served_us))
+    const int64_t gap_us = served_us - self->served_us;
+    if (is_gap(self, served_us)) {
         extend_gap(self, state, served_us);
+        if (is_quiet_gap(self, served_us))
+            check_quiet_downtime(self);
+    } else if (self->window.from_us > 0) {
+        app_window_skip_pause(&self->window, &self->baseline, gap_us);
+    }
     self->served_us = served_us;
+    self->longest_gap_us = time_max(self->longest_gap_us, gap_us);
 
     if (self->condition == APP_STOPPED) {
         self->condition = self->bad_count >= APP_WINDOWS ? APP_DEGRADED : APP_RECOVERING;
-        if (self->last.gap_count == 1 && self->condition == APP_RECOVERING)
+        if (self->last.gap_count == 1 && self->condition == APP_RECOVERING) {
             self->totals = (struct app_window){ .from_us = served_us };
+            self->resumed_us = served_us;
+        }
     }
 
+    const bool has_replies = check_replies(self, gap_us);
     self->window.until_us = served_us;
     if (may_be_degraded(self, state)) {
-        if (served_us > time_plus(self->last_fault_us, IN_FLIGHT_US))
+        if (has_replies && served_us > time_plus(self->last_fault_us, IN_FLIGHT_US))
             set_recovered(self);
     } else if (self->window.from_us > 0) {
         if (served_us - self->window.from_us < app_baseline_window_us(&self->baseline))
@@ -339,7 +453,23 @@ static void on_status(struct app *self, const struct state *state, const struct 
 }
 
 static void on_ready(struct app *self) {
-    self->condition = app_baseline_is_complete(&self->baseline) ? APP_RECOVERED : APP_NO_BASELINE;
+    self->condition = self->baseline.has_failed_exit              ? APP_CRASHED
+                      : app_baseline_is_complete(&self->baseline) ? APP_RECOVERED
+                                                                  : APP_NO_BASELINE;
+    self->lacks_replies = !app_baseline_has_signal(&self->baseline, APP_REPLIES);
+}
+
+static void on_process_exit(struct app *self, const struct event *event) {
+    self->exit_count++;
+    self->exit_status = system_event(event)->exit_status;
+    self->exit_source = system_event(event)->app_source;
+    text_copy(self->exit_line, sizeof self->exit_line, event->custom_text);
+    if (self->exit_status == 0)
+        return;
+
+    self->error_us = event->t_us;
+    if (self->last_fault_us == 0 && app_is_checked(self) && !app_outage_fails(self, &self->worst))
+        self->condition = APP_CRASHED;
 }
 
 void app_handle_event(struct state *state, const struct event *event) {
@@ -358,8 +488,10 @@ void app_handle_event(struct state *state, const struct event *event) {
     /* Never go back before time that is already counted. */
     const int64_t t_us = time_max(time_min(payload->printed_us, event->t_us),
                                   time_max(self->served_us, self->last.until_us));
-    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_JOB)
-        self->source_served_us[payload->app_source] = t_us;
+    for (uint8_t signal = 0; signal < APP_SIGNALS; signal++) {
+        if (app_event_has_signal(event, signal))
+            self->signal_us[signal] = t_us;
+    }
 
     if (event->kind == EVENT_READY && self->condition == APP_STARTING) {
         on_ready(self);
@@ -371,11 +503,12 @@ void app_handle_event(struct state *state, const struct event *event) {
         on_status(self, state, event);
         if (app_is_checked(self) && is_gap(self, t_us))
             extend_gap(self, state, t_us);
+    } else if (kind == SYSTEM_EVENT_APP_ERROR) {
+        /* A new line such as "throttled" must not spare the fault its control. */
+        if (payload->app_source == APP_REQUESTS || payload->names_error)
+            self->error_us = event->t_us;
     } else if (kind == SYSTEM_EVENT_APP_EXIT) {
-        self->exit_count++;
-        self->exit_status = payload->exit_status;
-        self->exit_source = payload->app_source;
-        text_copy(self->exit_line, sizeof self->exit_line, event->custom_text);
+        on_process_exit(self, event);
     }
 
     app_jobs_handle_event(&self->jobs, event, self->condition == APP_RECOVERED);
@@ -383,10 +516,17 @@ void app_handle_event(struct state *state, const struct event *event) {
 
 /* ---- queries ---- */
 
+/* Returns the first signal of a bit set from `signal` on, or APP_REPLIES. */
+static uint8_t first_signal(uint32_t signals, uint8_t signal) {
+    while (signal < APP_REPLIES && (signals >> signal & 1) == 0)
+        signal++;
+    return signal;
+}
+
 struct app_summary app_measure(const struct state *state) {
     const struct system_state *system = system_state(state);
     const struct app *self = &system->app;
-    if (!app_is_checked(self))
+    if (!app_is_checked(self) || (self->lacks_replies && !app_outage_fails(self, &self->worst)))
         return (struct app_summary){ .is_measured = false };
 
     int64_t waited_us = 0;
@@ -399,11 +539,14 @@ struct app_summary app_measure(const struct state *state) {
     const struct app_window before = app_baseline_total(&self->baseline);
     const bool is_lost_known =
         self->jobs.begun > 0 && (self->jobs.stage == APP_JOBS_CHECKED || self->jobs.lost > 0);
-    return (struct app_summary){
+    const int64_t gap_us = time_max(self->longest_gap_us, self->baseline.all.longest_gap_us);
+    const bool is_unresolved = self->downtime_us == 0 && gap_us > WRITES_GAP_US;
+    struct app_summary summary = {
         .is_measured = true,
-        .is_ongoing = self->has_outage,
+        .is_ongoing = self->has_outage || self->is_still_slow,
         .is_busy = self->downtime_us > 0 && busy_is_significant(waited_us, self->downtime_us),
-        .downtime_us = self->downtime_us,
+        .is_upper_bound = is_unresolved,
+        .downtime_us = is_unresolved ? gap_us : self->downtime_us,
 
         .has_jobs = self->has_jobs,
         .lost_jobs = is_lost_known ? self->jobs.lost : SUMMARY_UNMEASURED,
@@ -412,17 +555,30 @@ struct app_summary app_measure(const struct state *state) {
         .worst_outage_us = worst->length_us,
         .missed_limit_us = worst->is_overdue ? self->recovery_limit_us : 0,
         .symptom = worst->symptom,
-        .silent_source = worst->silent_source,
+        .control_throughput = control_throughput(self),
         .before = { app_window_throughput(&before), app_window_error_rate(&before),
                     self->baseline.all.longest_gap_us },
         .after = { app_window_throughput(&worst->totals), app_window_error_rate(&worst->totals),
                    worst->longest_gap_us },
     };
+
+    char pattern[PATTERN_BYTES];
+    summary.silent_source = first_signal(worst->silent_signals, 0);
+    if (setup_get_pattern(
+            self->works, first_signal(worst->silent_signals, APP_FIRST_PATTERN) - APP_FIRST_PATTERN,
+            pattern))
+        text_copy(summary.silent_pattern, sizeof summary.silent_pattern, pattern);
+    return summary;
+}
+
+bool app_needs_control(const struct app *self) {
+    return app_is_checked(self) && !self->lacks_replies && !app_outage_fails(self, &self->worst) &&
+           (self->lacks_control || self->quiet_us >= NOTABLE_QUIET_US);
 }
 
 bool app_outage_fails(const struct app *self, const struct app_outage *outage) {
-    return outage->is_overdue ||
-           (self->max_downtime_us > 0 && outage->length_us > self->max_downtime_us);
+    return outage->is_overdue || (self->max_downtime_us > 0 &&
+                                  outage->length_us - outage->quiet_us > self->max_downtime_us);
 }
 
 bool app_has_failed(const struct app *self) {
@@ -479,6 +635,14 @@ struct short_text app_source_name(uint8_t process_count, uint8_t source) {
         return short_format("--request");
     return process_count == 1 ? short_format("your application")
                               : short_format("the %s --app", ordinals[source]);
+}
+
+void app_append_signal_name(const struct app *self, uint8_t signal, struct text *out) {
+    char pattern[PATTERN_BYTES];
+    if (signal < APP_SOURCES)
+        text_append(out, app_source_name(self->process_count, signal).data);
+    else if (setup_get_pattern(self->works, signal - APP_FIRST_PATTERN, pattern))
+        text_appendf(out, "--works `%s`", text_excerpt(pattern, 50));
 }
 
 static void describe_status(const struct event *event, struct text *out) {

@@ -14,11 +14,13 @@
 #define WARM_UP_US (30 * US_PER_S)  /* after this, changes in throughput are treated as noise */
 #define MIN_SHARE (APP_MIN_PERCENT / 100.0)
 enum {
-    SOURCE_SAMPLES = 3,
-    WINDOW_SAMPLES = 100, /* with random arrivals, this count varies by 10% */
-    RANDOM_SAMPLES = 36,  /* with fewer random arrivals, a quarter of the throughput can be noise */
-    RANDOM_GAPS = 14,     /* one random gap in a million exceeds this many mean gaps */
-    STANDARD_ERRORS = 2,  /* allowed overestimate of the true rate in the baseline */
+    MIN_SIGNAL_SAMPLES = 3,
+    SIGNAL_SAMPLES = 8,     /* to wait for during the warm-up */
+    SIGNAL_WAIT_FACTOR = 4, /* a signal last seen at time T may recur until this multiple of T */
+    WINDOW_SAMPLES = 100,   /* with random arrivals, this count varies by 10% */
+    RANDOM_SAMPLES = 36, /* with fewer random arrivals, a quarter of the throughput can be noise */
+    RANDOM_GAPS = 14,    /* one random gap in a million exceeds this many mean gaps */
+    STANDARD_ERRORS = 2, /* allowed overestimate of the true rate in the baseline */
 };
 
 /* ---- windows ---- */
@@ -35,6 +37,15 @@ void app_window_count_event(struct app_window *self, const struct event *event) 
         self->successes += payload->app_count;
     else if (payload->app_source == APP_REQUESTS)
         self->failed_requests += payload->app_count;
+}
+
+void app_window_skip_pause(struct app_window *self, const struct app_baseline *baseline,
+                           int64_t gap_us) {
+    if (self->has_skipped_pause || gap_us <= app_baseline_max_gap_us(baseline))
+        return;
+
+    self->from_us += gap_us - app_baseline_mean_gap_us(baseline);
+    self->has_skipped_pause = true;
 }
 
 void app_window_merge(struct app_window *self, const struct app_window *later) {
@@ -83,32 +94,77 @@ static void add_success(struct app_baseline *self, int64_t t_us) {
     self->current = (struct app_window){ .from_us = self->all.last_us };
 }
 
+bool app_event_has_signal(const struct event *event, uint8_t signal) {
+    const struct system_event *payload = system_event(event);
+    if (system_event_kind(event) == SYSTEM_EVENT_APP_JOB)
+        return signal == payload->app_source && payload->work_kind == WORK_BEGINS;
+    if (system_event_kind(event) != SYSTEM_EVENT_APP_SERVED)
+        return false;
+    if (signal == APP_REPLIES)
+        return !payload->lacks_reply;
+    return signal < APP_SOURCES ? signal == payload->app_source
+                                : (payload->matched_works >> (signal - APP_FIRST_PATTERN) & 1) != 0;
+}
+
+void app_baseline_init(struct app_baseline *self, const struct system_setup *setup) {
+    char pattern[PATTERN_BYTES];
+    *self = (struct app_baseline){ .idle_timeout_us = setup->idle_timeout_us };
+    while (self->pattern_count < PATTERNS_MAX &&
+           setup_get_pattern(setup->works, self->pattern_count, pattern))
+        self->pattern_count++;
+}
+
 void app_baseline_handle_event(struct app_baseline *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *payload = system_event(event);
     app_window_count_event(&self->current, event);
+    if (kind == SYSTEM_EVENT_APP_EXIT)
+        self->has_failed_exit |= payload->exit_status != 0;
     if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_JOB)
         return;
 
-    /* Start over: earlier samples did not cover the whole application. */
+    /* Start over: until now, the application was still starting. */
     const int64_t t_us = time_min(payload->printed_us, event->t_us);
-    if (self->source[payload->app_source].count == 0) {
+    if (self->signal[payload->app_source].count == 0 &&
+        app_event_has_signal(event, payload->app_source)) {
         self->all = (struct app_samples){ 0 };
         self->window_count = 0;
+        self->has_failed_exit = false;
     }
 
-    if (kind == SYSTEM_EVENT_APP_SERVED || payload->work_kind == WORK_BEGINS)
-        add_sample(&self->source[payload->app_source], t_us);
+    for (uint8_t signal = 0; signal < APP_SIGNALS; signal++) {
+        if (app_event_has_signal(event, signal))
+            add_sample(&self->signal[signal], t_us);
+    }
     if (kind == SYSTEM_EVENT_APP_SERVED)
         add_success(self, t_us);
 }
 
-uint8_t app_baseline_find_sparse_source(const struct app_baseline *self) {
-    uint8_t source = 0;
-    while (source < APP_SOURCES &&
-           (self->source[source].count == 0 || self->source[source].count >= SOURCE_SAMPLES))
-        source++;
-    return source;
+bool app_baseline_has_signal(const struct app_baseline *self, uint8_t signal) {
+    const struct app_samples *samples = &self->signal[signal];
+    return samples->count >= MIN_SIGNAL_SAMPLES &&
+           samples->last_us - self->all.first_us >= self->all.last_us - samples->last_us;
+}
+
+static bool is_sparse(const struct app_baseline *self, uint8_t signal) {
+    const struct app_samples *samples = &self->signal[signal];
+    const int64_t length_us = self->all.last_us - self->all.first_us;
+    if (app_baseline_has_signal(self, signal))
+        return samples->count < SIGNAL_SAMPLES && length_us < WARM_UP_US;
+    if (samples->count > 0)
+        return length_us < WARM_UP_US ||
+               length_us / SIGNAL_WAIT_FACTOR < samples->last_us - self->all.first_us;
+
+    /* A process need not print anything. */
+    return length_us < WARM_UP_US && signal >= APP_FIRST_PATTERN &&
+           (signal == APP_REPLIES || signal < APP_FIRST_PATTERN + self->pattern_count);
+}
+
+uint8_t app_baseline_find_sparse_signal(const struct app_baseline *self) {
+    uint8_t signal = 0;
+    while (signal < APP_SIGNALS && !is_sparse(self, signal))
+        signal++;
+    return signal;
 }
 
 struct app_window app_baseline_total(const struct app_baseline *self) {
@@ -118,15 +174,19 @@ struct app_window app_baseline_total(const struct app_baseline *self) {
     return total;
 }
 
+static int64_t mean_gap_us(const struct app_samples *self) {
+    return self->count > 1 ? (self->last_us - self->first_us) / (int64_t)(self->count - 1) : 0;
+}
+
 /* Returns the squared coefficient of variation of the gaps: 0 for regular and 1 for random
  * arrivals.  Capped at 1, because the window length already allows for bursts. */
-static double randomness(const struct app_baseline *self) {
-    const double mean_us = (double)app_baseline_mean_gap_us(self);
+static double randomness(const struct app_samples *self) {
+    const double mean_us = (double)mean_gap_us(self);
     if (mean_us == 0)
         return 0;
 
     const double ratio =
-        self->all.squared_gaps_us2 / (double)(self->all.count - 1) / (mean_us * mean_us) - 1;
+        self->squared_gaps_us2 / (double)(self->count - 1) / (mean_us * mean_us) - 1;
     return ratio < 0 ? 0 : ratio > 1 ? 1 : ratio;
 }
 
@@ -142,20 +202,19 @@ bool app_baseline_is_complete(const struct app_baseline *self) {
     const struct app_window total = app_baseline_total(self);
     return self->window_count >= APP_WINDOWS && !is_warming_up(self) &&
            total.until_us - total.from_us >= (APP_WINDOWS - 1) * app_baseline_window_us(self) &&
-           (double)total.successes >= RANDOM_SAMPLES * randomness(self) &&
-           app_baseline_find_sparse_source(self) == APP_SOURCES;
+           (double)total.successes >= RANDOM_SAMPLES * randomness(&self->all) &&
+           app_baseline_find_sparse_signal(self) == APP_SIGNALS;
 }
 
 /* ---- limits ---- */
 
 int64_t app_baseline_mean_gap_us(const struct app_baseline *self) {
-    const struct app_samples *all = &self->all;
-    return all->count > 1 ? (all->last_us - all->first_us) / (int64_t)(all->count - 1) : 0;
+    return mean_gap_us(&self->all);
 }
 
 /* Returns `gaps` mean gaps, scaled by randomness(). */
-static int64_t random_gaps_us(const struct app_baseline *self, int gaps) {
-    return (int64_t)(gaps * randomness(self) * (double)app_baseline_mean_gap_us(self));
+static int64_t random_gaps_us(const struct app_samples *self, int gaps) {
+    return (int64_t)(gaps * randomness(self) * (double)mean_gap_us(self));
 }
 
 int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
@@ -164,16 +223,18 @@ int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
 
     /* For regular output this is less than two gaps, so that one missed line is detected. */
     const int64_t seen_us = 2 * self->all.longest_gap_us - app_baseline_mean_gap_us(self) / 2;
-    return time_max(seen_us, random_gaps_us(self, RANDOM_GAPS)) + GAP_MARGIN_US;
+    return time_max(seen_us, random_gaps_us(&self->all, RANDOM_GAPS)) + GAP_MARGIN_US;
 }
 
-int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t source) {
-    return 2 * self->source[source].longest_gap_us + app_baseline_window_us(self);
+int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t signal) {
+    const struct app_samples *samples = &self->signal[signal];
+    return time_max(2 * samples->longest_gap_us, random_gaps_us(samples, RANDOM_GAPS)) +
+           app_baseline_window_us(self);
 }
 
 int64_t app_baseline_window_us(const struct app_baseline *self) {
     const int64_t gap_us = self->all.longest_gap_us;
-    const int64_t sampling_us = time_min(random_gaps_us(self, WINDOW_SAMPLES), SAMPLING_US);
+    const int64_t sampling_us = time_min(random_gaps_us(&self->all, WINDOW_SAMPLES), SAMPLING_US);
     return time_max(time_max(MIN_WINDOW_US, self->idle_timeout_us),
                     time_max(2 * gap_us + gap_us / 2, sampling_us));
 }
@@ -195,7 +256,7 @@ enum app_comparison app_baseline_compare(const struct app_baseline *self,
     const struct app_window total = app_baseline_total(self);
     const double deficit = 1 - throughput / (app_window_throughput(&total) * MIN_SHARE);
     is_slower &= deficit * deficit * (double)total.successes >=
-                 STANDARD_ERRORS * STANDARD_ERRORS * randomness(self);
+                 STANDARD_ERRORS * STANDARD_ERRORS * randomness(&self->all);
 
     if (fails_more)
         return APP_TOO_MANY_ERRORS;

@@ -1,6 +1,8 @@
 /* Queries on the setup of a real system or service. */
 #include "systems/subject/trace/setup.h"
 
+#include <string.h>
+
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -20,6 +22,21 @@ bool programs_print_work(const struct program_config *programs) {
     const bool has_app =
         setup->has_app || setup->app[0][0] != '\0' || setup->request_command[0] != '\0';
     return has_pattern && !has_app;
+}
+
+bool setup_get_pattern(const char *list, int index, char out[PATTERN_BYTES]) {
+    for (; index > 0 && *list != '\0'; list++)
+        index -= *list == '\n';
+
+    return text_format_exact(out, PATTERN_BYTES, "%.*s", (int)strcspn(list, "\n"), list) &&
+           out[0] != '\0';
+}
+
+uint8_t setup_first_same_app(const struct system_setup *setup, uint8_t process) {
+    uint8_t first = 0;
+    while (!text_equal(setup->app[first], setup->app[process]))
+        first++;
+    return first;
 }
 
 uint8_t setup_count_app_commands(const struct system_setup *setup) {

@@ -108,7 +108,9 @@ static int app_cell(const struct app *app, int64_t from_us, int64_t to_us) {
     return from_us <= app->served_us ? CELL_DURABLE : CELL_UNKNOWN;
 }
 
-static void describe_app_bar(const struct app *app, struct bars *out) {
+static void describe_app_bar(const struct state *state, struct bars *out) {
+    const struct app *app = &system_state(state)->app;
+    const struct summary summary = summary_of_app(&(struct summary){ .app = app_measure(state) });
     struct bar_counter *count = &out->counters[BAR_EXTRA];
     struct text text = text_init(count->text, sizeof count->text);
     out->extra_name = APP_NAME;
@@ -120,7 +122,7 @@ static void describe_app_bar(const struct app *app, struct bars *out) {
     else if (!app_is_checked(app))
         text_append(&text, app->condition == APP_STARTING ? "measuring baseline" : "no baseline");
     else
-        text_appendf(&text, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
+        text_appendf(&text, SUMMARY_APP_NAME " %s", summary_cell(&summary, SUMMARY_DOWNTIME).data);
     if (app->exit_count > 0)
         text_appendf(&text, ", %s exit%s", short_count(app->exit_count).data,
                      plural(app->exit_count));
@@ -163,7 +165,7 @@ static void describe_bars(const struct view *view, struct bars *out) {
     };
 
     if (setup->has_app)
-        describe_app_bar(&system_state(view->state)->app, out);
+        describe_app_bar(view->state, out);
 
     const bool by_leader = writes->span_count > 0 && writes->span[0].by_leader;
     text_format(out->title, sizeof out->title,
