@@ -292,8 +292,8 @@ static void note_time_of_day(struct system *self) {
 
 static void tick_actions(struct system *self) {
     actions_tick(&self->actions);
-    if (self->actions.startup_error.text[0] != '\0')
-        abort_run(self, ERR_USAGE, &self->actions.startup_error);
+    if (self->actions.error.text[0] != '\0')
+        abort_run(self, ERR_USAGE, &self->actions.error);
     if (self->actions.has_finished_action && !self->startup.is_switchover_pending)
         workload_request_read(&self->workload);
     self->actions.has_finished_action = false;

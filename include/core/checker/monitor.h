@@ -43,6 +43,8 @@ struct monitor {
     struct ranked_failure main_failure;
     bool is_failure_uncertain; /* machine load can explain every failure so far */
     struct busy_checker busy;
+    /* Set by the subject's checker: whether any fault so far has found its process. */
+    enum { FAULTS_NONE, FAULTS_ALL_MISSED, FAULTS_INJECTED } faults;
     bool has_expected_violation;
     bool has_error, error_is_exit; /* error_* describe the last EVENT_ERROR */
     uint8_t error_node;

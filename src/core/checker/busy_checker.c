@@ -26,6 +26,10 @@
 /* Longest delay that may still be awaiting its EVENT_BUSY. */
 #define UNREPORTED_WAIT_US (500 * US_PER_MS)
 
+/* A leader that keeps acting for this long beyond the limit has had a CPU to notice its
+ * successor. */
+#define SPLIT_BRAIN_OVERRUN_MAX_US (5 * US_PER_S)
+
 /* ---- timing-dependent failures ---- */
 
 struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us,
@@ -72,13 +76,24 @@ static struct timed_failure timed_failure_from_event(const struct monitor *monit
     };
 }
 
+/* Returns true if the faults have left no nodes that could elect a leader. */
+static bool has_lost_quorum(const struct state *state) {
+    const struct node_set nodes = state_main_component(state);
+    if (!state->node[0].started)
+        return false;
+    return set_is_empty(nodes) ||
+           (state->elect.policy == QUORUM_MAJORITY && !state_is_majority(state, nodes));
+}
+
 static bool is_certain(const struct monitor *monitor, const struct timed_failure *timed) {
     const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
     if (monitor->header.engine != ENGINE_THREADS ||
         timed->missed_limit.from_us >= timed->missed_limit.until_us)
         return true;
-    return timed->overdue == OVERDUE_OUTAGE && checker->is_outage_certain != NULL &&
-           checker->is_outage_certain(&monitor->state);
+    if (timed->overdue != OVERDUE_OUTAGE)
+        return false;
+    return checker->is_outage_certain != NULL ? checker->is_outage_certain(&monitor->state)
+                                              : has_lost_quorum(&monitor->state);
 }
 
 /* ---- measuring the overrun ---- */
@@ -159,8 +174,12 @@ static void keep_higher_rank(struct ranked_failure *main, const struct ranked_fa
 
 static void classify_failure(const struct monitor *monitor, const struct timed_failure *timed,
                              struct ranked_failure *certain, struct ranked_failure *uncertain) {
-    keep_higher_rank(busy_explains_overrun(&monitor->state.busy, &timed->missed_limit) ? uncertain
-                                                                                       : certain,
+    const struct missed_limit *miss = &timed->missed_limit;
+    const bool has_lasted =
+        timed->overdue == OVERDUE_SPLIT_BRAIN_TOTAL &&
+        miss->overrun_until_us > time_plus(miss->until_us, SPLIT_BRAIN_OVERRUN_MAX_US);
+    keep_higher_rank(!has_lasted && busy_explains_overrun(&monitor->state.busy, miss) ? uncertain
+                                                                                      : certain,
                      &timed->failure);
 }
 

@@ -882,10 +882,19 @@ static bool leads_in_minority(const struct state *state, struct node_set nodes, 
  * either. */
 static bool needs_broken_node(const struct condition *self, const struct condition_watch *watch,
                               const struct state *state, int64_t now_us) {
-    if (health_checks(state) == NULL)
-        return false;
+    struct node_set broken =
+        health_checks(state) != NULL ? health_checks(state)->broken(state, now_us) : SET_EMPTY;
+    for (uint8_t id = 0; id < state->elect.nodes; id++) {
+        /* It stays down or paused until a command says otherwise. */
+        const struct state_node *node = &state->node[id];
+        const bool is_stopped = node->live
+                                    ? node->paused_by_command
+                                    : !node->is_restarting && node->stop_cause != STOP_BY_PEER;
+        if (node->started && is_stopped && self->kind != CONDITION_AGREEMENT &&
+            (self->kind != CONDITION_ROLE || !has_role(self, state, id, now_us)))
+            broken = set_with(broken, id);
+    }
 
-    const struct node_set broken = health_checks(state)->broken(state, now_us);
     const struct node_set named = set_intersect(resolve(self, WHO, watch, state, now_us),
                                                 resolve(self, AMONG, watch, state, now_us));
     const bool has_broken = !set_is_empty(set_intersect(named, broken));

@@ -296,6 +296,10 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
         entry->exit_code == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
     if (entry->is_skipped)
         evidence_describe(row, PHASE_FAULT, &advice->reason);
+    else if (entry->exit_code == EXIT_PASS && entry->summary.failover_count == 0)
+        entry->is_skipped = evidence_describe_bypass(row, &advice->reason);
+    if (entry->is_skipped && evidence_describe_bypass(row, &advice->notes))
+        text_append_char(&advice->notes, '\n');
     if (row->round_count > 0 && row->round_count < SURVEY_ROUNDS &&
         survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
         text_appendf(&advice->notes, "the row ended in round %d of %d\n", row->round_count + 1,

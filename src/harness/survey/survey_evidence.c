@@ -74,9 +74,24 @@ static void describe_passed(const struct survey_row *row, enum survey_phase whic
         text_append(out, "; no other node took over");
 }
 
+bool evidence_describe_bypass(const struct survey_row *row, struct text *out) {
+    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
+        if (impact_bypass_name(impact) != NULL && row->impacts.count[impact] > 0) {
+            text_appendf(out, "the server can write through %s, which disk faults do not affect",
+                         impact_bypass_name(impact));
+            return true;
+        }
+    }
+
+    return false;
+}
+
 static void describe_skipped(const struct survey_row *row, enum survey_phase which,
                              struct text *out) {
     if (which == PHASE_FAULT) {
+        if (evidence_describe_bypass(row, out))
+            return;
+
         impact_describe(row->plan.fault->survey->expected_impact, 0, out);
         text_append(out, ", so the fault had no effect");
     } else {

@@ -23,6 +23,8 @@ void evidence_describe_procedures(const struct survey_row *row, struct text *out
  * conclusive. */
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out);
 
+/* Appends how the server could evade the row's disk fault.  Returns false if it could not. */
+bool evidence_describe_bypass(const struct survey_row *row, struct text *out);
 /* Writes the JSON members `impact`, `passed_rounds` and `phases` of the row; see
  * assets/manual/traces.md. */
 void evidence_write_json(const struct survey_row *row, struct writer *out);

@@ -349,7 +349,7 @@ static void add_legend(const struct results *results, struct document *out) {
     if (has_sum)
         document_add(out, BLOCK_NOTE, "downtime: The sum of all outages of a run.");
     if (has_skip)
-        document_add(out, BLOCK_NOTE, "SKIP: The fault had no effect.");
+        document_add(out, BLOCK_NOTE, "SKIP: The fault had no effect, or could be evaded.");
     if (early.length > 0)
         document_add(out, BLOCK_ITEM, "These rows ended before their fault: %s%s.",
                      survey_worst_entry(results)->group, early.data);

@@ -141,8 +141,8 @@ static bool end_phase(const struct row_step *self, struct phase_evidence *phase,
 static int64_t cpu_wait_us(const struct row_step *self, const struct phase_evidence *phase) {
     const struct node_set broken = health_broken_nodes(self->state, self->now_us);
     if (!set_is_empty(set_intersect(broken, phase->unhealthy_nodes)) ||
-        (self->system->writes.has_external_client &&
-         health_client_is_starved(self->state, CLIENT_EXTERNAL)))
+        (!self->system->has_store && health_is_outage_certain(self->state) &&
+         phase->served_streak.first_us == TIME_NEVER))
         return 0;
     return busy_waited_us(&self->state->busy, phase->from_us, self->now_us);
 }
@@ -165,7 +165,11 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
         problem == PROBLEM_STORE_DOWN && phase != &self->row->phase[PHASE_FAILOVER];
 
     phase->problem = problem;
-    phase->was_overloaded = cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us;
+    /* A machine that keeps serving a client can explain only a member that is slow to catch up. */
+    phase->was_overloaded =
+        cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us &&
+        ((problem == PROBLEM_UNHEALTHY && !self->system->has_store) ||
+         !health_is_any_client_served(self->state, HEALTH_PERSISTENT_US, self->now_us));
     return end_phase(self, phase,
                      is_deadline_configured && !awaits_store && !phase->was_overloaded
                          ? PHASE_FAILED

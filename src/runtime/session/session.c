@@ -142,6 +142,9 @@ static void report_expectation(struct session *self, const struct runner_action 
         event.span_from_us = result->interval.from_us;
         event.span_until_us = result->interval.until_us;
         event.is_leaderless = result->interval.needs_leader;
+        /* What the expectation waited for may have been the effect of the fault. */
+        event.is_unexecuted |=
+            self->monitor.faults == FAULTS_ALL_MISSED && event.span_from_us < event.span_until_us;
     }
 
     process_event(self, &event);

@@ -1,21 +1,24 @@
 /* Injects disk faults into any program, without root.  The kernel notifies the listener of each
  * fsync(), write() and the like (seccomp_unotify(2), Linux 5.7), which replies immediately, later,
- * or with an error.  Writes are delayed only while the disk hangs, and only for files in the node's
- * directory: on a real file system they would soon block too, and they are what stops MongoDB.  A
- * full disk is handled in full.c. */
+ * or with an error.  Buffered writes are delayed only while the disk hangs, and only for files in
+ * the node's directory: on a real file system they would soon block too, and they are what stops
+ * MongoDB.  A full disk is handled in full.c. */
 #include "systems/disk/disk.h"
 
 #include "core/base/macros.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "systems/disk/bypass.h"
 #include "systems/disk/full.h"
+#include "systems/disk/operations.h"
 #include "systems/node/sandbox_io.h"
 #include "systems/node/member.h"
 #include "systems/subject/trace/impact.h"
 
 #ifdef __linux__
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/filter.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -25,6 +28,7 @@
 #include <unistd.h>
 
 #define REPORT_EVERY_US (50 * US_PER_MS)
+#define BYPASS_SCAN_EVERY_US US_PER_S
 
 /* Linux 5.19: only a fatal signal ends the wait, as with a real disk. */
 enum { WAIT_KILLABLE = 1 << 5 };
@@ -32,13 +36,14 @@ enum { WAIT_KILLABLE = 1 << 5 };
 #define SET_FLAGS SECCOMP_IOW(4, uint64_t)
 enum { SYNC_WAKE_UP = 1 };
 
-enum { WRITE_SYSCALL_COUNT = 5 }; /* the first entries of the table below */
+enum { WRITE_SYSCALL_COUNT = 5 }; /* the first entries of the table below; syncs follow */
 static const int intercepted_syscalls[] = {
     SYS_write,           SYS_writev,    SYS_pwrite64, SYS_pwritev, SYS_pwritev2,
     SYS_fsync,           SYS_fdatasync, SYS_msync,    SYS_syncfs,  SYS_sync,
 #ifdef SYS_sync_file_range
     SYS_sync_file_range,
 #endif
+    SYS_io_submit, /* is either; see operations.h */
 };
 enum { SYSCALL_COUNT = COUNT_OF(intercepted_syscalls) };
 
@@ -89,26 +94,47 @@ static void reply(struct disk *self, uint64_t id, int error) {
         self->failed_count++;
 }
 
-/* Returns true if the fault applies to this system call.  All faults apply to fsync() and the like.
- * A write is affected only while the disk hangs, and only if its file is in the node's directory.
- */
-static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
+/* Returns true if the fault applies to this operation.  All faults apply to fsync() and the like.
+ * A write is affected only if its file is in the node's directory, and only if it is synchronous or
+ * the disk hangs. */
+static bool is_affected(const struct disk *self, const struct disk_operation *operation) {
+    const struct seccomp_notif *call = &operation->call;
+    const int fd = (int)call->data.args[0];
     char link[64];
     int index = 0;
     while (index < SYSCALL_COUNT && call->data.nr != intercepted_syscalls[index])
         index++;
     if (index >= WRITE_SYSCALL_COUNT)
-        return index < SYSCALL_COUNT && self->delay_us != 0;
-    if (self->delay_us != TIME_NEVER)
+        return index < SYSCALL_COUNT && call->data.nr != SYS_io_submit;
+
+    ENSURE(text_format_exact(link, sizeof link, "/proc/%u/fd/%d", call->pid, fd));
+    if (!full_disk_contains(self->dir, link))
         return false;
 
-    ENSURE(
-        text_format_exact(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]));
-    return full_disk_contains(self->dir, link);
+    uint64_t position;
+    long flags;
+    return self->delay_us == TIME_NEVER || operation->is_synchronous ||
+           (full_disk_read_descriptor(call->pid, fd, &position, &flags) && (flags & O_DSYNC) != 0);
+}
+
+/* Returns true if the fault applies to any operation of the call. */
+static bool is_any_affected(const struct disk *self, const struct seccomp_notif *call) {
+    struct disk_operation operation;
+    for (uint64_t i = 0; self->delay_us != 0 && disk_operation_at(call, i, &operation); i++) {
+        if (is_affected(self, &operation))
+            return true;
+    }
+
+    return false;
 }
 
 static void reply_when_full(struct disk *self, const struct seccomp_notif *call) {
-    const enum full_disk_decision decision = full_disk_decide(self->dir, self->volume, call);
+    enum full_disk_decision decision = FULL_DISK_CONTINUE;
+    struct disk_operation operation;
+    for (uint64_t i = 0; decision == FULL_DISK_CONTINUE && disk_operation_at(call, i, &operation);
+         i++)
+        decision = full_disk_decide(self->dir, self->volume, &operation.call);
+
     if (decision == FULL_DISK_ACCESS_DENIED && !self->is_denial_reported)
         sandbox_io_report("error ",
                           "cannot simulate a full disk: this machine does not allow inspecting its "
@@ -124,7 +150,7 @@ static void reply_when_full(struct disk *self, const struct seccomp_notif *call)
 void disk_handle_call(struct disk *self, const struct seccomp_notif *call, int64_t now_us) {
     if (self->delay_us == DISK_FULL) {
         reply_when_full(self, call);
-    } else if (is_affected(self, call)) {
+    } else if (is_any_affected(self, call)) {
         self->queued[self->queued_count++] = (struct disk_call){ call->id, now_us };
         self->delayed_count += self->delay_us > 0;
     } else {
@@ -141,8 +167,22 @@ void disk_report_calls(struct disk *self, int64_t now_us) {
     self->reported_us = now_us;
 }
 
+/* Reports, once per fault, that a server can write without the intercepted calls. */
+static void report_bypasses(struct disk *self, int64_t now_us) {
+    if (self->delay_us == 0 || now_us < self->next_bypass_scan_us)
+        return;
+
+    const struct disk_bypasses found = disk_find_bypasses(self->dir);
+    sandbox_io_report_impact(IMPACT_IO_URINGS_MISSED, found.io_urings);
+    sandbox_io_report_impact(IMPACT_MAPPINGS_MISSED, found.mappings);
+    self->next_bypass_scan_us =
+        found.io_urings + found.mappings > 0 ? TIME_NEVER : now_us + BYPASS_SCAN_EVERY_US;
+}
+
 int64_t disk_complete_due_calls(struct disk *self, int64_t now_us) {
     int waiting = 0;
+    report_bypasses(self, now_us);
+
     /* Report, once per hang, that the service is blocked. */
     if (self->delay_us == TIME_NEVER && self->queued_count > 0 && !self->is_hang_reported) {
         self->is_hang_reported = true;
@@ -170,6 +210,7 @@ void disk_set_fault(struct disk *self, const char *arguments) {
     text_copy(self->volume, sizeof self->volume, volume + (*volume == ' '));
     self->is_denial_reported = false;
     self->is_hang_reported = false;
+    self->next_bypass_scan_us = 0;
 
     char pid[2];
     /* In the sandbox's own /proc, this is process 1, so the link is one character long.

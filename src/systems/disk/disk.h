@@ -31,6 +31,7 @@ struct disk {
      * could not be inspected. */
     bool is_denial_reported;
     bool is_hang_reported;
+    int64_t next_bypass_scan_us; /* see bypass.h */
 };
 
 /* Installs a seccomp filter, for this process and its children, that intercepts all system calls

@@ -188,10 +188,9 @@ static bool is_on_disk(struct intercepted_call *self, const char *path) {
     return is_contained;
 }
 
-static bool read_descriptor(const struct intercepted_call *self, uint64_t *position, long *flags) {
+bool full_disk_read_descriptor(unsigned pid, int fd, uint64_t *position, long *flags) {
     char path[64], text[128];
-    ENSURE(text_format_exact(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
-                             (int)argument(self, self->syscall->fd)));
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%u/fdinfo/%d", pid, fd));
     if (!sys_read_file(path, text, sizeof text))
         return false;
 
@@ -261,7 +260,9 @@ static bool write_needs_space(struct intercepted_call *self, const char *path) {
     uint64_t position;
     long flags;
     if (!is_on_disk(self, path) || stat(path, &file) != 0 || !S_ISREG(file.st_mode) ||
-        !read_descriptor(self, &position, &flags) || (flags & O_ACCMODE) == O_RDONLY)
+        !full_disk_read_descriptor(self->call->pid, (int)argument(self, entry->fd), &position,
+                                   &flags) ||
+        (flags & O_ACCMODE) == O_RDONLY)
         return false;
     if (entry->action == ALLOCATES && (argument(self, entry->detail - 1) & frees) != 0)
         return false;

@@ -12,6 +12,7 @@
 #include <linux/seccomp.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 enum full_disk_decision {
     FULL_DISK_CONTINUE,      /* let the kernel execute the call */
@@ -33,4 +34,7 @@ enum full_disk_decision full_disk_decide(const char *dir, const char *volume,
                                          const struct seccomp_notif *call);
 /* Returns true if the /proc symlink `link` points to `dir` or into it. */
 bool full_disk_contains(const char *dir, const char *link);
+/* Reads the file position and the flags of open() for a descriptor of a process.  Returns false if
+ * it has no such descriptor. */
+bool full_disk_read_descriptor(unsigned pid, int fd, uint64_t *position, long *flags);
 #endif

@@ -30,6 +30,7 @@
 
 void actions_init(struct actions *self, struct host *host, const struct system_config *config) {
     *self = (struct actions){ .host = host,
+                              .is_user_adapter = config->is_user_adapter,
                               .server_stop_signal = config->server_stop_signal,
                               .is_before_start_pending = config->has_before_start,
                               .is_after_start_pending = config->has_after_start };
@@ -146,7 +147,7 @@ static void begin_setup_step(struct actions *self) {
     const uint8_t first = set_first(self->supervised_nodes);
     if (!actions_has_pending_setup(self) || !network_is_running(network_of(self), first) ||
         self->node[first].running_action[0] != '\0' || self->node[first].is_stopping ||
-        self->startup_error.text[0] != '\0')
+        self->error.text[0] != '\0')
         return;
 
     for (uint8_t node = 0; node < NODES_MAX && !self->is_before_start_pending; node++) {
@@ -161,7 +162,7 @@ static void begin_setup_step(struct actions *self) {
 /* Continues the startup after the setup step that ended with the event `end`. */
 static void end_setup_step(struct actions *self, const struct event *end) {
     if (system_event(end)->action_stage != ACTION_DONE) {
-        struct text reason = text_init(self->startup_error.text, sizeof self->startup_error.text);
+        struct text reason = text_init(self->error.text, sizeof self->error.text);
         text_append(&reason, "the cluster cannot start: ");
         action_describe_event(end, &reason);
         return;
@@ -256,6 +257,21 @@ static void on_exited(struct actions *self, uint8_t node, enum component compone
     emit(self, &event, stderr_tail.data);
 }
 
+/* A repair that did not happen says nothing about the system, so the run ends. */
+static void on_absent(struct actions *self, uint8_t node, enum component component, long status) {
+    struct text text = text_init(self->error.text, sizeof self->error.text);
+    text_appendf(&text,
+                 "`revive` did not start %s's %s: the adapter's verb `%s` ended with status %ld, "
+                 "and no process has `%s` in its command line",
+                 node_name(node), component_name(component), component_name(component), status,
+                 system_setup(&self->host->header)->component[component]);
+
+    struct text stderr_tail = text_local(EVENT_TEXT_BYTES);
+    process_append_error_line(&self->host->node[node].process, &stderr_tail);
+    if (status != 0 && stderr_tail.length > 0)
+        text_appendf(&text, "\nThe node's log ends: %s", stderr_tail.data);
+}
+
 /* Handles "REPORT PART NUMBER". */
 static void on_component_report(struct actions *self, uint8_t node, const char *reply) {
     const enum component component = supervisor_parse_component(reply);
@@ -273,6 +289,8 @@ static void on_component_report(struct actions *self, uint8_t node, const char *
                        text_temp("it did not shut down within %ld s", number));
     else if (text_starts_with(reply, "exited "))
         on_exited(self, node, component, number);
+    else if (text_starts_with(reply, "absent "))
+        on_absent(self, node, component, number);
     else if (text_starts_with(reply, "resumed "))
         emit_component(self, node, component, COMPONENT_RESUMED, "");
     else if (text_starts_with(reply, "running "))
@@ -282,13 +300,28 @@ static void on_component_report(struct actions *self, uint8_t node, const char *
                        "the system killed it while it was paused");
 }
 
+/* Returns how long a component may take to appear after its verb has ended, or 0 for no limit.  The
+ * verb `server` may leave the start to a supervisor, or to the manager.  If the manager of a
+ * built-in adapter then does not start it, that is the system's failure. */
+static int revive_grace_ms(const struct actions *self, enum component component) {
+    enum { GRACE_MS = 3000, MANAGED_GRACE_MS = 20000 };
+    if (component == COMPONENT_MANAGER ||
+        system_setup(&self->host->header)->component[COMPONENT_MANAGER][0] == '\0')
+        return GRACE_MS;
+    return self->is_user_adapter ? MANAGED_GRACE_MS : 0;
+}
+
 /* Forwards `revive` or `resume`.  Only the supervisor knows whether there is anything to do. */
 static void repair(struct actions *self, uint8_t node, enum command_kind kind) {
     if (!network_of(self)->node[node].alive || self->node[node].is_stopping)
         return;
 
-    for (enum component i = 0; i < COMPONENT_COUNT; i++)
-        send_component_request(self, node, kind == COMMAND_REVIVE ? "revive" : "resume", i);
+    for (enum component i = 0; i < COMPONENT_COUNT; i++) {
+        if (kind == COMMAND_REVIVE)
+            send_request(self, node, text_temp("revive %d %d", (int)i, revive_grace_ms(self, i)));
+        else
+            send_component_request(self, node, "resume", i);
+    }
 }
 
 /* ---- entry points ---- */

@@ -34,13 +34,14 @@ struct actions {
     struct node_set supervised_nodes;
     /* One-time setup steps that have not succeeded yet. */
     bool is_before_start_pending, is_after_start_pending;
+    bool is_user_adapter;
     int server_stop_signal;
     long last_id;
     struct node_actions node[NODES_MAX];
 
     /* Set by this module.  The caller reads and clears them. */
-    bool has_finished_action;      /* an action has ended, and may have caused lost writes */
-    struct err_info startup_error; /* why the cluster cannot start, or "" */
+    bool has_finished_action; /* an action has ended, and may have caused lost writes */
+    struct err_info error;    /* why the adapter cannot start the cluster or a component, or "" */
     /* Nodes that the caller must shut down, because their action ends with a restart. */
     struct node_set to_shut_down;
 };

@@ -33,7 +33,8 @@
 #include "systems/subject/trace/impact.h"
 
 enum { LINE_BYTES = 200 };
-#define WATCH_MS 100 /* poll interval for a component that is down or paused */
+#define WATCH_MS 100       /* poll interval for a component that is down or paused */
+#define REVIVE_WATCH_MS 10 /* the same while it is being revived, so that a crash is seen too */
 /* A component that has not shut down by then is killed, as systemd does. */
 #define STOP_TIMEOUT_S 90
 /* While this file exists, the start command should not restart the server. */
@@ -51,6 +52,9 @@ struct supervisor {
     int signal_fd;           /* a signalfd for SIGTERM and SIGCHLD */
     struct child start_child, action;
     struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
+    /* How long a revived component may still take to appear once its verb has ended, or 0.  It is
+     * counted down by the polls, so neither a pause nor a busy machine uses it up. */
+    long appears_within_ms[COMPONENT_COUNT];
     enum component_status status[COMPONENT_COUNT];
     int64_t next_watch_ns;
     struct graceful_stop {
@@ -123,6 +127,8 @@ static bool record_exit(struct child *child, pid_t pid, int status) {
 static void report_component(struct supervisor *self, enum component component,
                              enum component_status status, const char *keyword, int number) {
     self->status[component] = status;
+    if (status != COMPONENT_IS_DOWN)
+        self->appears_within_ms[component] = 0;
     if (component == COMPONENT_SERVER && status == COMPONENT_IS_RUNNING)
         (void)unlink(SERVER_STOPPED_PATH);
     reply(text_temp("%s %d %d", keyword, (int)component, number));
@@ -139,7 +145,7 @@ static void reap(struct supervisor *self) {
         for (enum component i = 0; i < COMPONENT_COUNT; i++) {
             struct child *verb = &self->revived[i];
             if (!record_exit(verb, pid, status) || self->is_stopping ||
-                (i == COMPONENT_SERVER && verb->status == 0))
+                self->appears_within_ms[i] > 0 || (i == COMPONENT_SERVER && verb->status == 0))
                 continue;
 
             components_resume(self->commands.components, i);
@@ -293,7 +299,7 @@ static void resume_component(struct supervisor *self, enum component component) 
 }
 
 /* Runs a component's verb, unless the system has already restarted the component. */
-static void revive_component(struct supervisor *self, enum component component) {
+static void revive_component(struct supervisor *self, enum component component, long grace_ms) {
     (void)unlink(SERVER_STOPPED_PATH);
     if (self->status[component] != COMPONENT_IS_DOWN || self->revived[component].is_running ||
         components_have_processes(self->commands.components, component, self->action.group))
@@ -301,9 +307,22 @@ static void revive_component(struct supervisor *self, enum component component) 
 
     self->revived[component] =
         spawn(self->commands.verb_command, component_name(component), NULL, -1, STDERR_FILENO);
-    /* The verb itself is the manager, whereas a server is back only once its process is seen. */
-    if (component == COMPONENT_MANAGER)
-        report_component(self, component, COMPONENT_IS_RUNNING, "running", 0);
+    self->appears_within_ms[component] = grace_ms;
+    self->next_watch_ns = 0;
+}
+
+static int watch_ms(const struct supervisor *self) {
+    const long *left_ms = self->appears_within_ms;
+    return left_ms[COMPONENT_MANAGER] > 0 || left_ms[COMPONENT_SERVER] > 0 ? REVIVE_WATCH_MS
+                                                                           : WATCH_MS;
+}
+
+static void await_component(struct supervisor *self, enum component component) {
+    long *left_ms = &self->appears_within_ms[component];
+    *left_ms = *left_ms > REVIVE_WATCH_MS ? *left_ms - REVIVE_WATCH_MS : 0;
+    if (*left_ms == 0)
+        report_component(self, component, COMPONENT_IS_DOWN, "absent",
+                         self->revived[component].status);
 }
 
 /* Reports changes that the system itself made to a component that is down or paused. */
@@ -312,13 +331,15 @@ static void watch_components(struct supervisor *self) {
     if (self->is_stopping || sys_real_ns() < self->next_watch_ns)
         return;
 
-    self->next_watch_ns = sys_real_ns() + WATCH_MS * NS_PER_MS;
+    self->next_watch_ns = sys_real_ns() + watch_ms(self) * NS_PER_MS;
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         if (self->stop[i].count > 0) {
             poll_graceful_stop(self, i);
         } else if (self->status[i] == COMPONENT_IS_DOWN &&
                    components_have_processes(components, i, self->action.group)) {
             report_component(self, i, COMPONENT_IS_RUNNING, "running", 0);
+        } else if (self->appears_within_ms[i] > 0 && !self->revived[i].is_running) {
+            await_component(self, i);
         } else if (self->status[i] == COMPONENT_IS_PAUSED &&
                    !components_are_paused(components, i)) {
             components_resume(components, i);
@@ -349,7 +370,8 @@ static void on_request(struct supervisor *self, const char *line) {
     } else if (text_starts_with(line, "resume ")) {
         resume_component(self, supervisor_parse_component(line));
     } else if (text_starts_with(line, "revive ")) {
-        revive_component(self, supervisor_parse_component(line));
+        revive_component(self, supervisor_parse_component(line),
+                         strtol(strrchr(line, ' '), NULL, 10));
     }
 }
 
@@ -398,7 +420,7 @@ static int sleep_ms(const struct supervisor *self) {
 
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         if (self->status[i] != COMPONENT_IS_RUNNING || self->stop[i].count > 0)
-            return WATCH_MS;
+            return watch_ms(self);
     }
     return -1;
 }

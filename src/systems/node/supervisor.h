@@ -13,7 +13,9 @@
  *     stop PART SIGNAL shuts them down                   stopped PART COUNT once they are gone,
  *                                                        or overdue PART SECONDS after SIGKILL
  *     resume PART      continues them, as SIGTERM does   resumed PART, if they were paused
- *     revive PART      runs the verb that starts it      exited PART STATUS, on failure
+ *     revive PART MS   runs the verb that starts it      exited PART STATUS, on failure, or absent
+ *                                                        PART STATUS if no process has appeared MS
+ *                                                        after the verb's end (0: no limit)
  *
  * B is the target of the action, PART is an enum component as a number, and STATUS is as a shell
  * reports it.  The supervisor also sends `running PART` when a component that was down has a

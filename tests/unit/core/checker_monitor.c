@@ -450,3 +450,24 @@ TEST(a_run_is_extended_until_its_outage_exceeds_the_cpu_wait_but_not_forever) {
     assert_int_equal(exit_under_steady_load(60), EXIT_VIOLATED);
     assert_int_equal(exit_under_steady_load(100), EXIT_INCONCLUSIVE);
 }
+
+TEST(load_does_not_explain_an_outage_without_a_majority) {
+    for (uint8_t running = 1; running <= 2; running++) {
+        struct event event;
+        monitor_of(ENGINE_THREADS);
+        monitor.downstream = NULL;
+        for (uint8_t node = 0; node < running; node++) {
+            make_event(&event, 0, EVENT_START, node);
+            monitor_handle_event(&monitor, &event);
+        }
+
+        make_event(&event, MS(100), EVENT_BUSY, NODE_NONE);
+        event.cpu_wait_us = MS(100);
+        monitor_handle_event(&monitor, &event);
+        make_event(&event, MS(100), EVENT_EXPECT, NODE_NONE);
+        event.span_until_us = MS(100);
+        event.is_leaderless = true;
+        monitor_handle_event(&monitor, &event);
+        assert_int_equal(monitor.verdict.exit, running == 1 ? EXIT_VIOLATED : EXIT_INCONCLUSIVE);
+    }
+}

@@ -178,10 +178,11 @@ TEST(only_verbose_output_has_notes_on_rows_that_pass) {
     for (enum audience audience = FOR_TERMINAL; audience <= FOR_VERBOSE; audience++) {
         add_runs("kill 5 0 0 pass, hung-disk 0 0 0 skip");
         results.entries[0]->notes = "3 stale reads\n";
-        EXPECT_TEXT(printed(RESULTS_TEXT, audience),
-                    audience == FOR_VERBOSE
-                        ? "[...]- kill: 3 stale reads.\n[...]"
-                        : "[...]SKIP\n  SKIP: The fault had no effect.\nPASS[...]");
+        EXPECT_TEXT(
+            printed(RESULTS_TEXT, audience),
+            audience == FOR_VERBOSE
+                ? "[...]- kill: 3 stale reads.\n[...]"
+                : "[...]SKIP\n  SKIP: The fault had no effect, or could be evaded.\nPASS[...]");
     }
 }
 

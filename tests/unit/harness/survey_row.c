@@ -21,7 +21,7 @@
  *
  * In a database, A leads before the fault.  A node `leads`, `syncs`, `differs` from the leader or
  * `died`, and otherwise follows.  Its client `writes` or `limps`; K is the external client.  A node
- * `acts` until it has `resigned`.
+ * `acts` until it has `resigned`.  It `maps` a file while its disk has a fault.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -239,6 +239,7 @@ static void run_member(uint8_t node) {
 
     system_state(&monitor.state)->node[node].has_running_action = fact_now(node, "acts") != NULL;
     row.impacts.count[IMPACT_ADAPTER_ACTIONS_RUN] += begins_now(node, "resigned");
+    row.impacts.count[IMPACT_MAPPINGS_MISSED] += begins_now(node, "maps");
     run_client(node);
 }
 
@@ -669,6 +670,25 @@ TEST(load_exempts_neither_an_exit_nor_errors_while_others_are_served) {
            "db kill: busy 0.9, B leads 2, B writes 2, K writes 60 => FAIL: [...] 46.0 s [...]\n");
 }
 
+TEST(load_exempts_neither_a_majority_that_has_exited_nor_a_leader_that_keeps_serving) {
+    SCRIPT(describe_result,
+           "db kill: busy 0.9, B died 0, C died 0 => FAIL: no node took over within 46.0 s[...]\n"
+           "db switchover: busy 0.9, A resigned 1, A leads 0, A writes 0, K writes 0 => FAIL: "
+           "leadership did not move [...]\n");
+}
+
+TEST(load_does_not_exempt_a_split_brain_that_lasts_however_long_the_wait) {
+    SCRIPT(describe_result, "partition: busy 1, A works 0, B works 5 => FAIL: [...]\n");
+}
+
+TEST(a_disk_fault_that_the_server_can_evade_is_skipped_unless_it_fails_over_or_fails) {
+    SCRIPT(describe_result,
+           "db hung-disk: A leads 0, K writes 0 => PASS[...]\n"
+           "db hung-disk: A maps 1, A leads 0, K writes 0 => SKIP; [...] through mmap, [...]\n"
+           "db hung-disk: A maps 1, B leads 2, K writes 2 => PASS[...]\n"
+           "db hung-disk: A maps 1, A leads 0 => FAIL: [...]\n");
+}
+
 /* ---- durations ---- */
 
 TEST(a_fault_of_the_holder_lasts_until_another_instance_has_worked_for_a_while) {
@@ -699,7 +719,7 @@ TEST(a_fault_without_effect_is_skipped_unless_the_service_fails) {
     SCRIPT(describe_result, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
                             "reset: void, A works 0, B succeeds 5 => SKIP\n");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]  SKIP: The fault had no effect.\n[...]INCONCLUSIVE "
+                "[...]  SKIP: The fault had no effect, or could be evaded.\n[...]INCONCLUSIVE "
                 "survey: nothing was tested\n");
 }
 

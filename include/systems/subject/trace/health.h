@@ -98,6 +98,11 @@ struct node_set health_broken_nodes(const struct state *state, int64_t now_us);
 /* Returns true if `client` went unserved for HEALTH_PERSISTENT_US while a client on the majority
  * side was served without a gap. */
 bool health_client_is_starved(const struct state *state, uint8_t client);
+/* Returns true if machine load cannot explain an outage: no server is left, servers needed for a
+ * majority have exited, or only the external client is unserved. */
+bool health_is_outage_certain(const struct state *state);
+/* Returns true if some client has been served without a gap for the last for_us. */
+bool health_is_any_client_served(const struct state *state, int64_t for_us, int64_t now_us);
 
 /* Returns how much to extend a wait that began at from_us, because the system was backing off
  * before retrying a failover.  The result is at most system_setup.retry_us.  Returns 0 if the user

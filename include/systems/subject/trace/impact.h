@@ -14,7 +14,8 @@
 struct event;
 
 /* X(symbol, name in a trace, noun, verb).  NODES_STOPPED through FENCINGS are derived from STOP,
- * PAUSE, START and FENCE events.  The others are reported by SYSTEM_EVENT_IMPACT. */
+ * PAUSE, START and FENCE events.  The others are reported by SYSTEM_EVENT_IMPACT.  *_MISSED count
+ * what a disk fault cannot affect. */
 #define IMPACTS(X)                                                                                 \
     X(NODES_STOPPED, "nodes-stopped", "node", "stopped")                                           \
     X(NODES_PAUSED, "nodes-paused", "node", "paused")                                              \
@@ -28,6 +29,8 @@ struct event;
     X(CONNECTIONS_RESET, "connections-reset", "connection", "reset")                               \
     X(DISK_OPS_DELAYED, "calls-held", "disk operation", "held")                                    \
     X(DISK_OPS_FAILED, "calls-failed", "disk operation", "failed")                                 \
+    X(IO_URINGS_MISSED, "io-urings-missed", "process", "able to write through io_uring")           \
+    X(MAPPINGS_MISSED, "mappings-missed", "process", "able to write through mmap")                 \
     X(PACKETS_DROPPED, "packets-dropped", "packet", "dropped")
 
 enum impact {
@@ -48,6 +51,9 @@ struct impacts {
 enum impact impact_by_name(const char *name);
 /* Appends a text such as "1,204 packets dropped". */
 void impact_describe(enum impact impact, uint64_t count, struct text *out);
+
+/* Returns "io_uring" or "mmap" for a *_MISSED impact, and otherwise NULL. */
+const char *impact_bypass_name(enum impact impact);
 
 /* Adds the impact of an event to the totals.  started_with_wiped_disk matters only for an
  * EVENT_START. */

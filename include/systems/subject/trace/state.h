@@ -41,7 +41,7 @@ struct system_node_state {
 struct system_state {
     /* Copied from the trace header; see setup.h.  has_work means that the nodes print their work
      * (work.h). */
-    bool has_clients, has_store, has_work, has_roles_by_work;
+    bool has_clients, has_store, has_work, has_roles_by_work, has_manager;
     struct node_set system_nodes, client_nodes;
     char leader_role_name[EVENT_WORD_BYTES];
     struct failure_detector detector;

@@ -76,6 +76,11 @@ static bool is_impact_of(const struct ineffective_fault *fault, const struct eve
 }
 
 static void on_impact(struct ineffective_faults *self, const struct event *event) {
+    if (impact_bypass_name(system_event(event)->impact) != NULL) {
+        self->bypass = impact_bypass_name(system_event(event)->impact);
+        self->bypass_node = event->node;
+    }
+
     int kept = 0;
     for (int i = 0; i < self->count; i++) {
         if (!is_impact_of(&self->fault[i], event))
@@ -104,6 +109,9 @@ void ineffective_faults_describe(const struct ineffective_faults *self, int64_t 
     while (overdue_count < self->count &&
            self->fault[overdue_count].from_us + COUNT_LAG_US <= now_us)
         overdue_count++;
+    if (overdue_count == 0 && self->bypass != NULL)
+        text_appendf(out, "%s%s can write through %s, which disk faults do not affect",
+                     note_info[NOTE_WARNING].label, node_name(self->bypass_node), self->bypass);
     if (overdue_count == 0)
         return;
 

@@ -23,13 +23,16 @@ struct ineffective_faults {
         enum fault_resource { RESOURCE_DISK, RESOURCE_LINK, RESOURCE_PORT } resource;
         char command[48];
     } fault[INEFFECTIVE_FAULTS_MAX]; /* faults without an impact so far, oldest first */
+    /* The latest way in which a server could evade a disk fault, or NULL; static. */
+    const char *bypass;
+    uint8_t bypass_node;
 };
 
 /* Updates the tracked faults.  Call only if the run counts impacts.  `before` is the state before
  * the event. */
 void ineffective_faults_handle_event(struct ineffective_faults *self, const struct state *before,
                                      const struct event *event);
-/* Appends a warning if any fault had no impact by now_us.  Skips recent faults, whose impacts may
- * not have been reported yet. */
+/* Appends a warning if any fault had no impact by now_us, or could be evaded.  Skips recent faults,
+ * whose impacts may not have been reported yet. */
 void ineffective_faults_describe(const struct ineffective_faults *self, int64_t now_us,
                                  struct text *out);

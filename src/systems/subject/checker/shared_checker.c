@@ -11,6 +11,7 @@
 #include "systems/subject/checker/ineffective_faults.h"
 #include "systems/subject/checker/member_checker.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
 
 /* A node may legitimately exit when its disk is wiped, full or failing.  It may notice only after
@@ -28,7 +29,18 @@ static void track_damage(struct monitor *monitor, const struct command *command)
     }
 }
 
+static void track_missed_faults(struct monitor *monitor, const struct event *event) {
+    const bool is_of_component = action_event_component(event) != COMPONENT_COUNT;
+    if (is_of_component && action_has_failed(event) && monitor->faults == FAULTS_NONE)
+        monitor->faults = FAULTS_ALL_MISSED;
+    if (is_of_component ? !action_has_failed(event)
+                        : event->kind == EVENT_COMMAND && command_is_fault(&event->command) &&
+                              !command_targets_component(&event->command))
+        monitor->faults = FAULTS_INJECTED;
+}
+
 void shared_checker_before_event(struct monitor *monitor, const struct event *event) {
+    track_missed_faults(monitor, event);
     if (event->kind == EVENT_COMMAND)
         track_damage(monitor, &event->command);
     if (system_setup(&monitor->header)->counts_impacts)

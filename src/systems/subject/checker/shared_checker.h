@@ -39,8 +39,8 @@ struct system_monitor {
         int64_t fault_us;
     } reported_sum[WORK_LOCKS_MAX];
     int64_t uncounted_us; /* split-brain time that preceded the last reported sum */
-    /* The last reported overlap was a violation regardless of its length. */
-    bool fails_at_any_length;
+    /* The last reported overlap was a violation that machine load cannot explain. */
+    bool is_overlap_certain;
     uint32_t reported_token;
     uint32_t reported_skips; /* highest job_skip.failure_number that was reported */
 };

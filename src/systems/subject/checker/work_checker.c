@@ -81,7 +81,9 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
 
     struct system_monitor *checker = system_monitor(monitor);
     checker->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
-    checker->fails_at_any_length = any_fails;
+    /* Waiting can make a holder lose its lock, but cannot give it to everyone at the start. */
+    checker->is_overlap_certain = any_fails || overlap.from_us < work->ready_us ||
+                                  (work->last_fault_us == 0 && work->lock[lock].concurrency > 0);
     checker->uncounted_us =
         work_metrics_of_lock(work, lock, known_us).split_brain_us - overlap_sum_us(&sum);
 }
@@ -150,7 +152,7 @@ struct timed_failure work_checker_timed_failure(const struct monitor *monitor,
                                         OVERDUE_UNTRACKED);
     if (violation->property != PROPERTY_SINGLE_LEADER)
         return program_checker_timed_failure(monitor, violation);
-    if (system_monitor(monitor)->fails_at_any_length)
+    if (system_monitor(monitor)->is_overlap_certain)
         return TIMED_FAILURE_CERTAIN;
 
     struct timed_failure failure = timed_failure_from_limit(

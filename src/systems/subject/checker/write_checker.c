@@ -201,16 +201,6 @@ static struct timed_failure timed_failure_of(const struct monitor *monitor,
     return failure;
 }
 
-/* Returns true if servers needed for a majority have exited, or if only the external client is
- * unserved. */
-static bool is_outage_certain(const struct state *state) {
-    const struct node_set exited = health_exited_nodes(state);
-    if (!set_is_empty(exited) && !state_is_majority(state, set_minus(state_running(state), exited)))
-        return true;
-    return system_state(state)->writes.has_external_client &&
-           health_client_is_starved(state, CLIENT_EXTERNAL);
-}
-
 static void check_deadlines(struct monitor *monitor, int64_t now_us) {
     work_checker_check_deadlines(monitor, now_us);
     member_checker_check_deadlines(monitor, now_us);
@@ -358,7 +348,7 @@ const struct subject_checker system_checker_ops = {
     .after_event = after_event,
     .handle_time = check_deadlines,
     .timed_failure = timed_failure_of,
-    .is_outage_certain = is_outage_certain,
+    .is_outage_certain = health_is_outage_certain,
     .pending_until_us = pending_until_us,
     .unchecked = find_unchecked,
     .hint = shared_checker_describe_hint,

@@ -273,11 +273,13 @@ static struct node_set responding_nodes(const struct command *command, const str
     if (command->kind != COMMAND_REVIVE)
         return SET_EMPTY;
 
-    /* On a running node, `revive` starts the manager. */
+    /* On a running node, `revive` starts the manager, or a server that no manager would start. */
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const uint8_t manager = system_state(state)->node[node].component[COMPONENT_MANAGER];
-        if (manager == COMPONENT_IS_DOWN && !state->node[node].paused_by_command)
+        const enum component awaited =
+            system_state(state)->has_manager ? COMPONENT_MANAGER : COMPONENT_SERVER;
+        if (system_state(state)->node[node].component[awaited] == COMPONENT_IS_DOWN &&
+            !state->node[node].paused_by_command)
             found = set_with(found, node);
     }
 
@@ -289,7 +291,7 @@ static struct node_set responding_nodes(const struct command *command, const str
 static bool is_response(const struct command *command, const struct event *event) {
     const struct system_event *payload = system_event(event);
     if (command->kind == COMMAND_REVIVE)
-        return event->kind == EVENT_START || system_event_kind(event) == SYSTEM_EVENT_MANAGER;
+        return event->kind == EVENT_START || action_event_component(event) != COMPONENT_COUNT;
     if (command_targets_component(command))
         return action_event_component(event) == command_component(command) &&
                payload->component_change != COMPONENT_STARTED &&

@@ -185,6 +185,26 @@ bool health_client_is_starved(const struct state *state, uint8_t client) {
     return false;
 }
 
+bool health_is_outage_certain(const struct state *state) {
+    const struct node_set exited = health_exited_nodes(state);
+    const struct node_set left = set_minus(state_running(state), exited);
+    if (set_is_empty(left) || (!set_is_empty(exited) && !state_is_majority(state, left)))
+        return true;
+    return system_state(state)->writes.has_external_client &&
+           health_client_is_starved(state, CLIENT_EXTERNAL);
+}
+
+bool health_is_any_client_served(const struct state *state, int64_t for_us, int64_t now_us) {
+    const struct client_writes *clients = system_state(state)->writes.client;
+    for (uint8_t i = 0; i < CLIENTS_MAX; i++) {
+        if (clients[i].last_us + WRITES_LAG_US + WRITES_GAP_US >= now_us &&
+            clients[i].last_us - clients[i].streak_start_us >= for_us)
+            return true;
+    }
+
+    return false;
+}
+
 int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
                                     int64_t from_us) {
     const int64_t waited_us = time_minus(system_state(state)->health.last_backoff_us, from_us);

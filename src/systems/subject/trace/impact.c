@@ -35,6 +35,12 @@ void impact_describe(enum impact impact, uint64_t count, struct text *out) {
                  plural(count), names[impact].verb);
 }
 
+const char *impact_bypass_name(enum impact impact) {
+    if (impact == IMPACT_IO_URINGS_MISSED)
+        return "io_uring";
+    return impact == IMPACT_MAPPINGS_MISSED ? "mmap" : NULL;
+}
+
 void impacts_count_event(struct impacts *self, const struct event *event,
                          bool started_with_wiped_disk) {
     const struct system_event *payload = system_event(event);

@@ -36,6 +36,7 @@
 static void init_system(struct state *state, const struct trace_header *header) {
     struct system_state *system = system_state(state);
     system->has_clients = system_setup(header)->has_clients;
+    system->has_manager = system_setup(header)->component[COMPONENT_MANAGER][0] != '\0';
     system->has_store = system_setup(header)->store_node_count > 0;
     system->has_work = system->has_store || programs_print_work(&header->programs);
     system->has_roles_by_work = system->has_store || system_setup(header)->has_roles_by_work;
