@@ -114,6 +114,14 @@ class Clients(unittest.TestCase):
             verbs.serve_writes(client)
         self.assertEqual(streams["stdout"].getvalue(), "yes\nyes B\nno\nunknown\nunknown\n")
 
+    def test_a_client_that_keeps_failing_during_the_start_logs_why(self):
+        for count, lines in (verbs.STARTUP_FAILURES, 0), (verbs.STARTUP_FAILURES + 5, 1):
+            client = mock.Mock(write=mock.Mock(side_effect=OSError("nobody listens")))
+            streams = {"stdin": ["1"] * count, "stdout": io.StringIO(), "stderr": io.StringIO()}
+            with mock.patch.multiple(sys, **streams), mock.patch.object(verbs, "WAS_READY", False):
+                verbs.serve_writes(client)
+            self.assertEqual(streams["stderr"].getvalue().count("nobody listens"), lines)
+
     def test_a_link_is_kept_until_it_fails(self):
         link = Reconnector(mock.Mock(side_effect=[OSError, "to B", "to C"]), "ABC")
         self.assertRaises(Refused, link.__enter__)

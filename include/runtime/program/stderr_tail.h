@@ -1,9 +1,9 @@
 /* Extracts the line that explains a failure from a program's output, in constant memory.
  *
- * Normally this is the last message line.  Any line is a message line unless it is indented,
- * consists of punctuation, is the heading of a list, or is a trailer such as a hint about --help.
- * If the output ends in a stack trace, the last line of that trace that names an error is used
- * instead.
+ * Normally this is the last message line.  Any line is a message line unless it is indented and has
+ * no time or log level, consists of punctuation, is the heading of a list, or is a trailer such as
+ * a hint about --help. If the output ends in a stack trace, the last line of that trace that names
+ * an error is used instead.
  */
 #pragma once
 

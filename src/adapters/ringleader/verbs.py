@@ -34,6 +34,7 @@ EXIT_FAILURE = 1
 EXIT_USAGE = 2
 
 _BOOLEANS = {"yes": "1", "on": "1", "true": "1", "no": "0", "off": "0", "false": "0"}
+STARTUP_FAILURES = 20  # a client's first writes may fail while the cluster starts
 
 
 def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) -> NoReturn:
@@ -59,7 +60,7 @@ def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) 
 
 def serve_writes(client: Client) -> None:
     """Writes each number from stdin. Logs each kind of failure once, until a write succeeds."""
-    was_ready = bool(WAS_READY)  # failures during startup are expected
+    quiet_writes = 0 if WAS_READY else STARTUP_FAILURES
     logged: set[str] = set()
 
     for line in sys.stdin:
@@ -68,14 +69,15 @@ def serve_writes(client: Client) -> None:
         except failures() as error:
             print("no" if isinstance(error, Refused) else "unknown")
             kind = "".join(filter(str.isalpha, error_message(error)))
-            if was_ready and kind not in logged:
+            quiet_writes -= 1
+            if quiet_writes < 0 and kind not in logged:
                 logged.add(kind)
                 log(f"client: a write fails: {error_message(error)}")
         else:
             print(f"yes {node}" if node else "yes")
             if logged:
                 log("client: writes succeed again")
-            was_ready, logged = True, set()
+            quiet_writes, logged = 0, set()
 
 
 def serve_lookups(client: Client) -> None:

@@ -50,6 +50,21 @@ static bool is_trailer(const char *line) {
     return line[0] == '(' && strchr(line, ')') == line + length - 1;
 }
 
+/* Returns true if a line begins with a date, a time or a level such as
+ * "[WARN]".  Some servers indent their whole log. */
+static bool is_log_record(const char *line) {
+    const bool has_bracket = line[0] == '[';
+    line += has_bracket;
+    const size_t digits = strspn(line, "0123456789");
+    const size_t letters = strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    if (digits == 0)
+        return has_bracket && letters >= 3; /* "[C]: in ?" is a stack frame of Lua */
+
+    const char next = line[digits];
+    return (digits == 2 ? next == ':' : digits == 4 && (next == '-' || next == '/')) &&
+           isdigit((unsigned char)line[digits + 1]);
+}
+
 /* ---- processing lines ---- */
 
 /* Records the location of a frame such as `  File "/home/me/raft.py", line 12, in step`, unless it
@@ -132,8 +147,10 @@ void stderr_tail_add(struct stderr_tail *self, const char *lines, size_t length)
 
         /* Strip the margin that a multi-error report draws to the left of each error. */
         const char *margin = line.data + strspn(line.data, " ");
-        if (bytes > 0)
-            add_line(self, text_starts_with(margin, "| ") ? margin + 2 : line.data);
+        if (text_starts_with(margin, "| "))
+            add_line(self, margin + 2);
+        else if (bytes > 0)
+            add_line(self, is_log_record(margin) ? margin : line.data);
     }
 }
 

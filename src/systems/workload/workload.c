@@ -251,8 +251,8 @@ uint8_t workload_describe_startup_delay(const struct workload *self, struct text
     }
 
     if (self->setup->has_external_client && self->clients.newest_invoked_us != 0) {
-        text_append(out,
-                    "the external client cannot write (--set external-client=no runs without it)");
+        text_append(out, "the external client, which does not run on a node, cannot write (--set "
+                         "external-client=no runs without it)");
         if (failing != NODE_NONE)
             text_appendf(out, "; it %s", self->client_error[CLIENT_EXTERNAL]);
         return NODE_NONE;

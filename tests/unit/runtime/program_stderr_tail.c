@@ -24,6 +24,13 @@ TEST(without_a_stack_trace_the_reason_is_the_last_message) {
                   "sleep: invalid option -- 'x'");
 }
 
+TEST(an_indented_log_record_is_no_stack_frame) {
+    assert_reason("==> up\n    [ERROR] no leader\n", "[ERROR] no leader");
+    assert_reason("==> up\n    2024/01/02 03:04:05 no leader\n", "2024/01/02 03:04:05 no leader");
+    assert_reason("==> up\n  [03:04:05] no leader\n", "[03:04:05] no leader");
+    assert_reason("lua: gone\n\t[C]: in ?\n  12: main\n", "lua: gone");
+}
+
 TEST(an_error_that_the_program_has_survived_is_not_the_reason) {
     assert_reason("Error: no peer\n    at dial (a.js:1:1)\nthe lease is gone\n",
                   "the lease is gone");
