@@ -42,6 +42,12 @@ def head_values(system, key):
     return [line.removeprefix(f"# {key}: ") for line in lines if line.startswith(f"# {key}: ")]
 
 
+def altered(system):
+    """Returns the settings that the verdict names: those whose change is no relocation."""
+    changes = (line.split("\t") for key in ("replaced", "dropped") for line in head_values(system, key))
+    return {name for reason, _, name in changes if reason not in ("address", "peers", "path", "process")}
+
+
 def assignment(system, nodes="ABC"):
     """Returns which of these nodes get each file, as in {"redis.conf": "AB"}."""
     lines = (line.split("\t") for line in head_values(system, "assigned"))

@@ -90,11 +90,13 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="primary = no|(?i:non.primary)",
         own_client="mariadb -e 'show tables'",
+        wipe=Wipe("data", stored_id="adapter.status_of(NODE)['wsrep_gcomm_uuid']"),
     ),
     "keepalived": Adapter(
         ROLE_ONLY,
         cannot_fail_over=Cluster("-n 2 --set failover=10s", "advert_int=2 B:down_timer_adverts=100"),
         logged_reason=None,
+        wipe=Wipe("keepalived.conf"),
     ),
     "kubernetes": Adapter(
         ROLE_ONLY,
@@ -110,6 +112,7 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="not able to reach a majority",
+        wipe=Wipe(stored_id="adapter.admin_query('select @@server_uuid')", procedure="provision"),
     ),
     "nats": Adapter(
         LOCAL_READ,
@@ -122,6 +125,7 @@ TABLE = {
         ROLE_ONLY,
         cannot_fail_over=Cluster("-n 2", "quorum.two_node=0"),
         logged_reason="(?i)quorum",
+        wipe=Wipe("corosync.conf pacemaker ringid_1"),  # the new Corosync is running by then
     ),
     "patroni": Adapter(
         LOCAL_READ,
@@ -129,6 +133,7 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="DCS|No more machines",
         own_client="psql -c 'select 1' && patronictl list | grep Leader",
+        wipe=Wipe("etcd patroni.yml", procedure="replace-etcd"),  # the new etcd is running by then
     ),
     "rabbitmq": Adapter(
         REPLICATION_STATUS,
@@ -144,6 +149,7 @@ TABLE = {
         cannot_fail_over=Cluster(settings="failover=manual"),
         logged_reason="not configured for automatic failover",
         own_client="psql -c 'select 1' && repmgr node status",
+        wipe=Wipe(procedure="recover"),
     ),
     "valkey": SENTINEL,
     "valkey-cluster": SHARDED,

@@ -1,8 +1,9 @@
 """The files of keepalived, Pacemaker, RabbitMQ, Redis, MongoDB and Memcached."""
 
 import pytest
-from configs import DATA, assignment, configured, head_values
+from configs import DATA, altered, assignment, configured, head_values
 from ringleader import UsageError
+from ringleader.formats import keepalived as keepalived_format
 from ringleader.formats.keepalived import SOURCE_IP
 from ringleader.systems import keepalived as keepalived_adapter
 from ringleader.systems import pacemaker as pacemaker_adapter
@@ -102,6 +103,20 @@ def test_only_a_template_is_ranked_lower_on_further_nodes(argument, rank, monkey
     assert f"{instance.get('state')} {instance.get('priority')}" == rank
 
 
+@pytest.mark.parametrize("has_sources", [True, False])
+@pytest.mark.parametrize("listed, nodes", [((1, 3), "AC"), ((1,), "A"), ((), "")])
+def test_a_partial_list_of_peers_stays_partial(has_sources, listed, nodes, monkeypatch):
+    for name, value in {"NODE": "B", "IP": "B", "address_of": str}.items():
+        monkeypatch.setattr(keepalived_format, name, value)
+    monkeypatch.setattr(keepalived_adapter, "NUMBER", 2)
+    source = "unicast_src_ip 192.0.2.{}" if has_sources else "priority {}"
+    lists = {1: (2, 3), 2: listed, 3: (1, 2)}
+    system = keepalived({f"{n}.conf": vrrp(source.format(n), peers(*lists[n])) for n in lists})
+
+    assert [peer.name for peer in system.instance.all("unicast_peer")[0]] == [*nodes]
+    assert not altered(system)
+
+
 def test_a_source_address_that_was_copied_stays_equal():
     system = keepalived({"1.conf": vrrp(FIRST_SOURCE, "priority 9"), "2.conf": vrrp(FIRST_SOURCE)})
     assert [system.config.identity_owner(SOURCE_IP, node) for node in "ABC"] == [*"AAC"]
@@ -158,6 +173,13 @@ def test_a_node_that_does_not_run_leaves_the_cib(monkeypatch):
     monkeypatch.setattr(pacemaker_adapter, "MEMBERS", ["A"])
     system = configured("pacemaker", files=data("corosync.conf", "cib.xml"))
     assert system.cib.nodes() == {"A": "11"}
+
+
+def test_a_nodelist_that_differs_between_nodes_is_named():
+    text = data("corosync.conf")["corosync.conf"]
+    other = text.replace("ring0_addr: ", "ring0_addr: other-", 1)
+    assert "nodelist" not in altered(configured("pacemaker", files={"A:a": text, "B:b": text}))
+    assert "nodelist" in altered(configured("pacemaker", files={"A:a": text, "B:b": other}))
 
 
 def test_a_cib_is_not_for_one_node():

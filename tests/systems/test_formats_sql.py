@@ -3,11 +3,12 @@
 import os
 
 import pytest
-from configs import assignment, configured, head_values
+from configs import altered, assignment, configured, head_values
 from ringleader import Failed, UsageError, programs
 from ringleader.config import ConfigFile
 from ringleader.formats import patroni, postgres, repmgr
 from ringleader.formats.mysql import option_file
+from ringleader.peers import joining_order
 from ringleader.server import raise_config_error
 from ringleader.shared import mysql
 from ringleader.shared.postgres import CONFIG_ERROR
@@ -169,7 +170,110 @@ def test_the_failover_time_follows_the_ttl_in_force():
     assert system.failover_s() == 25
 
 
+@pytest.mark.parametrize(
+    "written, tested, is_altered",
+    [
+        ("y", '"B"', False),
+        ('ANY 1 (Z, "x")', 'ANY 1 ("C", "A")', False),
+        ("2 (*)", "2 (*)", False),
+        ("FIRST 1 (y, backup)", "FIRST 1 (*)", True),
+    ],
+)
+def test_synchronous_standbys_keep_their_names(written, tested, is_altered):
+    files = {name: patroni_yml(name, name, "etcd3: {host: localhost}") for name in "xyz"}
+    system = configured("patroni", files={**files, "conf": f"synchronous_standby_names='{written}'"})
+    assert system.postgresql_conf == {"synchronous_standby_names": tested}
+    assert altered(system) == ({"synchronous_standby_names"} if is_altered else set())
+
+
+@pytest.mark.parametrize(
+    "store, nodes, names",
+    [
+        ("etcd3: {host: '127.0.0.1:2379'}", [], ""),
+        ("etcd3: {hosts: 'y:2379'}", ["B"], ""),
+        ("etcd3: {hosts: [p, q, r]}", None, ""),
+        ("etcd3: {host: balancer, use_proxies: true}", None, "etcd3.host etcd3.use_proxies"),
+        ("consul: {host: localhost}", None, "consul"),
+    ],
+)
+def test_the_etcd_hosts_of_patroni_are_kept_or_named(store, nodes, names):
+    system = configured("patroni", files={name: patroni_yml(name, name, store) for name in "xyz"})
+    assert patroni.read_etcd_nodes(system.config) == nodes
+    assert altered(system) == {*names.split()}
+
+
+@pytest.mark.parametrize(
+    "command, arguments",
+    [
+        ("/usr/bin/repmgr standby follow -f /etc/repmgr.conf --log-to-file", "standby follow"),
+        ("repmgr -f x standby follow --upstream-node-id=%n", "standby follow --upstream-node-id=%n"),
+        ("repmgr standby follow && /opt/move-address", None),
+    ],
+)
+def test_a_command_of_repmgr_keeps_its_arguments_or_is_named(command, arguments):
+    pytest.importorskip("psycopg2")
+    text = f"follow_command='{command}'\nservice_stop_command='sudo systemctl stop db'"
+    files = {"repmgr.conf": repmgr_conf(1, "x") + text, "conf": "shared_preload_libraries=repmgr"}
+    system = configured("repmgr", files=files)
+    assert system.manager.get("follow_command") == (arguments and arguments.split())
+    assert altered(system) == (set() if arguments else {"follow_command"})
+
+
+@pytest.mark.parametrize("name", ["patroni", "repmgr", "postgres"])
+def test_the_variables_of_libpq_only_locate_the_cluster_and_log_in(name):
+    system = configured(name)
+    names = {item for item in {*system.variables(), *system.cluster_variables()} if item[:2] == "PG"}
+    assert names == {"PGHOST", "PGPORT", "PGUSER", "PGDATABASE"}
+
+
 # ---- MySQL and MariaDB ----
+
+
+def galera_cnf(number, seeds):
+    lines = "wsrep_on wsrep_provider=/p binlog_format=row innodb_autoinc_lock_mode=2".split()
+    lines += [f"wsrep_node_name=db{number}", f"wsrep_node_address=192.0.2.{number}"]
+    lines += [] if seeds is None else [f"wsrep_cluster_address=gcomm://{seeds}"]
+    return "\n".join(["[galera]", *lines])
+
+
+@pytest.mark.parametrize(
+    "seeds, nodes, is_altered",
+    [
+        ("", "", False),
+        (None, None, False),
+        ("192.0.2.3:4567?pc.wait_prim=no", "C", False),
+        ("db1.example.com,db3.example.com", "AC", False),
+        ("p,q,r", "ABC", False),
+        ("p,q", "ABC", True),
+        ("192.0.2.1,192.0.2.2,192.0.2.9", "ABC", True),
+    ],
+)
+def test_the_seeds_of_a_node_are_kept_or_named(seeds, nodes, is_altered):
+    files = {f"{n}.cnf": galera_cnf(n, seeds if n == 2 else "db1,db2,db3") for n in (1, 2, 3)}
+    system = configured("galera", files=files)
+    assert system.seeds("A") == [*"ABC"]
+    assert system.seeds("B") == (None if nodes is None else [*nodes])
+    assert system.always_bootstraps("B") == (seeds == "")
+    assert altered(system) == ({"wsrep_cluster_address"} if is_altered else set())
+
+
+@pytest.mark.parametrize("seeds, nodes", [("db1", "A"), ("db2,db3", "BC"), ("p,q,r,s", "ABC")])
+def test_all_nodes_get_the_seeds_of_a_template(seeds, nodes):
+    system = configured("galera", files={"file": galera_cnf(1, seeds)})
+    assert system.seeds("A") == system.seeds("C") == [*nodes]
+    assert not altered(system)
+
+
+def test_a_setting_that_only_a_later_node_lacks_is_named():
+    files = {f"{n}.cnf": galera_cnf(n, "db1,db2,db3") for n in (1, 2, 3)}
+    files["3.cnf"] = files["3.cnf"].replace("wsrep_on\n", "")
+    assert altered(configured("galera", files=files)) == {"wsrep_on"}
+
+
+def test_each_new_member_joins_after_one_of_its_seeds():
+    assert joining_order({"A": "B", "B": "C", "C": "A"}) == [*"ACB"]
+    assert joining_order({"A": "B", "B": "B", "C": "B"}) == [*"BAC"]
+    assert joining_order({"A": "ABC", "B": "ABC", "C": ""}, "C") == [*"CAB"]
 
 
 def test_fragments_are_layered_and_files_of_nodes_are_not():

@@ -93,7 +93,7 @@ class Configuration(unittest.TestCase):
         zookeeper = configured("zookeeper", files={"file": "syncLimit=2"})
         self.assertEqual(zookeeper.zoo_cfg, {"syncLimit": "2"})
         head = description.header(configured("galera", files={"file": "[galera]\nwsrep_on=ON"}))
-        self.assertIn("unset\tfile\tgcache.size", head)
+        self.assertIn("unset\tfile\tbinlog_format", head)
         self.assertNotIn("wsrep_on", head)
 
     def test_durations(self):

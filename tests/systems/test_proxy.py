@@ -6,7 +6,7 @@ import re
 from unittest import mock
 
 import pytest
-from configs import DATA, BUILT_IN, configured, head_values
+from configs import DATA, BUILT_IN, altered, configured, head_values
 from lib import PASS, USAGE, needs_haproxy
 from ringleader import UsageError
 
@@ -162,6 +162,19 @@ def test_a_second_cluster_is_left_out():
     adapter = configured("redis", files={"lb": listen() + other})
     assert head_values(adapter, "proxy-servers") == ["3"]
     assert head_values(adapter, "dropped") == ["service\tlb\tlisten other"]
+
+
+@pytest.mark.parametrize(
+    "system, text, names",
+    [
+        ("patroni", listen("default-server port 8009", port=5433), set()),
+        ("patroni", listen("option pgsql-check user x", port=6432), {"server port 6432"}),
+        ("galera", listen("default-server port 9200", port=3306), {"check port 9200"}),
+        ("redis", listen("stick-table type ip size 1 peers both"), {"stick-table peers"}),
+    ],
+)
+def test_what_the_proxy_does_differently_is_named(system, text, names):
+    assert altered(configured(system, files={"lb": text})) == names
 
 
 def test_a_port_can_come_from_the_environment():

@@ -9,11 +9,12 @@ from ringleader.config import ConfigFile, Reason, Rules, find_secrets
 from ringleader.settings import seconds
 
 NAME = "haproxy.cfg"
+STAND_IN_CHECK_PORT = 9200  # our health check replies here, in place of a script of the user's
 
 _PROXIES = ("listen", "frontend", "backend")
 _DROPPED_SECTIONS = {
     "resolvers": Reason.ADDRESS,
-    "peers": Reason.PEERS,
+    "peers": Reason.BEHAVIOUR,
     "program": Reason.COMMAND,
     "http-errors": Reason.PATH,
     **dict.fromkeys(("crt-store", "acme"), Reason.CERTIFICATE),
@@ -25,7 +26,8 @@ _RULES = Rules(
     dropped={
         Reason.ADDRESS: "source",
         Reason.PEERS: "localpeer",
-        Reason.PATH: "chroot pidfile stats?socket unix-bind errorfile* *server-state-*",
+        Reason.PATH: "chroot pidfile stats?socket unix-bind errorfile*",
+        Reason.BEHAVIOUR: "*server-state-*",
         Reason.CERTIFICATE: "ssl-* tune.ssl.* ca-base crt-base key-base issuers-chain-path",
         Reason.PROCESS: "daemon master-worker user group uid gid nbproc nbthread thread-group* "
         "cpu-map *bind-process ulimit-n strict-limits quiet zero-warning log log-send-hostname",
@@ -39,10 +41,9 @@ _DROPPED_OPTIONS = {
     "verifyhost= sni= check-sni= alpn= check-alpn= npn= ciphers= ciphersuites= curves= strict-sni "
     "ssl-min-ver= ssl-max-ver= no-sslv3 no-tlsv10 no-tlsv11 no-tls-tickets force-tlsv12 "
     "force-tlsv13",
-    Reason.ADDRESS: "resolvers= resolve-prefer= resolve-opts= resolve-net= init-addr= addr= "
-    "source= usesrc= interface= namespace= transparent v4v6 v6only accept-proxy send-proxy "
-    "send-proxy-v2 check-send-proxy",
-    Reason.PEERS: "peers=",
+    Reason.ADDRESS: "resolvers= resolve-prefer= resolve-opts= resolve-net= init-addr= "
+    "source= usesrc= interface= namespace= transparent v4v6 v6only",
+    Reason.BEHAVIOUR: "addr= peers= accept-proxy send-proxy send-proxy-v2 check-send-proxy",
     Reason.PROCESS: "process= thread=",
 }
 _OPTIONS = {
@@ -67,6 +68,7 @@ _REPLICA_CHECK = re.compile(
 )
 _REPLICA_NAME = re.compile(r"(?i)replica|slave|standby|read(?!.?write)|(?<![a-z])ro(?![a-z])")
 _DATABASE_PORTS = {3306, 5432, 5672, 6379, 8200}
+_POOLER_PORTS = {6033, 6432}  # ProxySQL and PgBouncer, which the test bypasses
 
 
 @dataclass(frozen=True)
@@ -455,7 +457,7 @@ class HaproxyConfig:
             ports = [port for port in ports if port not in self._bound]
             self._bound.update(ports)
         if not ports:
-            self.file.mark_dropped(f"bind of {section.name}", Reason.ADDRESS)
+            self.file.mark_dropped(f"bind of {section.name}", Reason.SERVICE)
             return
 
         self.file.mark_replaced("bind", Reason.ADDRESS)
@@ -467,7 +469,8 @@ class HaproxyConfig:
         port = target.sentinel_port if section in self._sentinels else target.port
         self.file.mark_replaced(line.name, Reason.ADDRESS)
         if server.port not in (port, None):
-            self.file.mark_replaced(f"server port {server.port}", Reason.ADDRESS)
+            reason = Reason.BEHAVIOUR if server.port in _POOLER_PORTS else Reason.ADDRESS
+            self.file.mark_replaced(f"server port {server.port}", reason)
 
         if server.is_template:
             slots = re.fullmatch(r"(?:(\d+)-)?(\d+)", _unquote(line.words[2]))
@@ -522,7 +525,9 @@ class HaproxyConfig:
         if not port:
             problem = f"it checks port {configured}, but nothing listens on that port in the test"
             raise self.file.error(problem, line.number)
-        if port != configured:
+        if port == STAND_IN_CHECK_PORT:
+            self.file.mark_replaced(f"check port {configured}", Reason.COMMAND)
+        elif port != configured:
             self.file.mark_replaced(f"check port {configured}", Reason.ADDRESS)
         return port
 

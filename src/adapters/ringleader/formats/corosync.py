@@ -20,11 +20,12 @@ RULES = Rules(
         Reason.PROCESS: "logging system",
     },
     dropped={
+        Reason.BEHAVIOUR: "*.ring[1-9]_addr totem.rrp_* resources",
         Reason.ADDRESS: "*addr *.mcastport *.port *.broadcast *.force_ip_version "
-        "*.ringnumber totem.nodeid totem.rrp_* totem.netmtu totem.knet_mtu nozzle",
+        "*.ringnumber totem.nodeid totem.netmtu totem.knet_mtu nozzle",
         Reason.CERTIFICATE: "totem.secauth totem.crypto_* totem.key* *.nss_db_dir",
         Reason.COMMAND: "quorum.device.heuristics.*",
-        Reason.PROCESS: "resources uidgid qb",
+        Reason.PROCESS: "uidgid qb",
     },
     secrets="totem.key",
 )
@@ -37,6 +38,7 @@ class Corosync:
     settings: Settings = field(default_factory=dict)
     nodes: list[Settings] = field(default_factory=list)  # one per nodelist entry
     names: list[str] = field(default_factory=list)  # the original node names
+    addresses: set[str] = field(default_factory=set)  # and their addresses
 
 
 def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
@@ -70,11 +72,20 @@ def read(file: ConfigFile) -> Corosync:
 
         if prefix == "nodelist.node.":
             result.names.append(settings.get("name", settings.get("ring0_addr", "")))
+            result.addresses.add(settings.get("ring0_addr", ""))
             result.nodes.append(file.filter(settings, RULES, prefix))
         elif settings.get("linknumber", settings.get("ringnumber", "0")) != "0":
-            file.mark_dropped("totem.interface (further links)", Reason.ADDRESS)
+            file.mark_dropped("totem.interface (further links)", Reason.BEHAVIOUR)
         else:
-            kept = file.filter(settings, RULES, prefix)
+            unused = {
+                name: value
+                for name, value in settings.items()
+                if value in ("off", "none")
+                and re.fullmatch(r"secauth|crypto_.*|tls|rrp_mode", name)
+            }
+            kept = unused | file.filter(
+                {name: settings[name] for name in settings if name not in unused}, RULES, prefix
+            )
             result.settings |= {prefix + name: value for name, value in kept.items()}
     return result
 

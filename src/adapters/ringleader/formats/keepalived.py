@@ -8,9 +8,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
 
-from ringleader.assignment import FileKind, Include, Member
+from ringleader.assignment import FileKind, Include
 from ringleader.config import ConfigFile, Reason, Rules
-from ringleader.node import IP, PEERS, address_of
+from ringleader.node import IP, NODE, NODES, address_of
+from ringleader.peers import relocate
 from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
 
 CHECK = f'"{SERVICE_CHECK}"'
@@ -23,10 +24,11 @@ RULES = Rules(
         Reason.PROCESS: "script_user",
     },
     dropped={
-        Reason.ADDRESS: "static_* virtual_routes virtual_rules track_interface default_interface "
-        "linkbeat_* garp_group vrf use_ipvlan native_ipv6 vrrp_mcast_group* mcast_dst_ip",
-        Reason.SERVICE: "virtual_server* lvs_* smtp_* notification_email* bfd_instance track_bfd "
-        "*snmp* enable_traps *dbus*",
+        Reason.ADDRESS: "default_interface vrf native_ipv6",
+        Reason.BEHAVIOUR: "track_interface linkbeat_* garp_group use_ipvlan vrrp_mcast_group* "
+        "mcast_dst_ip bfd_instance track_bfd",
+        Reason.SERVICE: "static_* virtual_routes virtual_rules virtual_server* lvs_* smtp_* "
+        "notification_email* *snmp* enable_traps *dbus*",
         Reason.PATH: "notify_fifo *_directory *_dir reload_*",
         Reason.CERTIFICATE: "ssl",
         Reason.COMMAND: "notify notify_master* notify_backup notify_fault notify_stop "
@@ -164,8 +166,7 @@ def _adapt_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
         if entry.name in replacement:
             entry.value, reason = replacement[entry.name]
             file.mark_replaced(entry.name, reason)
-        elif entry.name == "unicast_peer":
-            entry.block = [Entry(address_of(peer)) for peer in PEERS] if IP else []
+        elif entry.name == "unicast_peer":  # see relocate_peers()
             file.mark_replaced(entry.name, Reason.PEERS)
         elif entry.block and entry.name not in _NAME_LISTS:
             _adapt_lines(file, entry, source_ip)
@@ -243,8 +244,9 @@ def _adapt_file(
             "another node, specify a node for each, as in --config A:FILE --config B:FILE"
         )
 
-    if not all(file.parts.values()):
-        file.mark_dropped("include", Reason.PATH)
+    for path, parts in file.parts.items():
+        if not parts:
+            file.mark_missing_include("include", path)
     _adapt_lines(file, root, source_ip)
     _track_service(file, root)
     expected = (
@@ -266,6 +268,35 @@ def read(
         file: [_adapt_file(file, host, network, source_ip) for host in hosts_of(file)]
         for file in files
     }
+
+
+def _peers(instance: Entry) -> list[str]:
+    return [peer.name for block in instance.all("unicast_peer") for peer in block]
+
+
+def relocate_peers(hosts: Sequence[tuple[ConfigFile, str]], index: int, root: Entry) -> None:
+    """Maps each unicast_peer list in `root`, which read() has made of hosts[index]. `hosts` has
+    the file and the conditional host of each node that the files describe."""
+    originals = [instances(_parse(file, host)) for file, host in hosts]
+    for number, instance in enumerate(instances(root)):
+        same = [
+            next((i for i in items if i.value == instance.value), Entry("")) for items in originals
+        ]
+        same[index] = originals[index][number]
+        listed = {peer for item in same for peer in _peers(item)}
+        # Without a source address, a node is one of the hosts that its own list omits.
+        names = [{_source(item)} if _source(item) else listed - {*_peers(item)} for item in same]
+        names[index] = {_source(same[index]) or "-"}
+
+        others = [peer for peer in _peers(instance) if peer not in names[index]]
+        nodes = relocate([*names[index], *others], names) if len(hosts) > 1 else NODES
+        if nodes is None:
+            hosts[index][0].mark_replaced("unicast_peer", Reason.BEHAVIOUR)
+
+        peers = [node for node in nodes or NODES if node != NODE] if others else [NODE]
+        for block in instance.all("unicast_peer"):
+            options = next((peer.value for peer in block), "")
+            block.block = [Entry(address_of(node), options) for node in peers if IP and block.block]
 
 
 # ---- file detection ----
@@ -307,16 +338,9 @@ def _address(file: ConfigFile) -> dict[str, str]:
 def _unicast(file: ConfigFile) -> tuple[str, set[str]]:
     """Returns the source address, if any, and the peers of the first unicast instance."""
     for instance in _first_instances(file):
-        if peers := {peer.name for block in instance.all("unicast_peer") for peer in block}:
+        if peers := {*_peers(instance)}:
             return _source(instance), peers
     return "", set()
-
-
-def _members(file: ConfigFile) -> list[Member]:
-    """Returns [] without a source address: the node may be among its peers. See count_hosts()."""
-    source, peers = _unicast(file)
-    count = len({source, *peers})
-    return [Member()] * count if source and count > 1 else []
 
 
 def count_hosts(files: Sequence[ConfigFile]) -> int:
@@ -333,6 +357,5 @@ KEEPALIVED_FILE = FileKind(
     source="cat /etc/keepalived/keepalived.conf",
     identity=_identity,
     address=_address,
-    members=_members,
     includes=_includes,
 )

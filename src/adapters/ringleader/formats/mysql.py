@@ -14,15 +14,15 @@ _RULES = Rules(
         Reason.PROCESS: "innodb_buffer_pool_size innodb_use_native_aio",
     },
     dropped={
-        Reason.ADDRESS: "*_address *_port *allowlist *whitelist *_endpoints skip_networking "
-        "proxy_protocol_networks mysqlx*",
+        # Semisynchronous replication would wait for replicas outside the cluster.
+        Reason.BEHAVIOUR: "rpl_semi_sync_* skip_networking proxy_protocol_networks",
+        Reason.COMMAND: "wsrep_notify* init_file",
+        Reason.ADDRESS: "*_address *_port *_endpoints mysqlx*",
         Reason.CERTIFICATE: "ssl* *_ssl* tls_* *_tls_* require_secure_transport encrypt_* "
         "*_encrypt_* *_encryption innodb_*encrypt* *_key_management* keyring*",
         Reason.PATH: "*dir *_dirs *_directory *_directories *_file *_filename *_path chroot "
         "language log_basename log_bin_index relay_log_index log_tc secure_file_priv",
         Reason.INSTALLED: "early_plugin_load provider_* query_response_time*",
-        Reason.PEERS: "rpl_semi_sync_*",  # would wait for replicas outside the cluster
-        Reason.COMMAND: "wsrep_notify*",
         Reason.PROCESS: "user daemonize memlock large_pages log_error_* log_output log_syslog* "
         "general_log server_audit* audit_log* key_buffer* aria_pagecache_buffer_size "
         "innodb_buffer_pool_size_* innodb_buffer_pool_chunk_size innodb_buffer_pool_instances "
@@ -30,7 +30,7 @@ _RULES = Rules(
         "innodb_dedicated_server innodb_numa_interleave",
         # Replication filters would exclude our clients' table.
         Reason.ACCESS: "skip_grant_tables validate_password* *_password_check* "
-        "connection_control* pam_* binlog_do_db replicate_*do_*",
+        "connection_control* pam_* binlog_do_db replicate_*do_* *allowlist *whitelist",
     },
 )
 _SERVER_GROUP = re.compile(r"(mysqld|mariadbd?)(-[\d.]+)?|server|client-server|galera")
@@ -82,7 +82,7 @@ def parse(file: ConfigFile) -> Iterator[tuple[ConfigFile, Setting]]:
             file.mark_replaced("!include", Reason.PATH)
             yield from (setting for part in parts for setting in parse(part))
         elif line.startswith("!include"):
-            file.mark_dropped(line.split()[0], Reason.PATH)
+            file.mark_missing_include(line.split()[0], include[1] if include else "*")
         elif header := re.match(r"\[(.+?)\]", line):
             group = header[1].strip().lower()
         elif not group:

@@ -27,7 +27,7 @@ FENCE_PARAMETERS = re.compile(r"delay|pcmk_(delay_.*|.*_timeout|.*_retries|.*_li
 
 PROPERTY_RULES = Rules(
     replaced={Reason.PROCESS: "load-threshold"},
-    dropped={Reason.SERVICE: "stonith-watchdog-timeout have-watchdog"},
+    dropped={Reason.BEHAVIOUR: "stonith-watchdog-timeout have-watchdog"},
 )
 
 _MONITOR_S = 3 if USE_SHORT_TIMEOUTS else 10
@@ -185,7 +185,8 @@ class Cib:
         self._adapt_constraints()
 
         for pair in self._root.findall("crm_config/*/nvpair"):
-            if not self._file.accepts(pair.get("name", ""), None, PROPERTY_RULES):
+            is_off = pair.get("value") in ("false", "0")
+            if not is_off and not self._file.accepts(pair.get("name", ""), None, PROPERTY_RULES):
                 self._remove(pair)
         for alert in () if self._file.runs_commands else self._root.findall("alerts/alert"):
             self._file.mark_dropped(f"alert {alert.get('id')}", Reason.COMMAND)
@@ -226,7 +227,7 @@ class Cib:
         for constraint in list(self._section("constraints")):
             names = {item.get("attribute", "#") for item in constraint.iter("expression")}
             if constraint.tag == "rsc_ticket":
-                reason = Reason.PEERS
+                reason = Reason.BEHAVIOUR
             elif any(not name.startswith("#") for name in names - self._node_attributes):
                 reason = Reason.COMMAND
             else:

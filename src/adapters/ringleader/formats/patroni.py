@@ -1,14 +1,14 @@
 """Parses patroni.yml and the dynamic settings from `patronictl show-config`."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ringleader import UsageError
 from ringleader.assignment import Assignment, FileKind
 from ringleader.config import ConfigFile, Reason, Rules, specific_host, yaml
 from ringleader.formats.postgres import filter_parameters, is_on
-from ringleader.node import MEMBERS
+from ringleader.peers import host_key, relocate
 from ringleader.settings import Tree, merge, pick
 
 TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # Patroni's defaults
@@ -24,26 +24,29 @@ _SECTION = re.compile(
 )
 _DYNAMIC_POSTGRESQL = {"parameters", "recovery_conf", "use_pg_rewind", "use_slots"}
 _FRAGMENT_KEYS = {"name", "tags", "watchdog", "log", "postgresql"}
+_STORES = "etcd3", "etcd", "consul", "zookeeper", "exhibitor", "kubernetes", "raft"
 _CLUSTER_NAMES = "scope", "namespace", "postgresql.authentication.superuser.username"
 
 RULES = Rules(
     replaced={
         Reason.ADDRESS: "*.listen *.connect_address *.use_unix_socket*",
-        Reason.PEERS: "name etcd etcd3 consul zookeeper exhibitor kubernetes raft",
+        Reason.PEERS: "name etcd3",
+        Reason.BEHAVIOUR: " ".join(_STORES[1:]),
         Reason.PATH: "*.data_dir *.bin_dir *.config_dir *.pgpass watchdog.device watchdog.driver",
         Reason.COMMAND: "bootstrap.method *.create_replica_method*",
         Reason.PROCESS: "log",
         Reason.ACCESS: "*.pg_hba *postgresql.database",
     },
     dropped={
-        Reason.ADDRESS: "*.proxy_address restapi.allowlist*",
-        Reason.PATH: "*.custom_conf *.bin_name *.waldir *.xlogdir *.tablespace-mapping *.pwfile",
+        Reason.ADDRESS: "*.proxy_address",
+        Reason.BEHAVIOUR: "*.custom_conf",
+        Reason.PATH: "*.bin_name *.waldir *.xlogdir *.tablespace-mapping *.pwfile",
         Reason.CERTIFICATE: "restapi.*file* restapi.ciphers restapi.verify_client "
         "*.authentication.*.ssl* *.gssencmode *.channel_binding",
         Reason.COMMAND: "*.callbacks *.pre_promote *.before_stop *.post_init *.post_bootstrap "
         "*command",
         Reason.INSTALLED: "*.initdb.*locale* *.initdb.lc-* *.initdb.icu-*",
-        Reason.ACCESS: "ctl restapi.auth* *.pg_ident *.initdb.auth*",
+        Reason.ACCESS: "ctl restapi.auth* restapi.allowlist* *.pg_ident *.initdb.auth*",
     },
     secrets="restapi.auth",
 )
@@ -95,15 +98,17 @@ def _validate(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tr
     return result
 
 
-def _filter(file: ConfigFile, tree: Tree, prefix: str = "") -> Tree:
+def _filter(config: Assignment, file: ConfigFile, tree: Tree, prefix: str = "") -> Tree:
     if tree.get("standby_cluster") or tree.get("citus"):
         raise file.error("standby_cluster and citus need further clusters, and only one runs here")
     if is_on(tree.get("pause")):
         raise file.error("a cluster cannot begin with `pause`: use `call maintenance-on`")
 
     parameters = tree.get("postgresql", {}).pop("parameters", {})
-    kept = file.filter(tree, RULES, prefix)
-    return merge(kept, {"postgresql": {"parameters": filter_parameters(file, parameters)}})
+    parameters = filter_parameters(file, parameters, config.nodes_by_identity("name"))
+    if get_path(tree, "postgresql.create_replica_methods") == ["basebackup"]:  # the default
+        del tree["postgresql"]["create_replica_methods"]
+    return merge(file.filter(tree, RULES, prefix), {"postgresql": {"parameters": parameters}})
 
 
 # ---- file detection ----
@@ -173,19 +178,51 @@ DYNAMIC_FILE = FileKind(
 
 def _rename_upstreams(config: Assignment, trees: Mapping[ConfigFile, Tree]) -> None:
     """Maps each replicatefrom tag to a test node, or drops it if no file has that member."""
-    nodes = {
-        str(trees[file]["name"]): node
-        for node in reversed(MEMBERS)
-        for file in config.files(MEMBER_FILE, node)
-        if "name" in trees[file]
-    }
+    nodes = config.nodes_by_identity("name")
     for file, tree in trees.items():
         upstream = str(tree.get("tags", {}).pop("replicatefrom", ""))
         if upstream in nodes:
             file.mark_replaced("tags.replicatefrom", Reason.PEERS)
             tree["tags"]["replicatefrom"] = nodes[upstream]
         elif upstream:
-            file.mark_dropped("tags.replicatefrom", Reason.PEERS)
+            file.mark_dropped("tags.replicatefrom", Reason.BEHAVIOUR)
+
+
+def _etcd_nodes(config: Assignment, files: Sequence[ConfigFile]) -> list[str] | None:
+    """Returns the nodes that stand for the etcd hosts in one node's files, or [] for its own host.
+    Returns None for all nodes that run etcd."""
+    tree = merge(*(file.yaml() for file in files))
+    store = next((name for name in _STORES if tree.get(name)), "")
+    if not store:
+        files[0].mark_replaced("etcd3", Reason.UNSET)
+        return []
+    if not store.startswith("etcd") or not isinstance(section := tree[store], dict):
+        return None
+
+    for name in sorted(section.keys() & {"use_proxies", "proxy", "username", "cacert", "cert"}):
+        if section[name]:
+            files[-1].mark_dropped(f"{store}.{name}", Reason.BEHAVIOUR)
+
+    name = next((name for name in ("hosts", "host", "url") if section.get(name)), "")
+    hosts = re.findall(r"[\w.:/-]+", str(section.get(name, "")))
+    own = {host_key(value) for file in files for value in _address(file).values()}
+    if hosts and all(not specific_host(host) or host_key(host) in own for host in hosts):
+        return []
+
+    # A host that is no member's cannot be told from a load balancer. Three are a whole cluster.
+    names = config.described_names(MEMBER_FILE)
+    is_beside = {*map(host_key, hosts)} <= {host_key(item) for items in names for item in items}
+    if hosts and is_beside:
+        return relocate(hosts, names)
+    if 0 < len(hosts) < 3:
+        files[-1].mark_replaced(f"{store}.{name}", Reason.BEHAVIOUR)
+    return None
+
+
+def read_etcd_nodes(config: Assignment) -> list[str] | None:
+    """Returns this node's _etcd_nodes(), and records the changes in all nodes' files."""
+    nodes = {files: _etcd_nodes(config, files) for files in config.layers(MEMBER_FILE)}
+    return nodes.get(tuple(config.files(MEMBER_FILE)), [])
 
 
 def read_members(config: Assignment) -> dict[tuple[ConfigFile, ...], Tree]:
@@ -204,7 +241,7 @@ def read_members(config: Assignment) -> dict[tuple[ConfigFile, ...], Tree]:
         if len({str(get_path(configured[files], name)) for files in complete}) > 1:
             raise UsageError(f"the files are of different clusters: they differ in {name}")
 
-    kept = {file: _filter(file, tree) for file, tree in trees.items()}
+    kept = {file: _filter(config, file, tree) for file, tree in trees.items()}
     members = {files: merge(*map(kept.__getitem__, files)) for files in [*configured, ()]}
     first = members[complete[0]] if complete else {}
     cluster = {
@@ -237,7 +274,7 @@ def read_dynamic(config: Assignment) -> Tree:
             file.mark_dropped("bootstrap.dcs", Reason.PEERS)
 
     prefix = "" if shown else "bootstrap.dcs."
-    return merge(*(_filter(file, tree, prefix) for file, tree in chosen.items()))
+    return merge(*(_filter(config, file, tree, prefix) for file, tree in chosen.items()))
 
 
 def read_overrides(overrides: Mapping[str, str]) -> tuple[Tree, Tree]:

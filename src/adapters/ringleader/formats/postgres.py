@@ -3,6 +3,7 @@
 import re
 import shutil
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from pathlib import Path, PurePath
 from typing import Any
 
@@ -22,11 +23,11 @@ RULES = Rules(
     replaced={
         Reason.ADDRESS: "listen_addresses port",
         Reason.PATH: "data_directory config_file hba_file ident_file unix_socket_director*",
-        Reason.PROCESS: "shared_buffers log_destination log_line_prefix log_timezone",
-        Reason.INSTALLED: "lc_*",
+        Reason.PROCESS: "shared_buffers log_destination log_line_prefix log_timezone lc_*",
     },
     dropped={
-        Reason.PEERS: "primary_conninfo primary_slot_name recovery_target*",
+        Reason.PEERS: "primary_conninfo primary_slot_name",
+        Reason.BEHAVIOUR: "recovery_target*",
         Reason.CERTIFICATE: "ssl ssl_* krb_*",
         Reason.PATH: "include* *_file *_directory dynamic_library_path *_tablespace* log_file*",
         Reason.COMMAND: "*_command archive_library",
@@ -128,6 +129,8 @@ def filter_with_includes(
     for owner, name, value in _with_includes(file):
         if owner.parts.get(_included_path(name, value)):
             owner.mark_replaced(name, Reason.PATH)
+        elif name == "include":
+            owner.mark_missing_include(name, value)
         else:
             settings |= filter_settings(owner, {name: value})
     return settings
@@ -156,33 +159,47 @@ def _installed_libraries(file: ConfigFile, name: str, value: object) -> str:
     return ",".join(filter(is_installed, libraries))
 
 
-def _wildcard_standbys(file: ConfigFile, name: str, value: str) -> str:
-    """Replaces the standby names with a wildcard, and preserves the required count."""
-    count, bracket, _ = value.partition("(")
-    replacement = f"{count}(*)" if bracket else "*"
-    if replacement != value:
-        file.mark_replaced(name, Reason.PEERS)
-    return replacement
+def _relocate_standbys(file: ConfigFile, name: str, value: str, nodes: Mapping[str, str]) -> str:
+    """Replaces the standby names with those of their nodes, or else all with a wildcard. Preserves
+    the required count."""
+    count, _, listed = value.rpartition("(")
+    standbys = re.findall(r'[^\s,")]+', listed.lower())
+    known = {"*": "*", **{old.lower(): f'"{new}"' for old, new in nodes.items()}}
+    is_known = all(standby in known for standby in standbys)
+    if standbys != ["*"]:
+        file.mark_replaced(name, Reason.PEERS if is_known else Reason.BEHAVIOUR)
+
+    replacement = ", ".join(known[standby] for standby in standbys) if is_known else "*"
+    return f"{count}({replacement})" if count else replacement
 
 
-def filter_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
-    """Returns the PostgreSQL settings, adapted to the test."""
+def _is_harmless(name: str, value: object) -> bool:
+    """Returns true for a setting that RULES would drop, but that needs nothing from its machine."""
+    is_disabled = value == "" if name.endswith("_command") else name == "ssl" and not is_on(value)
+    return is_disabled or (name == "recovery_target_timeline" and value in ("latest", "current"))
+
+
+def filter_parameters(
+    file: ConfigFile, parameters: Mapping[str, Any], nodes: Mapping[str, str]
+) -> Tree:
+    """Returns the PostgreSQL settings, adapted to the test. `nodes` maps the user's names of
+    standbys to nodes."""
     kept = {}
     for name, value in parameters.items():
         if name.endswith("_preload_libraries"):
             kept[name] = _installed_libraries(file, name, value)
         elif name == "synchronous_standby_names" and value:
-            kept[name] = _wildcard_standbys(file, name, str(value))
+            kept[name] = _relocate_standbys(file, name, str(value), nodes)
         elif name == "archive_command" and value and not file.runs_commands:
             file.mark_replaced(name, Reason.COMMAND)
             kept[name] = "true"  # if unset, WAL piles up and repmgr refuses a switchover
-        elif file.accepts(name, value, RULES):
+        elif _is_harmless(name, value) or file.accepts(name, value, RULES):
             kept[name] = value
     return kept
 
 
-def filter_server_settings(file: ConfigFile) -> Tree:
-    return filter_with_includes(file, filter_parameters)
+def filter_server_settings(file: ConfigFile, nodes: Mapping[str, str]) -> Tree:
+    return filter_with_includes(file, partial(filter_parameters, nodes=nodes))
 
 
 # ---- file detection ----

@@ -19,8 +19,10 @@ RULES = Rules(
     replaced={
         Reason.ADDRESS: "conninfo.host* conninfo.port",
         Reason.PEERS: "node_id node_name",
-        Reason.PATH: "data_directory *_bindir pg_basebackup_options",
-        Reason.COMMAND: "promote_command follow_command service_*_command ssh_options",
+        Reason.PATH: "data_directory *_bindir",
+        Reason.PROCESS: "ssh_options",
+        Reason.BEHAVIOUR: "pg_basebackup_options",
+        Reason.COMMAND: "promote_command follow_command service_*_command",
     },
     dropped={
         Reason.ADDRESS: "conninfo.service",
@@ -31,6 +33,16 @@ RULES = Rules(
         Reason.PROCESS: "log_facility log_level",
         Reason.ACCESS: "conninfo.password use_primary_conninfo_password",
     },
+)
+
+# The usual commands, which only need our paths. Captures the arguments of repmgr.
+_OPTION = r"(?:-f|--config-file)[ =]?[\w./-]+|--log-to-file|--verbose|-v|(?:-L|--log-level)[ =]?\w+"
+_ARGUMENT = (
+    r"standby|promote|follow|--siblings-follow|--upstream-node-id[ =]%n|--(?:no-)?wait|-[wW]"
+)
+_REPMGR_COMMAND = re.compile(rf"(?:[\w./-]*/)?repmgr((?: +(?:{_OPTION}|{_ARGUMENT}))+)")
+_SERVICE_COMMAND = re.compile(
+    r"(sudo +)?([\w./-]*/)?(systemctl|service|pg_ctl(cluster)?) [\w@./ -]+"
 )
 
 _DISTINCTIVE_NAME = re.compile(
@@ -55,6 +67,22 @@ def with_parsed_conninfo(file: ConfigFile, settings: Mapping[str, str]) -> Tree:
 
 
 def _filter(file: ConfigFile, settings: Tree) -> Tree:
+    """Filters one setting. A command that only runs repmgr becomes the list of its arguments."""
+    [(name, value)] = settings.items()
+    if name in ("promote_command", "follow_command") and (
+        match := _REPMGR_COMMAND.fullmatch(value)
+    ):
+        file.mark_replaced(name, Reason.PATH)
+        return {name: re.sub(rf"(?<= )({_OPTION})", "", match[1]).split()}
+
+    verb = name.removeprefix("service_").removesuffix("_command")
+    if (
+        name == f"service_{verb}_command"
+        and _SERVICE_COMMAND.fullmatch(value)
+        and verb in value.split()
+    ):
+        file.mark_replaced(name, Reason.PROCESS)
+        return {}
     return file.filter(with_parsed_conninfo(file, settings), RULES)
 
 

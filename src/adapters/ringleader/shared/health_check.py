@@ -6,10 +6,11 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from ringleader.errors import attempt
+from ringleader.haproxy import STAND_IN_CHECK_PORT
 from ringleader.membership import registered_as
 from ringleader.node import NODE
 
-CHECK_PORT = 9200
+CHECK_PORT = STAND_IN_CHECK_PORT
 
 
 def serve_health_check(accepts_clients: Callable[[], bool]) -> None:

@@ -4,19 +4,28 @@ import os
 import re
 import shutil
 from abc import abstractmethod
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 from ringleader import Client, Failed, Library, Option, Refused, System, UsageError, action
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Rules
+from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.mysql import Setting, as_lines, filter_setting, option_file, parse
-from ringleader.membership import activate_spare, become_spare, spare_option
+from ringleader.formats.mysql import (
+    Setting,
+    as_lines,
+    filter_setting,
+    is_off,
+    option_file,
+    parse,
+    value_of,
+)
+from ringleader.membership import activate_spare, become_spare, registered_as, spare_option
 from ringleader.network import Reconnector
-from ringleader.node import HAS_CLIENTS, NODE, NODE_DIR, RUN_DIR, write_lines
+from ringleader.node import HAS_CLIENTS, NODE, NODE_DIR, NODES, RUN_DIR, write_lines
+from ringleader.peers import joining_order, relocate
 from ringleader.process import add_wrapper, require_program, run_program
 from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check, port_of
@@ -175,7 +184,7 @@ class MysqlBase(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        [kind] = self.config_kinds
+        self.kind = kind = self.config_kinds[0]
         self.program = self.program_names[0]
         self.has_file = bool(self.config.files(kind))
         self.user_config = [
@@ -313,6 +322,68 @@ class MysqlCluster(MysqlBase):
 
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT, check_pattern="mysql-check")
     spare = spare_option()
+
+    seeds_name: str  # the setting with the hosts that a server contacts to join
+    bootstrap_name: str  # the setting that makes it found a new cluster instead
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self._written = {
+            files: [line for file in files for _, line in parse(file)]
+            for files in [(), *self.config.layers(self.kind)]
+        }
+        for files, lines in self._written.items():
+            if self._relocate_seeds(lines) is None:
+                files[-1].mark_replaced(self.seeds_name, Reason.BEHAVIOUR)
+
+    def written_settings(self, node: str = NODE) -> list[Setting]:
+        """Returns the settings in a node's files, before any is replaced."""
+        return self._written[tuple(self.config.files(self.kind, node))]
+
+    def list_missing(self, names: Collection[str]) -> None:
+        """Like list_defaults(), for the `names` that the files of any node lack, and the seeds."""
+        for files in self.config.layers(self.kind):
+            lines = self._written[files]
+            configured = {line.name for line in (*lines, *as_lines(self.overrides))}
+            for name in *names, *([] if self._omits_seeds(lines) else [self.seeds_name]):
+                if name not in configured:
+                    files[0].mark_replaced(name, Reason.UNSET)
+
+    def _has_seeds(self, lines: Sequence[Setting]) -> bool:
+        return any(line.name == self.seeds_name for line in lines)
+
+    def _omits_seeds(self, lines: Sequence[Setting]) -> bool:
+        """Returns true if a node's files configure the cluster, but only others have seeds."""
+        is_clustered = any(line.name.startswith(("wsrep_", "group_replication_")) for line in lines)
+        others = any(map(self._has_seeds, self._written.values()))
+        return is_clustered and others and not self._has_seeds(lines)
+
+    def _relocate_seeds(self, lines: Sequence[Setting]) -> list[str] | None:
+        text = value_of(lines, self.seeds_name).removeprefix("gcomm://").partition("?")[0]
+        return relocate(re.findall(r"[^\s,]+", text), self.config.described_names(self.kind))
+
+    def seeds(self, node: str = NODE) -> list[str] | None:
+        """Returns the nodes that stand for a node's seeds, or None if the setting stays missing."""
+        lines = self.written_settings(node)
+        if self._omits_seeds(lines):
+            return None
+        seeds = self._relocate_seeds(lines) if self._has_seeds(lines) else None
+        return list(NODES) if seeds is None else seeds
+
+    def always_bootstraps(self, node: str) -> bool:
+        """Returns true if a node's files make it found a new cluster at each start."""
+        return not is_off(value_of(self.written_settings(node), self.bootstrap_name, "off"))
+
+    def joining_order(self) -> list[str]:
+        """Returns the initial members. The first founds the cluster, and the others join it."""
+        members = registered_as("member")
+        founders = list(filter(self.always_bootstraps, members))
+        if len(founders) > 1:
+            raise UsageError(
+                f"with these files, {founders[0]} and {founders[1]} each found a new cluster: add "
+                "the files of the nodes that join"
+            )
+        return joining_order({node: self.seeds(node) or () for node in members}, *founders)
 
     @abstractmethod
     def has_joined(self) -> bool: ...

@@ -265,7 +265,6 @@ class PostgresBase(System):
             "PGUSER": self.superuser,
             **({"PGPASSWORD": self.password} if self.password else {}),
             "PGDATABASE": "postgres",
-            "PGSSLMODE": "disable",
             "POSTGRES_HOST": "{host}",
             "POSTGRES_PORT": str(port),
         }
@@ -277,7 +276,6 @@ class PostgresBase(System):
             "PGPORT": str(PORT),
             "PGUSER": self.superuser,
             "PGDATABASE": "postgres",
-            "PGTARGETSESSIONATTRS": None,
         }
 
     # ---- starting without a manager ----
@@ -382,7 +380,6 @@ class PostgresCluster(PostgresBase):
         return {
             "DATABASE_URL": self._url(f"{{hosts:{PORT}}}") + "?target_session_attrs=read-write",
             "PGHOST": "{hosts}",
-            "PGTARGETSESSIONATTRS": "read-write",
         }
 
     @abstractmethod

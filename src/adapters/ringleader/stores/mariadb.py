@@ -56,7 +56,8 @@ class Mariadb(MysqlBase):
 
     It accepts any user name and password. A database that does not exist is created when a client
     first connects to it: that attempt fails, and a later one succeeds. What init=FILE creates is in
-    each such database, too.
+    each such database, too. After a `wipe`, the server begins again with a new data directory and
+    `init`, as its container image does.
 
         ringleader --store 'mariadb init=schema.sql wait_timeout=5' --works 'job done' -- ./service
 

@@ -37,14 +37,15 @@ def create_missing(line: str) -> None:
 
 def filter_without_standbys(file: ConfigFile, settings: Tree) -> Tree:
     if settings.pop("synchronous_standby_names", ""):
-        file.mark_dropped("synchronous_standby_names", Reason.PEERS)
-    return filter_parameters(file, settings)
+        file.mark_dropped("synchronous_standby_names", Reason.BEHAVIOUR)
+    return filter_parameters(file, settings, {})
 
 
 class Postgres(PostgresBase):
     """One PostgreSQL server, which accepts any password. A role or a database that does not exist
     is created when a client first asks for it: that attempt fails, and a later one succeeds. Every
-    such role is a superuser. What `init` creates is in each database.
+    such role is a superuser. What `init` creates is in each database. After a `wipe`, the server
+    begins again with a new database and `init`, as its container image does.
 
     Several files of --config are layered. `programs` needs all of PostgreSQL's programs. The
     command line takes any setting of postgresql.conf:

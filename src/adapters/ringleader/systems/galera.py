@@ -6,6 +6,7 @@ import shutil
 import signal
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 from ringleader import Advice, Client, Cost, Failed, Refused, Role, UsageError, action
@@ -49,11 +50,11 @@ SHORT_OPTIONS = {
     "evs.inactive_timeout": "PT6S",
     "evs.keepalive_period": "PT0.5S",
 }
+DEFAULT_CACHE_MIB = 128  # Galera's gcache.size
 OPTION_RULES = Rules(
-    replaced={Reason.PROCESS: "gcache.size"},
     dropped={
+        Reason.BEHAVIOUR: "pc.bootstrap gmcast.mcast_*",
         Reason.ADDRESS: "base_host *_port *_addr ist.recv_bind",
-        Reason.PEERS: "pc.bootstrap",
         Reason.PATH: "base_dir gcache.dir gcache.name",
         Reason.CERTIFICATE: "socket.ssl*",
         Reason.PROCESS: "gcache.*_size",
@@ -91,8 +92,10 @@ def with_galera(server: str, text: str) -> str:
     return ", Galera ".join([server, *re.findall(r"(?:26\.)?(\d[\d.]*\d)", text)[:1]])
 
 
-def cluster_address() -> str:
-    return "gcomm://" + ",".join(registered_as("member", "arbiter", "spare"))
+def exceeds_default_cache(size: str) -> bool:
+    if not (match := re.fullmatch(r"(\d+)([KMGT]?)", size.upper())):
+        return False
+    return int(match[1]) << 10 * " KMGT".index(match[2] or " ") > DEFAULT_CACHE_MIB << 20
 
 
 def record_arbiter_state(line: str) -> None:
@@ -125,9 +128,10 @@ class Galera(MysqlCluster):
         ringleader -- galera evs.suspect_timeout=PT10S A:pc.weight=2 --wsrep-sync-wait=1
 
     Give each fragment of my.cnf with --config. They are layered, unless they differ in the node's
-    name, address or server_id. gcomm:// is a list of seeds, so -n decides the size. The command
-    line takes any setting of my.cnf, and those with a dot go into wsrep_provider_options.
-    gcache.size is 16M unless it is given there.
+    name, address or server_id. gcomm:// is a list of seeds, so -n decides the size. A partial
+    list stays partial, and a node with an empty one founds a new cluster at each start. The command
+    line takes any setting of my.cnf, and those with a dot go into wsrep_provider_options. Unless it
+    is given there, gcache.size is at most 128M, and 16M without a file.
 
     `programs` takes mariadbd, garbd or both, and libgalera_smm.so from the `lib` next to them.
     `upgrade-to` takes a release of the same series of MariaDB.
@@ -160,15 +164,17 @@ class Galera(MysqlCluster):
     cluster_wide = ("wsrep_cluster_name", "wsrep_sst_method")
     other_system_prefixes = {"group_replication_": "mysql"}
     reported = ("wsrep_cluster_name", "wsrep_sync_wait", "wsrep_sst_method")
+    seeds_name = "wsrep_cluster_address"
+    bootstrap_name = "wsrep_new_cluster"
     rules = Rules(
         replaced={
             Reason.ADDRESS: "wsrep_node_address wsrep_node_name",
-            Reason.PEERS: "wsrep_cluster_address",
+            Reason.PEERS: seeds_name,
             Reason.PATH: "wsrep_provider",
             Reason.PROCESS: "innodb_log_file_size",
             Reason.ACCESS: "wsrep_sst_auth",
         },
-        dropped={Reason.PEERS: "wsrep_sst_donor wsrep_new_cluster wsrep_start_position"},
+        dropped={Reason.BEHAVIOUR: "wsrep_sst_donor wsrep_start_position"},
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
@@ -188,13 +194,19 @@ class Galera(MysqlCluster):
         # Galera's timeouts must be consistent, so ours are not mixed with the user's.
         is_short = USE_SHORT_TIMEOUTS and "evs." not in value_of(self.user_config, OPTIONS)
         self.provider_options = (SHORT_OPTIONS if is_short else {}) | self.configured_options
-        self.list_defaults(DEFAULTS, (line.name for line in self.user_settings()))
-        self.list_defaults(["gcache.size"], self.configured_options)
+        self.list_missing([*DEFAULTS, "wsrep_provider"])
+        if self.config_files:
+            self.cost = replace(self.cost, disk_mib=self.cost.disk_mib + DEFAULT_CACHE_MIB)
 
     def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
         if line.name == OPTIONS:
             options = file.filter(split_options(line.value), OPTION_RULES)
+            if exceeds_default_cache(options.get("gcache.size", "")):
+                file.mark_replaced("gcache.size", Reason.PROCESS)
+                del options["gcache.size"]
             return [Setting(OPTIONS, join_options(options))]
+        if line.name == "wsrep_provider" and line.value.lower() == "none":
+            return [line]
 
         is_builtin = line.value in ("rsync", "rsync_wan", "mariabackup")
         if line.name == "wsrep_sst_method" and not is_builtin and not self.run_commands:
@@ -240,17 +252,28 @@ class Galera(MysqlCluster):
         libraries = [directory / "libgalera_smm.so" for directory in directories]
         return next(filter(Path.exists, libraries), libraries[-1])
 
+    def always_bootstraps(self, node: str) -> bool:
+        return self.seeds(node) == [] or super().always_bootstraps(node)
+
+    def _cluster_address(self) -> str:
+        servers = registered_as("member", "arbiter", "spare")
+        listed = self.seeds()
+        seeds = [node for node in servers if listed is None or node in listed]
+        _, mark, options = value_of(self.written_settings(), self.seeds_name).partition("?")
+        return f"gcomm://{','.join(seeds)}{mark}{options}"
+
     def _server_command(self) -> list[str]:
         managed = {
             **DEFAULTS,
             "wsrep_provider": self._provider(),
             "wsrep_cluster_name": self.cluster_name,
-            "wsrep_cluster_address": cluster_address(),
+            **({} if self.seeds() is None else {self.seeds_name: self._cluster_address()}),
             "wsrep_node_name": self.config.identity_owner("wsrep_node_name"),
             "wsrep_node_address": IP,
             "wsrep_sst_auth": "root:",
         }
-        options = Setting(OPTIONS, join_options({"gcache.size": "16M", **self.provider_options}))
+        cache = {} if self.config_files else {"gcache.size": "16M"}
+        options = Setting(OPTIONS, join_options(cache | self.provider_options))
         # As root, the rsync that copies the data would turn into `nobody`.
         command = [
             *unprivileged_prefix(),
@@ -269,7 +292,7 @@ class Galera(MysqlCluster):
         return command
 
     def _run_arbiter(self) -> int:
-        wait_until(lambda: WAS_READY or is_synced(registered_as("member")[-1]), every_s=0.3)
+        wait_until(lambda: WAS_READY or is_synced(self.joining_order()[-1]), every_s=0.3)
         options = {  # garbd rejects data-related options
             name: value
             for name, value in self.provider_options.items()
@@ -279,7 +302,7 @@ class Galera(MysqlCluster):
             "garbd",
             f"--group={self.cluster_name}",
             f"--name={self.config.identity_owner('wsrep_node_name')}",
-            f"--address={cluster_address()}",
+            f"--address={self._cluster_address()}",
             f"--workdir={NODE_DIR}",
             f"--options={join_options(options)}",
         ]
@@ -291,7 +314,7 @@ class Galera(MysqlCluster):
             return self._run_arbiter()
 
         DATA.mkdir(exist_ok=True)
-        initial_members = registered_as("member")
+        initial_members = self.joining_order()
         if not WAS_READY and initial_members[0] == NODE:
             self.install_mariadb(DATA, self.init_script())
             NEW_CLUSTER.set()

@@ -21,8 +21,10 @@ from ringleader.formats.keepalived import (
     SOURCE_IP,
     Entry,
     count_hosts,
+    hosts_of,
     instances,
     read,
+    relocate_peers,
 )
 from ringleader.node import (
     IP,
@@ -184,21 +186,26 @@ class Keepalived(VirtualIpSystem):
 
         owner = self.config.identity_owner(SOURCE_IP)
         hosts = read(files, address_of(owner) if NODE in NODES and owner != NODE else IP)
-        if not self.config.members and (listed := count_hosts(files)) > 1:
+        if (listed := count_hosts(files)) > 1:
             self.config.members = [Member()] * max(listed, len(files))
         self.nodes = max(2, self.config.highest_node + 1, *map(len, hosts.values()))
 
         # Nodes that share a file take its hosts in order. Extra nodes copy the last host.
-        local = self.config.files(KEEPALIVED_FILE)
-        file = (local or files)[0]
-        earlier = NODES[: max(0, NUMBER - 1)]
-        turn = sum(self.config.files(KEEPALIVED_FILE, node) == local for node in earlier)
+        by_node = [(items or files)[0] for items in self.config.files_by_node(KEEPALIVED_FILE)]
+        turns = [(file, by_node[:index].count(file)) for index, file in enumerate(by_node)]
+        places = [(file, min(turn, len(hosts[file]) - 1)) for file, turn in turns]
+        described = places[: self.nodes if len(set(places)) > 1 else 1]
+        names = [(file, hosts_of(file)[turn]) for file, turn in described]
+        for file, turn in dict.fromkeys(described):
+            relocate_peers(names, described.index((file, turn)), hosts[file][turn][0])
+
+        file, turn = turns[max(0, NUMBER - 1)]
         last = len(hosts[file]) - 1
         root, instance = hosts[file][min(turn, last)]
         if not file.nodes and turn > last:
             self._rank_lower(root, turn - last)
         if not file.nodes and len(files) == 1 and last == 0:
-            file.mark_replaced("state and priority (except on the first node)", Reason.PEERS)
+            file.mark_replaced("state and priority (except on the first node)", Reason.BEHAVIOUR)
         return root, instance
 
     @staticmethod

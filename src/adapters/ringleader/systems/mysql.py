@@ -5,6 +5,7 @@ import shutil
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
+from uuid import UUID
 
 from ringleader import Advice, Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import PrimaryClient
@@ -19,6 +20,7 @@ from ringleader.node import (
     NODE,
     NODE_DIR,
     NODES,
+    NUMBER,
     RUN_DIR,
     SHARED_DIR,
     SPARE,
@@ -30,7 +32,7 @@ from ringleader.node import (
 )
 from ringleader.process import Process
 from ringleader.proxy import proxies
-from ringleader.server import Server
+from ringleader.server import Server, start_server
 from ringleader.settings import seconds
 from ringleader.shared.health_check import serve_health_check
 from ringleader.shared.mysql import (
@@ -156,9 +158,10 @@ def is_leader() -> bool:
         return member.role().name == "leader"
 
 
-def server_uuid(node: str) -> str:
-    """Returns a node's server UUID. The lowest UUID wins an election tie."""
-    return f"00000000-0000-0000-0000-{NODES.index(node) + 1:012}"
+def create_empty_data() -> None:
+    """Creates a data directory with only the accounts and the schema."""
+    shutil.rmtree(DATA, ignore_errors=True)
+    shutil.copytree(EMPTY_DATA, DATA, ignore=shutil.ignore_patterns("auto.cnf"))
 
 
 def start_new_group() -> None:
@@ -176,7 +179,13 @@ def leave_group() -> None:
         admin_query(statement)
 
 
-def set_up(server: Process, was_wiped: bool) -> None:
+def set_recovery_user() -> None:
+    channel = "group_replication_recovery"
+    admin_query(f"change replication source to source_user = 'root' for channel '{channel}'")
+    JOINED.set()
+
+
+def set_up(server: Process, initial_members: Sequence[str]) -> None:
     """Sets up replication on a new server. The initial members join sequentially, because a group
     rejects a member while another is joining."""
 
@@ -184,22 +193,18 @@ def set_up(server: Process, was_wiped: bool) -> None:
         wait_until(lambda: server.poll() is not None or condition(), every_s=0.3)
 
     wait_for(lambda: group_of(NODE))
-    channel = "group_replication_recovery"
-    admin_query(f"change replication source to source_user = 'root' for channel '{channel}'")
-    JOINED.set()
-
-    initial_members = registered_as("member")
+    set_recovery_user()
     if not WAS_READY and initial_members[0] == NODE:
         start_new_group()
-    elif not was_wiped:
+    else:
         wait_for(lambda: WAS_READY or is_online(initial_members[initial_members.index(NODE) - 1]))
         admin_query("start group_replication")
 
 
-def set_up_if_new(server: Process, was_wiped: bool) -> None:
+def set_up_if_new(server: Process, initial_members: Sequence[str]) -> None:
     try:
         if not JOINED:
-            set_up(server, was_wiped)
+            set_up(server, initial_members)
     except failures() as error:
         log(f"Replication has not been set up: {error}")
         if not WAS_READY:  # the server's log shows the configuration error
@@ -215,9 +220,10 @@ class Mysql(MysqlCluster):
         ringleader -- mysql --group-replication-unreachable-majority-timeout=5
 
     Give each fragment of my.cnf with --config. They are layered, unless they differ in server_id or
-    the member's address. The group's seeds are not a member list, so -n sets the size. The command
-    line takes any setting of my.cnf. With group_replication_start_on_boot=off, a member that has
-    restarted waits for `rejoin`. So does a member that has lost its disk. `programs` needs mysqld.
+    the member's address. The group's seeds are not a member list, so -n sets the size. A partial
+    list stays partial. The command line takes any setting of my.cnf. With
+    group_replication_start_on_boot=off, a member that has restarted waits for `rejoin`. One that
+    has lost its disk runs no server until `provision`. `programs` needs mysqld.
 
     Roles, as each member reports them:
         leader        is PRIMARY and writable, and reaches a majority
@@ -235,7 +241,7 @@ class Mysql(MysqlCluster):
     )
     ports = {PORT: "mysql", XCOM_PORT: "xcom"}
     preparations = {"kill-all": "disable-autostart"}
-    procedures = {"kill-all": "restart-group", "wipe": "rejoin"}
+    procedures = {"kill-all": "restart-group", "wipe": "provision"}
     is_thread_safe = True
     cost = Cost(millicores=115, memory_mib=675, disk_mib=150)
     advice = Advice(
@@ -265,15 +271,16 @@ class Mysql(MysqlCluster):
         "group_replication_consistency",
         "sync_binlog",
     )
+    seeds_name = "group_replication_group_seeds"
+    bootstrap_name = "group_replication_bootstrap_group"
     rules = Rules(
         replaced={
             Reason.ADDRESS: "group_replication_local_address",
-            Reason.PEERS: "server_id group_replication_group_seeds *_bootstrap_group",
+            Reason.PEERS: f"server_id {seeds_name}",
             Reason.PROCESS: redo_size_name,
-            Reason.ACCESS: "group_replication_recovery_get_public_key",
         },
         dropped={
-            Reason.PEERS: "group_replication_force_members",
+            Reason.BEHAVIOUR: "group_replication_force_members",
             Reason.ACCESS: "authentication_*",
         },
     )
@@ -289,7 +296,7 @@ class Mysql(MysqlCluster):
         self._local = Reconnector(Member, [NODE])
 
         user_settings = self.user_settings()
-        self.list_defaults(DEFAULTS, (line.name for line in user_settings))
+        self.list_missing(DEFAULTS)
         self.has_many_leaders = is_off(
             value_of(user_settings, "group_replication_single_primary_mode")
         )
@@ -332,13 +339,14 @@ class Mysql(MysqlCluster):
         return ",".join(f"{node}:{self.group_port}" for node in nodes)
 
     def _server_command(self) -> list[str]:
+        seeds = (node for node in registered_as("member", "spare") if node in (self.seeds() or ()))
         managed = {
             "mysqlx": 0,
             "server_id": NODES.index(self.config.identity_owner("server_id")) + 1,
             **DEFAULTS,
             "plugin_load_add": "group_replication.so",
             "group_replication_local_address": self._addresses([NODE]),
-            "group_replication_group_seeds": self._addresses(registered_as("member", "spare")),
+            self.seeds_name: f"'{self._addresses(seeds)}'",
             "group_replication_recovery_get_public_key": "on",
             **SHORT_SETTINGS,
         }
@@ -346,18 +354,23 @@ class Mysql(MysqlCluster):
         return [*self.command([*as_lines(managed), *self.user_settings()]), *AS_ROOT, *waits]
 
     def start(self) -> int:
-        on_start = partial(set_up_if_new, was_wiped=bool(WAS_READY) and not SPARE)
+        was_wiped = bool(WAS_READY) and not SPARE and not JOINED
         register_as("spare" if self.spare else "member")
-        if not JOINED:
-            shutil.rmtree(DATA, ignore_errors=True)
-            shutil.copytree(EMPTY_DATA, DATA)
-            write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={server_uuid(NODE)}"])
+        on_start = partial(set_up_if_new, initial_members=self.joining_order())
+        if not JOINED and not was_wiped:
+            create_empty_data()
+        if not WAS_READY:  # the lowest UUID wins an election tie
+            write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={UUID(int=NUMBER)}"])
 
         # Lets the server exit for a restart, as after a clone.
         os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())
         serve_health_check(is_leader)
         return Server(
-            self._server_command, self.restart, config_error=CONFIG_ERROR, on_start=on_start
+            self._server_command,
+            self.restart,
+            autostart=not was_wiped,
+            config_error=CONFIG_ERROR,
+            on_start=None if was_wiped else on_start,
         ).run()
 
     # ---- monitoring ----
@@ -391,7 +404,8 @@ class Mysql(MysqlCluster):
 
         eligible = sorted(node for node in group if group[node] == ("ONLINE", "SECONDARY"))
         successor = choose_successor(eligible, target)
-        admin_query(f"select group_replication_set_as_primary('{server_uuid(successor)}')")
+        query = f"select member_id from {MEMBERS_TABLE} where member_host = '{successor}'"
+        admin_query(f"select group_replication_set_as_primary('{admin_query(query)[0][0]}')")
         return f"{successor} is the primary"
 
     @action
@@ -416,7 +430,10 @@ class Mysql(MysqlCluster):
     def rejoin(self) -> str:
         """STOP GROUP_REPLICATION, and START GROUP_REPLICATION, unless the member is in the group
 
-        See "Adding Instances to the Group" and "Auto-Rejoin" in the manual."""
+        See "Auto-Rejoin" in the manual."""
+        if not DATA.exists():
+            raise Refused(f"{NODE} has no data directory, and needs `provision`")
+
         wait_until(lambda: JOINED and group_of(NODE), every_s=0.3)
         if is_in_group():
             return f"{NODE} is in the group, so nothing was done"
@@ -424,6 +441,22 @@ class Mysql(MysqlCluster):
         leave_group()
         admin_query("start group_replication")
         return f"{NODE} has started replication"
+
+    @action
+    def provision(self) -> str:
+        """Initializes a member that has lost its disk, with a new UUID, the accounts and the
+        initial schema. Then sets its recovery user, and starts replication.
+
+        See "Adding Instances to the Group" in the manual."""
+        if JOINED or SPARE:
+            return f"{NODE} needs no data directory, so nothing was done"
+
+        create_empty_data()
+        start_server()
+        wait_until(lambda: group_of(NODE), OPERATOR_TIMEOUT_S, every_s=0.3)
+        set_recovery_user()
+        admin_query("start group_replication")
+        return f"{NODE} has been initialized, and has started replication"
 
     @action
     def disable_autostart(self) -> str:

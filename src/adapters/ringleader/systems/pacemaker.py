@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from ringleader import Advice, Cost, Failed, Refused, Role, UsageError, action, virtual_ip
-from ringleader.config import ConfigFile
+from ringleader.config import ConfigFile, Reason
 from ringleader.errors import attempt, wait_until
 from ringleader.formats import corosync as corosync_conf
 from ringleader.formats.corosync import COROSYNC_CONF
@@ -267,6 +267,7 @@ class Pacemaker(VirtualIpSystem):
         self.user_config = parsed[0] if parsed else corosync_conf.Corosync()
         self.properties = {name: value for name, value in self.overrides.items() if "." not in name}
         self.corosync = self._corosync_settings()
+        self._list_differences()
         self.has_device = bool(with_prefix(self.corosync, "quorum.device."))
         self._has_joined = False
         self._membership_thread = threading.Thread(target=self._watch_membership, daemon=True)
@@ -317,6 +318,15 @@ class Pacemaker(VirtualIpSystem):
             managed["quorum.two_node"] = "1"
         self.list_defaults((name for name in managed if name.startswith("quorum.")), configured)
         return managed | configured | COROSYNC_PROCESS
+
+    def _list_differences(self) -> None:
+        """Reports where we complete one node's corosync.conf. All get the same nodelist."""
+        for file in self.config.all_files(COROSYNC_CONF):
+            parsed = corosync_conf.read(file)
+            if len(parsed.names) < 2 or parsed.addresses != self.user_config.addresses:
+                file.mark_replaced("nodelist", Reason.BEHAVIOUR)
+            if "quorum.provider" not in parsed.settings | self.overrides:
+                file.mark_replaced("quorum.provider", Reason.UNSET)
 
     def _original_names(self) -> list[str]:
         """Returns the user's node names from the CIB, in Corosync's order."""

@@ -14,7 +14,7 @@ from dataclasses import replace
 from typing import Any
 
 from ringleader import Cost, Failed, Library, Option, Refused, Role, UsageError, action
-from ringleader.config import yaml
+from ringleader.config import ConfigFile, yaml
 from ringleader.errors import wait_until
 from ringleader.formats.patroni import (
     DYNAMIC_FILE,
@@ -23,6 +23,7 @@ from ringleader.formats.patroni import (
     as_flags,
     get_path,
     read_dynamic,
+    read_etcd_nodes,
     read_members,
     read_overrides,
 )
@@ -53,6 +54,7 @@ from ringleader.node import (
     USE_SHORT_TIMEOUTS,
     WAS_READY,
     Marker,
+    address_of,
     fence,
     log,
     write_lines,
@@ -250,7 +252,8 @@ class Patroni(PostgresCluster):
             raise UsageError("with the tag nofailover no node may lead: add the others' files")
 
         dynamic = read_dynamic(self.config) if self.config_files else DEBIAN_SETTINGS
-        self.postgresql_conf = merge(*self.config.parse(SERVER_FILE, filter_server_settings))
+        self.postgresql_conf = merge(*self.config.parse(SERVER_FILE, self._filter_server_file))
+        self._listed_etcd_nodes = read_etcd_nodes(self.config)
 
         # The three timeouts must be consistent, so all or none are shortened.
         short = SHORT_TIMEOUTS if USE_SHORT_TIMEOUTS and not dynamic.keys() & TIMEOUTS else {}
@@ -270,19 +273,19 @@ class Patroni(PostgresCluster):
             members[tuple(self.config.files(MEMBER_FILE))],
             local_overrides,
         )
-        configured = merge(self.dynamic, self.member)
-        names = (f"postgresql.basebackup.{flag}" for flag in QUICK_COPY)
-        self.list_defaults(name for name in names if get_path(configured, name) is None)
 
         self.superuser = get_path(self.member, "postgresql.authentication.superuser.username")
         self.password = get_path(self.member, "postgresql.authentication.superuser.password", "")
         self.command = [*unprivileged_prefix(), "patroni", "patroni.yml"]
 
+    def _filter_server_file(self, file: ConfigFile) -> Tree:
+        return filter_server_settings(file, self.config.nodes_by_identity("name"))
+
     def _common_parameters(self) -> Tree:
         """Returns the settings of postgresql.conf on which all members agree. They become dynamic
         settings, because Patroni takes some only from the cluster."""
         layers = {tuple(self.config.files(SERVER_FILE, node)) for node in MEMBERS}
-        others = [merge(*map(filter_server_settings, files)) for files in layers]
+        others = [merge(*map(self._filter_server_file, files)) for files in layers]
         local = self.postgresql_conf.items()
         return {
             name: value for name, value in local if all(item.get(name) == value for item in others)
@@ -347,7 +350,8 @@ class Patroni(PostgresCluster):
 
     def _postgresql(self) -> Tree:
         configured = merge(self.dynamic, self.member)["postgresql"]
-        basebackup = {**QUICK_COPY, **configured.get("basebackup", {})}
+        is_quick = not (self.config_files and WAS_READY)  # later copies are part of the test
+        basebackup = {**(QUICK_COPY if is_quick else {}), **configured.get("basebackup", {})}
         replicator = get_path(configured, "authentication.replication.username", "replicator")
         return {
             "listen": f"0.0.0.0:{PORT}",
@@ -361,8 +365,14 @@ class Patroni(PostgresCluster):
             "parameters": {"unix_socket_directories": str(RUN_DIR)},
         }
 
+    def _etcd_hosts(self) -> list[str]:
+        running, listed = self._etcd_nodes(), self._listed_etcd_nodes
+        if listed is None:
+            return running
+        return [node for node in listed or [NODE] if node in running] or running
+
     def _write_file(self) -> None:
-        hosts = [IP] if NODE in self._etcd_nodes() else self._etcd_nodes()
+        hosts = map(address_of, self._etcd_hosts())
         managed = {
             "name": self._name_of(NODE),
             "restapi": {"listen": f"0.0.0.0:{API_PORT}", "connect_address": f"{IP}:{API_PORT}"},

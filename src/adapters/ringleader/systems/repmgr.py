@@ -9,10 +9,11 @@ import subprocess
 import threading
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from ringleader import Cost, Failed, Refused, Role, UsageError, action
-from ringleader.config import ConfigFile
+from ringleader.config import ConfigFile, Reason
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.postgres import (
     HBA_FILE,
@@ -23,6 +24,7 @@ from ringleader.formats.postgres import (
     libraries_in,
     program,
     psycopg2,
+    settings_in,
     write_settings,
 )
 from ringleader.formats.repmgr import MANAGER_FILE, filter_settings, with_parsed_conninfo
@@ -82,6 +84,7 @@ SHORT_SETTINGS = {
 }
 WITHOUT_FILE = {"failover": "automatic", "conninfo": {"connect_timeout": 2}}
 PARAMETERS_WITHOUT_FILE = {"wal_log_hints": "on", "wal_keep_size": "64MB"}
+LIBRARIES = "shared_preload_libraries"
 REPORTED = ("failover", *SHORT_SETTINGS, "primary_visibility_consensus")
 QUOTED_VALUE = re.compile(r' \(provided: .*|(?<=unable to interpret) ".*"')  # in repmgr's errors
 
@@ -156,10 +159,11 @@ class Repmgr(PostgresCluster):
         ringleader -- repmgr C:priority=0 postgresql.wal_receiver_timeout=5s
 
     Files of one kind are layered, unless they differ in node_id, node_name, host, port or
-    cluster_name. No file lists the members. Included files are used if you pass them, too. The
-    commands that promote, follow, start and stop are always ours. Every login is trusted, whatever
-    pg_hba.conf says. Without a repmgr.conf, failover is automatic. Without a postgresql.conf,
-    wal_log_hints is on and wal_keep_size is 64MB.
+    cluster_name. No file lists the members. Included files are used if you pass them, too. A
+    promote_command or follow_command that only runs repmgr keeps its arguments. Any other, and the
+    commands that start and stop, are ours. Every login is trusted, whatever pg_hba.conf says.
+    Without a repmgr.conf, failover is automatic. Without a postgresql.conf, wal_log_hints is on and
+    wal_keep_size is 64MB.
 
     `programs` takes PostgreSQL's programs, repmgr and repmgrd, or both. repmgr's extension must be
     installed in that PostgreSQL. `upgrade-to` takes only minor releases of either.
@@ -212,7 +216,10 @@ class Repmgr(PostgresCluster):
 
         managers = {files: filter_settings(files) for files in self.config.layers(MANAGER_FILE)}
         manager = managers.get(tuple(self.config.files(MANAGER_FILE)))
-        servers = self.config.parse(SERVER_FILE, filter_server_settings)
+        filter_server = partial(
+            filter_server_settings, nodes=self.config.nodes_by_identity("node_name")
+        )
+        servers = self.config.parse(SERVER_FILE, filter_server)
         user_config = merge(*servers) if servers else PARAMETERS_WITHOUT_FILE
         self.parameters = merge({"shared_buffers": "16MB"}, user_config, self.parameter_overrides)
 
@@ -228,14 +235,24 @@ class Repmgr(PostgresCluster):
         self.login.setdefault("dbname", self.login["user"])
         self.login.pop("host", None)
 
-        self.list_defaults(
-            WITHOUT_FILE if manager is None else ["promote_command", "follow_command"]
-        )
+        self.list_defaults(WITHOUT_FILE if manager is None else [])
         self.list_defaults([] if servers else PARAMETERS_WITHOUT_FILE, self.parameter_overrides)
-        libraries = libraries_in(self.parameters.get("shared_preload_libraries", ""))
-        if servers and "repmgr" not in libraries:
-            self.list_defaults(["shared_preload_libraries repmgr"])
-        self.parameters["shared_preload_libraries"] = ",".join([*libraries, "repmgr"])
+        self._list_missing()
+        libraries = libraries_in(self.parameters.get(LIBRARIES, ""))
+        self.parameters[LIBRARIES] = ",".join([*libraries, "repmgr"])
+
+    def _list_missing(self) -> None:
+        """Reports what a failover needs, and the files of any node lack."""
+        for files in self.config.layers(MANAGER_FILE):
+            settings = merge(*map(settings_in, files), self.overrides)
+            for name in "promote_command", "follow_command":
+                if name not in settings and settings.get("failover") == "automatic":
+                    files[0].mark_replaced(name, Reason.UNSET)
+
+        for files in self.config.layers(SERVER_FILE):
+            settings = merge(*map(settings_in, files), self.parameter_overrides)
+            if "repmgr" not in libraries_in(settings.get(LIBRARIES, "")):
+                files[0].mark_replaced(f"{LIBRARIES} repmgr", Reason.UNSET)
 
     def _repmgr_version(self) -> str:
         return run_program(repmgr_program("repmgr"), "--version").strip()
@@ -295,8 +312,8 @@ class Repmgr(PostgresCluster):
         wait = f"until {command_line('pg_isready', '-qh', NODE, '-Upostgres')}; do sleep 0.1; done"
         start = f"touch {START_REQUESTED.path}; timeout 30 sh -c {shlex.quote(wait)}"
         commands = {
-            "promote_command": repmgr_line("standby", "promote"),
-            "follow_command": repmgr_line("standby", "follow", "--upstream-node-id=%n"),
+            "promote_command": ["standby", "promote"],
+            "follow_command": ["standby", "follow", "--upstream-node-id=%n"],
             "service_start_command": start,
             "service_stop_command": stop,
             "service_restart_command": f"{stop}; {start}",
@@ -311,7 +328,11 @@ class Repmgr(PostgresCluster):
             "repmgr_bindir": repmgr_program("repmgr").parent,
             "ssh_options": "-q",
         }
-        write_settings(CONFIGURATION, merge(commands, self.manager, node_settings))
+        settings = {
+            name: repmgr_line(*value) if isinstance(value, list) else value
+            for name, value in merge(commands, self.manager, node_settings).items()
+        }
+        write_settings(CONFIGURATION, settings)
 
         if unknown := min(self.overrides.keys() - dump_settings(), default=None):
             raise UsageError(f"repmgr has no setting {unknown}: is it postgresql.{unknown}?")

@@ -1,0 +1,11 @@
+# A member that has lost its disk runs no server until it is provisioned, and can then lead.
+# ringleader run mysql-wiped-member.ring --timeouts short -- mysql
++1s  kill C
++0s  wipe C
++0s  revive C
++0s  expect role C exited within 5P
++0s  call provision C
++0s  expect ready within 10P
++0s  resign A to C
++0s  expect leader C within 5P
++0s  expect writes within 5P
