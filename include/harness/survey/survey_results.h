@@ -13,7 +13,7 @@ enum survey_metric {
     SURVEY_FAILED_BY, /* the enum summary_metric that fully explains a failure */
     /* A service's takeover time when its leader is crashed at the end of the row. */
     SURVEY_LAST_STEP_US,
-    SURVEY_OUTAGE_US, /* The longest single outage.  With --app, that of the client application. */
+    SURVEY_OUTAGE_US, /* The longest single outage: that of --app, if it had any. */
     SURVEY_METRIC_COUNT
 };
 

@@ -245,8 +245,9 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
     }
 
     entry->fault_duration_us = fault_duration_us(row);
-    entry->metrics[SURVEY_OUTAGE_US] =
-        summary->app.is_measured ? summary->app.worst_outage_us : summary->longest_outage.length_us;
+    entry->metrics[SURVEY_OUTAGE_US] = summary_app_observed_us(&summary->app) > 0
+                                           ? summary->app.worst_outage_us
+                                           : summary->longest_outage.length_us;
 
     const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
     const struct fault_survey *fault = row->plan.fault->survey;

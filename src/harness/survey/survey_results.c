@@ -30,6 +30,20 @@ static bool is_without_fault(const struct entry *entry) {
            entry->metrics[SURVEY_FAILED_BY] == SURVEY_FAILED_BEFORE_FAULT;
 }
 
+static bool has_app_downtime(const struct entry *entry) {
+    return summary_app_observed_us(&entry->summary.app) > 0;
+}
+
+/* Passing rows are compared by their longest outage, since some have several faults.  An outage
+ * that no subject could avoid says nothing about this subject. */
+static bool is_worse_pass(const struct entry *entry, const struct entry *other) {
+    if (entry->summary.is_lower_bound != other->summary.is_lower_bound)
+        return other->summary.is_lower_bound;
+    if (has_app_downtime(entry) != has_app_downtime(other))
+        return has_app_downtime(entry);
+    return entry->metrics[SURVEY_OUTAGE_US] > other->metrics[SURVEY_OUTAGE_US];
+}
+
 static bool is_worse(const struct entry *entry, const struct entry *other) {
     if (entry->exit_code != other->exit_code)
         return exit_code_most_severe(other->exit_code, entry->exit_code) != other->exit_code;
@@ -41,16 +55,11 @@ static bool is_worse(const struct entry *entry, const struct entry *other) {
         return failed_by > other->metrics[SURVEY_FAILED_BY];
     if (failed_by == SUMMARY_LOST_WRITES)
         return entry->summary.lost_writes > other->summary.lost_writes;
-    if (failed_by == SURVEY_FAILED_BY_APP ||
-        (entry->exit_code == EXIT_PASS && summary_app_observed_us(&entry->summary.app) !=
-                                              summary_app_observed_us(&other->summary.app)))
+    if (failed_by == SURVEY_FAILED_BY_APP)
         return summary_app_observed_us(&entry->summary.app) >
                summary_app_observed_us(&other->summary.app);
-
-    /* An outage that no subject could avoid says nothing about this subject. */
-    if (entry->exit_code == EXIT_PASS &&
-        entry->summary.is_lower_bound != other->summary.is_lower_bound)
-        return other->summary.is_lower_bound;
+    if (entry->exit_code == EXIT_PASS)
+        return is_worse_pass(entry, other);
 
     const bool compares_split_brain =
         entry->exit_code == EXIT_VIOLATED &&
@@ -72,27 +81,26 @@ const struct entry *survey_worst_entry(const struct results *results) {
     return worst;
 }
 
-/* Returns true if the downtime (the application's, if there is one) is a sum of several outages. */
+/* Returns true if the downtime (the application's, if it had any) is a sum of several outages. */
 static bool has_several_outages(const struct entry *entry) {
     const struct summary *summary = &entry->summary;
     const int64_t total_us =
-        summary->app.is_measured ? summary_app_observed_us(&summary->app) : summary->downtime_us;
+        has_app_downtime(entry) ? summary_app_observed_us(&summary->app) : summary->downtime_us;
     const int64_t longest_us = entry->metrics[SURVEY_OUTAGE_US];
     return longest_us > 0 && total_us - longest_us >= OUTAGE_MIN_US;
 }
 
-static void describe_downtime(const struct entry *entry, const char *fault, struct text *out) {
-    const struct app_summary *app = &entry->summary.app;
-    text_appendf(out, "%s caused the most downtime", fault);
-    if (summary_app_observed_us(app) > 0)
-        text_appendf(out, " of your application, %s%s%s", app->is_ongoing ? "at least " : "",
-                     summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
-    else
-        text_appendf(out, ", %s", summary_cell(&entry->summary, SUMMARY_DOWNTIME).data);
+static void describe_outage(const struct entry *entry, const char *fault, struct text *out) {
+    const struct summary *summary = &entry->summary;
+    const bool is_app = has_app_downtime(entry);
+    const bool is_busy = is_app ? summary->app.is_busy : summary->is_busy[SUMMARY_DOWNTIME];
+    const bool is_ongoing =
+        is_app ? summary->app.is_ongoing : summary->is_ongoing[SUMMARY_DOWNTIME];
 
-    if (has_several_outages(entry))
-        text_appendf(out, ", in several outages of up to %s",
-                     summary_time(entry->metrics[SURVEY_OUTAGE_US]).data);
+    text_appendf(
+        out, "%s caused the longest outage%s, %s%s%s", fault, is_app ? " of your application" : "",
+        is_ongoing || summary->is_lower_bound ? "at least " : "",
+        summary_time(entry->metrics[SURVEY_OUTAGE_US]).data, is_busy ? SUMMARY_BUSY_MARK : "");
 }
 
 static void describe_lost_writes(const struct entry *entry, const char *fault, struct text *out) {
@@ -115,15 +123,16 @@ static void describe_worst(const struct entry *worst, struct text *out) {
     else if (worst->metrics[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
         text_appendf(out, "%s caused %s of split brain", fault,
                      summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
-    else if (worst->exit_code == EXIT_PASS &&
-             (summary_app_observed_us(&summary->app) > 0 || summary->downtime_us > 0))
-        describe_downtime(worst, is_baseline ? "the run without any fault" : fault, out);
+    else if (worst->exit_code == EXIT_PASS && worst->metrics[SURVEY_OUTAGE_US] > 0)
+        describe_outage(worst, is_baseline ? "the run without any fault" : fault, out);
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit_code == EXIT_USAGE)
         text_append(out, worst->reason);
     else if (worst->exit_code != EXIT_PASS && is_baseline)
         text_appendf(out, "without any fault, %s", worst->reason);
     else if (worst->exit_code != EXIT_PASS)
         text_appendf(out, "with %s, %s", fault, worst->reason);
+    else if (summary->is_upper_bound)
+        text_append(out, "no outage was longer than the usual gaps in the output");
     else
         text_append(out, "no downtime was seen");
 }
@@ -175,6 +184,16 @@ static void append_worst_of_app(const struct results *results, const struct entr
     summary_describe_app(&found->summary.app, out);
 }
 
+/* Returns true if `worst` passed, and is_worse_pass() has ranked an unavoidable outage below it. */
+static bool omits_total_outage(const struct results *results, const struct entry *worst) {
+    for (size_t i = 0; i < results->count; i++) {
+        if (results->entries[i]->summary.is_lower_bound)
+            return worst->exit_code == EXIT_PASS && !worst->summary.is_lower_bound;
+    }
+
+    return false;
+}
+
 static int conclude(const struct results *results, struct text *reason) {
     const struct entry *worst = survey_worst_entry(results);
     if (worst == NULL) {
@@ -184,6 +203,8 @@ static int conclude(const struct results *results, struct text *reason) {
 
     struct text first_advice = text_local(ROW_BYTES);
     const char *advice = worst->advice;
+    if (omits_total_outage(results, worst))
+        text_append(reason, "where a failover was possible, ");
     describe_worst(worst, reason);
     if (worst->exit_code == EXIT_PASS)
         append_worst_of_store(results, reason);

@@ -121,6 +121,8 @@ static void add_runs(const char *line) {
         entry->summary.failover_us = US_PER_S;
         entry->summary.downtime_us = atoi(down) * US_PER_S;
         entry->summary.is_ongoing[SUMMARY_DOWNTIME] = strchr(down, '+') != NULL;
+        entry->summary.is_lower_bound = strchr(down, '>') != NULL;
+        entry->metrics[SURVEY_OUTAGE_US] = entry->summary.downtime_us;
         entry->summary.split_brain_us = atoi(split) * US_PER_S;
         entry->summary.lost_writes = atoi(lost);
         entry->metrics[SURVEY_LAST_STEP_US] = entry->metrics[SURVEY_FAILED_BY] = SUMMARY_UNMEASURED;
@@ -144,7 +146,10 @@ static void conclude(const char *line, struct text *out) {
 TEST(the_conclusion_describes_the_worst_row) {
     SCRIPT(conclude,
            "kill 0 0 0 pass, hung-disk 9 0 0 skip => 0 no downtime was seen\n"
-           "kill 3 0 0 pass, unplug 5 0 0 pass => 0 an unplug caused the most downtime, 5.0 s\n"
+           "kill 3 0 0 pass, unplug 5 0 0 pass => 0 an unplug caused the longest outage, 5.0 s\n"
+           "kill-all 9> 0 0 pass => 0 a kill-all caused the longest outage, at least 9.0 s\n"
+           "kill-all 9> 0 0 pass, kill 0 0 0 pass => "
+           "0 where a failover was possible, no downtime was seen\n"
            "kill 3 0 0 pass, pause 1 0 0 open => 3 with a pause, no leader came\n"
            "pause 9 9 0 split, wipe 5 0 7 lost, partition 1 4 60 lost, kill 9 0 0 open => "
            "1 a partition lost 60 acknowledged writes; replicate\n"
@@ -188,13 +193,12 @@ TEST(only_verbose_output_has_notes_on_rows_that_pass) {
 
 TEST(a_sum_of_outages_is_called_a_sum) {
     add_runs("kill 5 0 0 pass");
-    results.entries[0]->metrics[SURVEY_OUTAGE_US] = 5 * US_PER_S;
     assert_null(strstr(printed(RESULTS_TEXT, FOR_TERMINAL), "sum"));
 
-    add_runs("kill 5 0 0 pass");
+    add_runs("repeated-failover 6 0 0 pass, kill 3 0 0 pass");
     results.entries[0]->metrics[SURVEY_OUTAGE_US] = 2 * US_PER_S;
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]downtime: The sum[...]5.0 s, in several outages of up to 2.0 s\n");
+                "[...]downtime: The sum[...]a kill caused the longest outage, 3.0 s\n");
 }
 
 TEST(the_table_of_a_store_has_only_rows_that_affected_it) {
