@@ -1,5 +1,5 @@
 # With a production file, a switchover goes to the node that it names, and a member is replaced.
-# ringleader run etcd-config.ring --config tests/data/configs/etcd.conf.yml -- etcd
+# ringleader run etcd-config.ring --config tests/data/configs/etcd.conf.yml -- etcd --initial-cluster-state=new
 +0s  kill C
 +0s  wipe C
 +0s  expect writes A within 10P
