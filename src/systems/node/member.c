@@ -655,6 +655,7 @@ static void prepare_instance(struct member_process *self, uint8_t node) {
         sandbox_io_fail("", info.text);
 
     self->is_instance = route_to_store(node);
+    self->output.reports_offline = true;
     self->start_due_us = TIME_NEVER;
 }
 

@@ -6,9 +6,12 @@
  *
  *     work KIND TIME MERGED WORKS TEXTS
  *                                  a pattern matched; KIND and WORKS are as in struct
- * pattern_match, and TEXTS are the lock, job, token and line, separated by tabs output LINE a line
- * that shows no work; only while reports_unmatched is set exit STATUS TIME TAIL        the service
- * has exited clock TIME                   every line up to this time has been reported
+ *                                  pattern_match, and TEXTS are the lock, job, token and line,
+ *                                  separated by tabs
+ *     output LINE                  a line that shows no work; only while reports_unmatched is set
+ *     offline                      no packet was sent between the last line and the next `work`
+ *     exit STATUS TIME TAIL        the service has exited
+ *     clock TIME                   every line up to this time has been reported
  *
  * Times are microseconds of sys_real_ns(), which is the same clock in all sandboxes.
  */
@@ -40,7 +43,8 @@ struct instance_output {
     int slave_fds[INSTANCE_STREAMS];          /* the service's ends of the pseudo-terminals */
     int log_fd;                               /* borrowed; at first our stderr, the node's log */
     char prefix[16];                          /* for all reports except `clock`; initially "" */
-    bool ends_are_work; /* an --ends line counts as a success, and is not reported as `output` */
+    bool ends_are_work;   /* an --ends line counts as a success, and is not reported as `output` */
+    bool reports_offline; /* send `offline` lines */
     bool reports_unmatched; /* send `output` lines */
     /* The time at which the output that is read next was printed.  The caller intercepts the
      * service's write() calls and sets this at each one, so a line gets the time of its write()
@@ -54,7 +58,8 @@ struct instance_output {
     struct pending_line {
         struct pattern_match match;
         int64_t printed_us, reported_us;
-        uint32_t count; /* 0: none pending */
+        uint64_t sent_packets; /* at the last line that was reported at once */
+        uint32_t count;        /* 0: none pending */
     } pending[WORK_LOCKS_MAX];
 
     struct stderr_tail stderr_tail; /* since the last work line */

@@ -219,6 +219,8 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
     parse_field(&at, line->job, sizeof line->job);
     parse_field(&at, line->token, sizeof line->token);
     parse_field(&at, line->text, sizeof line->text);
+    line->is_offline = self->instance_states[node].is_offline && !self->work.nodes_elect_leader;
+    self->instance_states[node].is_offline = false;
     enqueue(self, &event);
 }
 
@@ -271,6 +273,8 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line) {
         self->instance_states[node].clock_real_us = instance_output_parse_number(&rest);
     else if (text_starts_with(line, "work "))
         on_work(self, node, rest);
+    else if (text_equal(line, "offline"))
+        self->instance_states[node].is_offline = true;
     else if (text_starts_with(line, "exit "))
         on_exit_line(self, node, rest);
     else if (text_starts_with(line, "output "))

@@ -29,6 +29,7 @@ struct service_instance {
     int64_t first_begun_us;   /* first start, or TIME_NEVER */
     int64_t begun_us;         /* latest or next start, or TIME_NEVER */
     int64_t clock_real_us;    /* all lines up to this time have been reported */
+    bool is_offline;          /* for its next work line; see struct work_line */
     int64_t exited_us;        /* last unexpected exit, or TIME_DISTANT_PAST */
     int64_t first_matched_us; /* first match since the last exit; 0: none */
     /* Consecutive failures right after the first match; see EARLY_FAILURE_US. */

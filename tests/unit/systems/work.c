@@ -387,7 +387,7 @@ TEST(turns_that_outlast_the_idle_time_pass) {
 }
 
 TEST(a_service_without_a_lock_fails) {
-    FOR_EACH (lines, "A works 0..20000/100\nB works 250..20000/100\n",
+    FOR_EACH (lines, "A works 0..20000/100\nB works 245..20000/100\n",
               "A works 0..20000/100\nB works 233..20000/100\nC works 266..20000/100\n",
               /* rarely */
               "A works 0..20000/2000\nB works 300..20000/2000\nC works 340..20000/2000\n",
@@ -410,6 +410,20 @@ TEST(a_service_without_a_lock_fails) {
     }
 }
 
+TEST(instances_that_take_turns_without_a_packet_have_no_lock) {
+    for (int batch = 1; batch <= 2; batch++) {
+        struct rng rng;
+        rng_init(&rng, 1);
+        begin_service(false, 0);
+        take_turns(&rng, batch, 100, true);
+        for (int i = 0; i < count; i++) {
+            if (system_event_kind(&events[i]) == SYSTEM_EVENT_WORK)
+                work_line(&events[i])->is_offline = true;
+        }
+        SCRIPT(service, "verdict 20000 => FAIL\n");
+    }
+}
+
 TEST(instances_that_take_turns_fail_once_their_lines_interleave) {
     struct rng rng;
     rng_init(&rng, 1);
@@ -417,9 +431,9 @@ TEST(instances_that_take_turns_fail_once_their_lines_interleave) {
     take_turns(&rng, 2, 100, true);
     SCRIPT(service, "A faults 20000\n"
                     "A works 21000..25000/100\n"
-                    "B works 21050..21450/100\n"
+                    "B works 21040..21440/100\n"
                     "verdict 25000 => INCONCLUSIVE\n"
-                    "B works 21550..25000/100\n"
+                    "B works 21540..25000/100\n"
                     "verdict 25000 => FAIL\n");
 }
 

@@ -157,7 +157,7 @@ struct system_event {
 PRIVATE_DATA_FITS(struct system_event, struct event);
 #define system_event(event) PRIVATE_DATA(struct system_event, event)
 
-enum { WORK_TEXT_BYTES = 160, WORK_JOB_BYTES = 56 };
+enum { WORK_TEXT_BYTES = 159, WORK_JOB_BYTES = 56 };
 
 /* The custom_text of a SYSTEM_EVENT_WORK.  `job` and `token` are the capture groups of the same
  * names, or "" if unmatched.  A value that cannot be stored verbatim ends with a hash of the
@@ -166,6 +166,7 @@ struct work_line {
     char text[WORK_TEXT_BYTES]; /* start of the line */
     char job[WORK_JOB_BYTES];
     char token[EVENT_WORD_BYTES]; /* as printed; parse with text_parse_uint() */
+    bool is_offline;              /* the instance has sent no packet since its previous work line */
 };
 _Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define work_line(event)                                                                           \

@@ -114,6 +114,7 @@ struct work_lock {
         int64_t held_since_us; /* when the instance presumably acquired the lock */
         bool is_closed;        /* the next line begins a new interval */
         bool after_pause;
+        bool is_offline;      /* as in struct work_line, for its last line */
         bool is_in_batch;     /* no other instance printed between its last two lines */
         uint8_t rate_changes; /* a bit for each of its last two gaps that was unlike the previous */
         uint32_t last_gap_us; /* 0 after a fault, pause or restart */

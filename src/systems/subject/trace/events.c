@@ -330,6 +330,7 @@ const struct event_info system_events[] = {
                          FIELD("finished_by", SET, payload.finished_by, SET),
                          FIELD("token", TEXT, line.token, SET),
                          FIELD("line", TEXT, line.text, ALWAYS),
+                         FIELD("offline", BOOL, line.is_offline, SET),
                          NUMBER("merged", payload.merged_line_count, SET)),
         .describe = work_describe_event,
     },

@@ -97,9 +97,9 @@ static void describe_job_group_advice(const struct work *work, struct text *out)
 
     if (is_alternating && !work->uses_begin_end && work->every_us == 0 && work->overlap_count > 0)
         text_append(out, "If a lock is held only briefly around each line, single lines cannot "
-                         "show it: use --begins and --ends.");
-    else if (is_alternating || work->every_us > 0 ||
-             (!work->nodes_elect_leader && work_lock_is_intermittent(work, 0)))
+                         "show it: use --begins and --ends.\n");
+    if (is_alternating || work->every_us > 0 ||
+        (!work->nodes_elect_leader && work_lock_is_intermittent(work, 0)))
         text_appendf(out,
                      "%s add a capture group `job` to %s, as in 'tick (?P<job>\\d+)', to check "
                      "that each job runs once.",

@@ -35,9 +35,11 @@
 #define FIRST_JOBS_US                                                                              \
     (15 * US_PER_S) /* until then, apparently continuous work may turn out to be jobs */
 /* A lock that is held for one line of work is assumed to keep lines at least this far apart. */
-#define CLOSE_LINES_US (75 * US_PER_MS)
+#define CLOSE_LINES_US (50 * US_PER_MS)
+#define COINCIDENT_LINES_US (15 * US_PER_MS)
 enum {
-    /* Of work_lock.concurrency: a close line adds this much, and any other handover takes 1. */
+    /* Of work_lock.concurrency: a close or offline line adds this much, and any other handover
+       takes 1. */
     CLOSE_LINE_WEIGHT = 6,
     CONCURRENCY_PROVEN = 15,
     CONCURRENCY_MAX = 24,
@@ -381,12 +383,13 @@ static bool may_pass_each_line(const struct work *self, const struct work_lock *
 }
 
 /* Returns true if `own` printed several lines in a row, and then stopped for gap_us while `other`
- * did the same.  A holder that only a fault has displaced may always have printed in bursts. */
+ * did the same.  A holder that only a fault has displaced may always have printed in bursts.
+ * Without a packet, no lock was taken again. */
 static bool is_turn(const struct work *self, const struct work_lock *lock,
                     const struct work_interval *own, const struct work_interval *other,
                     int64_t gap_us) {
     const bool was_displaced = self->last_fault_us > 0 && lock->handover_count == 0;
-    return own->is_in_batch && other->is_in_batch &&
+    return !own->is_offline && own->is_in_batch && other->is_in_batch &&
            is_much_longer(gap_us, was_displaced ? lock->max_normal_gap_us : own->last_gap_us);
 }
 
@@ -396,16 +399,16 @@ static bool is_turn(const struct work *self, const struct work_lock *lock,
  */
 static void weigh_handover(struct work_lock *lock, const struct work_interval *own, int64_t t_us,
                            bool is_turn) {
-    enum { COINCIDENCE = 12 }; /* a fraction of the gap */
     const int64_t gap_us = t_us - own->last_us, distance_us = t_us - lock->last_us;
     const bool keeps_rate = own->rate_changes == 0 && is_same_rate(gap_us, own->last_gap_us) &&
                             (lock->solo_gap_us == 0 || !is_much_longer(gap_us, lock->solo_gap_us));
-    const int64_t close_us =
-        keeps_rate
-            ? CLOSE_LINES_US
-            : time_min(time_max(gap_us / COINCIDENCE, CLOSE_LINES_US / 5), CLOSE_LINES_US / 2);
 
-    lock->concurrency += !is_turn && distance_us < close_us ? CLOSE_LINE_WEIGHT : -1;
+    if (!is_turn && distance_us < COINCIDENT_LINES_US)
+        lock->concurrency += 2 * CLOSE_LINE_WEIGHT;
+    else if (own->is_offline || (!is_turn && keeps_rate && distance_us < CLOSE_LINES_US))
+        lock->concurrency += CLOSE_LINE_WEIGHT;
+    else
+        lock->concurrency--;
     lock->concurrency = (int)time_min(time_max(lock->concurrency, 0), CONCURRENCY_MAX);
 }
 
@@ -655,6 +658,7 @@ static void on_line(struct work *self, const struct event *event) {
     if (self->nodes_elect_leader && self->ready_us == TIME_NEVER)
         skip_first_election(self, lock, t_us);
 
+    lock->interval[event->node].is_offline = work_line(event)->is_offline;
     if (!self->uses_begin_end)
         on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
     set_worker(self, lock, event->node, t_us);
