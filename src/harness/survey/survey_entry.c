@@ -286,6 +286,11 @@ static void describe_failed_phases(const struct campaign_run *run, struct advice
     }
 }
 
+/* With several primaries nobody takes over, but one that lost its role has to regain it. */
+static bool has_failed_over(const struct survey_row *row, const struct summary *summary) {
+    return summary->failover_count > 0 || (summary->is_multi_primary && row->election_count > 0);
+}
+
 static void describe_run(const struct campaign_run *run, struct entry *entry,
                          struct advice *advice) {
     const struct survey_row *row = run->private_data;
@@ -297,10 +302,8 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
         entry->exit_code == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
     if (entry->is_skipped)
         evidence_describe(row, PHASE_FAULT, &advice->reason);
-    else if (entry->exit_code == EXIT_PASS && entry->summary.failover_count == 0)
+    else if (entry->exit_code == EXIT_PASS && !has_failed_over(row, &entry->summary))
         entry->is_skipped = evidence_describe_bypass(row, &advice->reason);
-    if (entry->is_skipped && evidence_describe_bypass(row, &advice->notes))
-        text_append_char(&advice->notes, '\n');
     if (row->round_count > 0 && row->round_count < SURVEY_ROUNDS &&
         survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
         text_appendf(&advice->notes, "the row ended in round %d of %d\n", row->round_count + 1,
@@ -390,6 +393,13 @@ static void note_assumptions(struct results *results, const struct campaign_run 
     results_add_lines(results, &results->notes, note.data);
 }
 
+static void note_bypass(struct results *results, const struct survey_row *row) {
+    struct text note = text_local(DESCRIPTION_BYTES);
+    text_appendf(&note, "%s was skipped: ", row->plan.fault->name);
+    if (evidence_describe_bypass(row, &note))
+        results_add_lines(results, &results->notes, text_temp("%s.", note.data));
+}
+
 static void note_clause(struct results *results, struct text *clause) {
     if (clause->length == 0)
         return;
@@ -421,6 +431,8 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
     if (entry->is_measured) {
         set_descriptions(results, run, entry);
         add_label(results, run->private_data, entry);
+        if (entry->is_skipped)
+            note_bypass(results, run->private_data);
         note_methods(results, run);
         note_caveats(results, run);
         note_assumptions(results, run);

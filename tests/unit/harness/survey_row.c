@@ -682,11 +682,10 @@ TEST(load_does_not_exempt_a_split_brain_that_lasts_however_long_the_wait) {
 }
 
 TEST(a_disk_fault_that_the_server_can_evade_is_skipped_unless_it_fails_over_or_fails) {
-    SCRIPT(describe_result,
-           "db hung-disk: A leads 0, K writes 0 => PASS[...]\n"
-           "db hung-disk: A maps 1, A leads 0, K writes 0 => SKIP; [...] through mmap, [...]\n"
-           "db hung-disk: A maps 1, B leads 2, K writes 2 => PASS[...]\n"
-           "db hung-disk: A maps 1, A leads 0 => FAIL: [...]\n");
+    SCRIPT(describe_result, "db hung-disk: A leads 0, K writes 0 => PASS[...]\n"
+                            "db hung-disk: A maps 1, A leads 0, K writes 0 => SKIP\n"
+                            "db hung-disk: A maps 1, B leads 2, K writes 2 => PASS[...]\n"
+                            "db hung-disk: A maps 1, A leads 0 => FAIL: [...]\n");
 }
 
 /* ---- durations ---- */
@@ -1063,4 +1062,10 @@ TEST(json_and_junit_have_the_verdict_and_the_advice) {
     EXPECT_TEXT(
         printed_rows(RESULTS_JUNIT),
         "[...]failures=\"2\"[...]<failure message=\"A continued to work[...]check the lock[...]");
+}
+
+TEST(a_row_that_is_skipped_because_of_mmap_says_so) {
+    run_alone("db hung-disk: A maps 1, A leads 0, K writes 0");
+    EXPECT_TEXT(results.notes,
+                "[...]hung-disk was skipped: the server can write through mmap[...]");
 }
