@@ -18,7 +18,7 @@
 static const struct report_phrases defaults = {
     .definition = {
         [SUMMARY_FAILOVER] =
-            "The longest time from a fault that affected the leader until a lasting leader took over.",
+            "The longest time from a fault on the leader until a lasting leader took over.",
         [SUMMARY_DOWNTIME] =
             "The total time in which no leader could act, after the first election.",
         [SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes could both act as the leader.",
