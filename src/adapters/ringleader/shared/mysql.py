@@ -272,7 +272,7 @@ class MysqlBase(System):
         managed = {
             self.redo_size_name: "8M",  # many clusters may run concurrently
             "innodb_buffer_pool_size": "32M",
-            "innodb_use_native_aio": 0,  # native AIO would bypass a hung disk
+            "innodb_use_native_aio": 0,  # it may use io_uring, which bypasses disk faults
             "pid_file": RUN_DIR / "mysql.pid",
             "tmpdir": "/tmp",
             "report_host": NODE,
