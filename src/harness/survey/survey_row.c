@@ -778,8 +778,8 @@ static void clear_evidence(struct survey_row *row) {
     row->repair_us = TIME_NEVER;
     row->impacts = (struct impacts){ 0 };
     row->election_count = 0;
-    for (enum survey_phase i = PHASE_FAULT; i < SURVEY_PHASE_COUNT; i++)
-        row->phase[i] = (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };
+    row->phase[PHASE_FAULT] = row->phase[PHASE_FAILOVER] = row->phase[PHASE_RECOVERY] =
+        (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };
 }
 
 static bool repeat_failover(const struct row_step *self) {
