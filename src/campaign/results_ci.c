@@ -157,6 +157,15 @@ static void put_yaml(FILE *out, const char *key, const char *string) {
     fputc('\n', out);
 }
 
+static void put_downtime_marks(FILE *out, const char *prefix, const struct summary *summary) {
+    if (summary->is_ongoing[SUMMARY_DOWNTIME])
+        print(out, "    %sdowntime_goes_on: true\n", prefix);
+    if (summary->is_lower_bound)
+        print(out, "    %sdowntime_is_lower_bound: true\n", prefix);
+    if (summary->is_upper_bound)
+        print(out, "    %sdowntime_is_upper_bound: true\n", prefix);
+}
+
 static void put_summary(FILE *out, const struct summary *summary) {
     fputs("  summary:\n", out);
     for (enum summary_metric number = 0; number < SUMMARY_METRIC_COUNT; number++) {
@@ -165,14 +174,12 @@ static void put_summary(FILE *out, const struct summary *summary) {
               value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
     }
 
-    if (summary->is_upper_bound)
-        fputs("    downtime_is_upper_bound: true\n", out);
-    if (summary->app.is_measured)
-        print(out, "    " SUMMARY_APP_KEY ": %" PRId64 "\n", summary->app.downtime_us);
-    if (summary->app.is_ongoing)
-        fputs("    app_downtime_goes_on: true\n", out);
-    if (summary->app.is_upper_bound)
-        fputs("    app_downtime_is_upper_bound: true\n", out);
+    put_downtime_marks(out, "", summary);
+    if (summary->app.is_measured) {
+        const struct summary app = summary_of_app(summary);
+        print(out, "    " SUMMARY_APP_KEY ": %" PRId64 "\n", app.downtime_us);
+        put_downtime_marks(out, "app_", &app);
+    }
 
     const char *busy = summary->machine_busy ? "true" : "false";
     print(out, "    machine_busy: %s\n", summary->has_load_data ? busy : "null");

@@ -109,6 +109,7 @@ static const struct saved_field summary_fields[] = {
     { "lost_jobs", SAVED_MEASURED, IF_SET(summary, app.lost_jobs) },
     { "duplicate_jobs", SAVED_COUNT, IF_SET(summary, app.duplicate_jobs) },
     { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.is_ongoing) },
+    { "app_downtime_is_lower_bound", SAVED_FLAG, IF_SET(summary, app.is_lower_bound) },
     { "app_downtime_is_upper_bound", SAVED_FLAG, IF_SET(summary, app.is_upper_bound) },
     { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, is_ongoing[SUMMARY_DOWNTIME]) },
     { "downtime_is_lower_bound", SAVED_FLAG, IF_SET(summary, is_lower_bound) },
@@ -245,6 +246,8 @@ static void write_summary(struct writer *out, const struct summary *summary) {
     }
     if (summary->app.is_ongoing)
         writer_bool(out, "app_downtime_goes_on", true);
+    if (summary->app.is_lower_bound)
+        writer_bool(out, "app_downtime_is_lower_bound", true);
     if (summary->app.is_upper_bound)
         writer_bool(out, "app_downtime_is_upper_bound", true);
     if (summary->is_ongoing[SUMMARY_DOWNTIME])

@@ -187,6 +187,7 @@ def test_a_rolling_restart_holds_each_node_down_for_the_application(cli, hosts, 
     row = cli.survey("rolling-restart", f"{options} -- tests/data/systems/ledger.py")
 
     assert row["exit"] == code, row["reason"]
+    assert row["summary"].get("app_downtime_is_lower_bound", False) == (code == FAIL)
     assert row["phases"]["fault"]["targets"] == ["B" if code == FAIL else "C"]
 
 

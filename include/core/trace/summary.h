@@ -96,8 +96,8 @@ struct app_metrics {
 #define SUMMARY_APP_KEY "app_downtime_us"
 struct app_summary {
     bool is_measured;
-    bool is_ongoing, is_busy, is_upper_bound; /* as in struct summary */
-    int64_t downtime_us;                      /* the total */
+    bool is_ongoing, is_busy, is_lower_bound, is_upper_bound; /* as in struct summary */
+    int64_t downtime_us;                                      /* the total */
     double control_throughput; /* in a run without the fault, or 0 if there was none */
 
     bool has_jobs;

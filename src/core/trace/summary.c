@@ -209,6 +209,7 @@ struct summary summary_of_app(const struct summary *self) {
     app.downtime_us = self->app.is_measured ? self->app.downtime_us : SUMMARY_UNMEASURED;
     app.is_ongoing[SUMMARY_DOWNTIME] = self->app.is_ongoing;
     app.is_busy[SUMMARY_DOWNTIME] = self->app.is_busy;
+    app.is_lower_bound = self->app.is_lower_bound;
     app.is_upper_bound = self->app.is_upper_bound;
     return app;
 }
@@ -333,8 +334,11 @@ static void describe_in_full(const struct summary *self, enum summary_metric met
 }
 
 static struct short_text format_app_downtime(const struct app_summary *app) {
-    return short_format("%s%s%s", app->is_upper_bound ? SUMMARY_LESS_THAN : "",
-                        summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
+    const char *mark = app->is_upper_bound   ? SUMMARY_LESS_THAN
+                       : app->is_lower_bound ? SUMMARY_MORE_THAN
+                                             : "";
+    return short_format("%s%s%s", mark, summary_time(app->downtime_us).data,
+                        app->is_busy ? SUMMARY_BUSY_MARK : "");
 }
 
 static void describe_app(const struct app_summary *app, struct text *out) {

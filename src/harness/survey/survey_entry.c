@@ -255,6 +255,9 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
     const int64_t pending_us = has_failover_phase ? failover->until_us - failover->from_us : 0;
 
     summary->is_lower_bound = row->was_down_at_repair;
+    summary->app.is_lower_bound = (row->was_down_at_repair || row->was_app_down_at_repair) &&
+                                  summary_app_observed_us(&summary->app) > 0 &&
+                                  !summary->app.is_ongoing;
     if (!has_failover_phase ||
         (failover->problem != PROBLEM_NONE && failover->problem != PROBLEM_APP))
         discard_failover(summary, pending_us);

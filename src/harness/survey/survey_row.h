@@ -115,9 +115,10 @@ struct survey_row {
     uint8_t first_leader;    /* at the first fault, or NODE_NONE */
     /* When the first fault, the latest fault and the latest repair began, or TIME_NEVER. */
     int64_t fault_us, last_fault_us, repair_us;
-    int64_t observation_us;  /* how long a fault is observed if no node takes over */
-    bool was_down_at_repair; /* if so, the measured outage is only a lower bound */
-    bool was_forced_down;    /* the repair killed a node that was still shutting down */
+    int64_t observation_us;      /* how long a fault is observed if no node takes over */
+    bool was_down_at_repair;     /* if so, the measured outage is only a lower bound */
+    bool was_app_down_at_repair; /* likewise, for --app */
+    bool was_forced_down;        /* the repair killed a node that was still shutting down */
     struct operator_procedure preparation, procedure;
     uint8_t last_survivor;     /* the only instance that the last step left, or NODE_NONE */
     struct node_set restarted; /* by a rolling restart or upgrade, so far */

@@ -30,7 +30,8 @@ TEST(a_tab_in_a_command_or_a_repeated_pattern_stays_a_tab) {
     set("works", "a\tb");
     set("works", "c");
     settings_print_options(&settings, &options);
-    assert_string_equal(options.data, " --state $'cut -d \\'\\x09\\'' --works $'(?:a\\x09b)|c'");
+    assert_string_equal(options.data,
+                        " --state $'cut -d \\'\\x09\\'' --works $'a\\x09b' --works c");
 }
 
 TEST(the_header_of_a_trace_fits_even_if_all_its_text_is_escaped) {
