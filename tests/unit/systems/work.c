@@ -378,6 +378,22 @@ TEST(a_lock_per_batch_or_item_is_inconclusive_and_no_split_brain) {
     }
 }
 
+TEST(a_lock_that_is_handed_over_between_two_lines_is_no_split_brain) {
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct rng rng;
+        rng_init(&rng, seed);
+        begin_service(false, 0);
+
+        /* Each item has a line at its start and one at its end. */
+        for (long item = 0, ms = 0; ms < 20000; item++, ms += 3) {
+            add_work((uint8_t)(item % 2), WORK_PIECE, text_temp("%ld", ms), "", "");
+            ms += 150 + (long)rng_below(&rng, 150);
+            add_work((uint8_t)(item % 2), WORK_PIECE, text_temp("%ld", ms), "", "");
+        }
+        SCRIPT(service, "verdict 20000 => INCONCLUSIVE\n");
+    }
+}
+
 TEST(turns_that_outlast_the_idle_time_pass) {
     struct rng rng;
     rng_init(&rng, 1);

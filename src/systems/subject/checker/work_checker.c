@@ -184,10 +184,10 @@ int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t pla
 
 void work_checker_find_unchecked(const struct monitor *monitor, struct unchecked *out) {
     static const struct custom_unchecked_reason takes_turns = {
-        .text = "the instances take turns",
+        .text = "the instances' lines alternate",
         .forbids_pass = true,
-        .inconclusive_text = "the instances take turns, and single lines cannot show whether their "
-                             "work overlaps: use --begins and --ends",
+        .inconclusive_text = "the instances' lines alternate, and single lines cannot show whether "
+                             "their work overlaps: use --begins and --ends",
     };
 
     const struct work *work = &system_state(&monitor->state)->work;

@@ -390,7 +390,7 @@ static bool is_turn(const struct work *self, const struct work_lock *lock,
                     int64_t gap_us) {
     const bool was_displaced = self->last_fault_us > 0 && lock->handover_count == 0;
     return !own->is_offline && own->is_in_batch && other->is_in_batch &&
-           is_much_longer(gap_us, was_displaced ? lock->max_normal_gap_us : own->last_gap_us);
+           (!was_displaced || is_much_longer(gap_us, lock->max_normal_gap_us));
 }
 
 /* Weighs a line at t_us that follows the line of another instance.  Under a lock, an instance waits
