@@ -103,7 +103,7 @@ static void describe_job_group_advice(const struct work *work, struct text *out)
         text_appendf(out,
                      "%s add a capture group `job` to %s, as in 'tick (?P<job>\\d+)', to check "
                      "that each job runs once.",
-                     is_alternating ? "The instances take turns. If they share jobs,"
+                     is_alternating ? "Several instances worked. If they share jobs,"
                                     : "Jobs were not counted:",
                      work->uses_begin_end ? "--begins and --ends" : "--works");
 }
