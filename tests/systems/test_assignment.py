@@ -1,7 +1,7 @@
 """How the files of --config are assigned to nodes, using Redis, and Redis's file format."""
 
 import pytest
-from configs import assignment, configured, head_values
+from configs import altered, assignment, configured, head_values
 from ringleader import UsageError
 from ringleader.config import find_secrets
 from ringleader.formats.redis import SENTINEL_ID, SERVER_FILE, Directive
@@ -131,3 +131,73 @@ def test_arguments_are_split_as_by_the_server():
 @pytest.mark.parametrize("value", ["password='two words' port=1", 'password = "two words"'])
 def test_a_quoted_secret_is_hidden_whole(value):
     assert find_secrets("conninfo", value) == ["two words"]
+
+
+def etcd_env(number, listen, peer="192.0.2.{}:2380"):
+    members = ",".join(f"e{n}=http://{peer.format(n)}" for n in (1, 2, 3))
+    return f"ETCD_NAME=e{number}\nETCD_LISTEN_PEER_URLS={listen}\nETCD_INITIAL_CLUSTER={members}\n"
+
+
+def etcd_files(third):
+    urls = "http://192.0.2.1:2380", "http://0.0.0.0:2380", third
+    return {f"{n}.env": etcd_env(n, url) for n, url in enumerate(urls, 1)}
+
+
+def zoo_cfg(*servers):
+    return "tickTime=2000\n" + "".join(f"server.{n}={one}\n" for n, one in enumerate(servers, 1))
+
+
+def vault_hcl(*listeners):
+    stanzas = (f'listener "tcp" {{\n address = "{one}:8200"\n tls_disable = true\n}}\n' for one in listeners)
+    return 'storage "consul" {\n address = "127.0.0.1:8500"\n}\n' + "".join(stanzas)
+
+
+LOCAL_MONITOR = "sentinel monitor shop 127.0.0.1 6379 2\n"
+FOLLOWS = "replicaof 192.0.2.1 6379\n"
+FOLLOWS_LOCALLY = "bind 127.0.0.1\nreplicaof 127.0.0.1 6379\n"
+ANNOUNCES = "replica-announce-ip 192.0.2.2\n"
+
+
+@pytest.mark.parametrize(
+    "system, files, name, is_named",
+    [
+        ("redis", {"a": "bind 127.0.0.1 -::1"}, "bind", True),
+        ("redis", {"a": "bind 192.0.2.1 127.0.0.1"}, "bind", False),
+        ("redis", {"a": "bind 0.0.0.0\nbind localhost"}, "bind", True),
+        ("redis", {"a": "bind 0.0.0.0", "B:b": "bind 127.0.0.1"}, "bind", True),
+        ("redis", {"a": "bind 127.0.0.1", "A,B,C:b": "bind 0.0.0.0"}, "bind", False),
+        ("redis", {"a": "include /etc/b\nbind 0.0.0.0", "b": "bind 127.0.0.1"}, "bind", False),
+        ("redis", {"A:a": "port 6379", "B,C:b": FOLLOWS_LOCALLY + "port 6379"}, "replicaof", True),
+        ("redis", {"A:a": "port 6379", "B,C:b": FOLLOWS_LOCALLY + "port 6380"}, "replicaof", False),
+        ("redis", {"A:a": "port 6379", "B,C:b": FOLLOWS + "bind ::1\nport 6380"}, "bind", True),
+        ("redis", {"a": "port 6379", "s": LOCAL_MONITOR + "port 26379"}, "sentinel monitor", True),
+        ("redis", {"a": "port 6379", "b": "port 6380", "s": LOCAL_MONITOR}, "sentinel monitor", False),
+        ("redis", {"s": MONITOR, "C:t": LOCAL_MONITOR}, "sentinel monitor", True),
+        ("redis", {"B:b": ANNOUNCES, "C:c": ANNOUNCES}, "replica-announce-ip", True),
+        ("redis", {"B:b": ANNOUNCES + "port 1", "C:c": ANNOUNCES + "port 2"}, "replica-announce-ip", False),
+        ("redis", {"template": ANNOUNCES}, "replica-announce-ip", False),
+        ("etcd", etcd_files("http://127.0.0.1:2380"), "listen-peer-urls", True),
+        ("etcd", etcd_files("http://[::1]:2380"), "listen-peer-urls", True),
+        ("etcd", etcd_files("http://127.0.0.1:2380,http://e3:2380"), "listen-peer-urls", False),
+        ("etcd", {"a": etcd_env(1, "http://localhost:12380", "localhost:{}2380")}, "listen-peer-urls", False),
+        ("etcd", {"a": "ETCD_LISTEN_METRICS_URLS=http://127.0.0.1:2381"}, "listen-metrics-urls", False),
+        ("zookeeper", {"a": zoo_cfg("a:2888:3888", "b:2888:3888", "localhost:2888:3888")}, "server.3", True),
+        ("zookeeper", {"a": zoo_cfg(*(f"localhost:288{n}:388{n}" for n in "123"))}, "server.3", False),
+        ("patroni", {"a": "scope: x\nrestapi: {listen: '127.0.0.1:8008'}"}, "restapi.listen", True),
+        ("patroni", {"a": "scope: x\netcd3: {host: '127.0.0.1:2379'}"}, "etcd3", False),
+        ("galera", {"a": "[mysqld]\nwsrep_node_address=127.0.0.1"}, "wsrep_node_address", True),
+        ("mysql", {"a": "[mysqld]\nmysqlx-bind-address=127.0.0.1"}, "mysqlx_bind_address", False),
+        ("mongodb", {"a": "net:\n  bindIp: 127.0.0.1"}, "net.bindIp", True),
+        ("nats", {"a": "cluster { listen: 127.0.0.1:6222 }"}, "cluster.listen", True),
+        ("nats", {"a": "http: localhost:8222\ncluster { port: 6222 }"}, "http", False),
+        ("vault", {"a": vault_hcl("127.0.0.1")}, "listener.tcp.address", True),
+        ("vault", {"a": vault_hcl("192.0.2.1", "127.0.0.1")}, "listener.tcp.address", False),
+        ("vault", {"a": vault_hcl("0.0.0.0")}, "storage.consul.address", False),
+    ],
+)
+def test_an_address_that_other_nodes_could_not_reach_is_named(system, files, name, is_named):
+    system = configured(system, files=files)
+    changes = [*head_values(system, "replaced"), *head_values(system, "dropped")]
+
+    assert any(line.endswith(f"\t{name}") for line in changes)
+    assert (name in altered(system)) == is_named

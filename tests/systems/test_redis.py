@@ -266,3 +266,24 @@ def test_a_replica_that_cannot_sync_again_is_not_ready(cli):
 
     assert [event["met"] for event in run.events("expect")] == [True, True, False]
     assert run.has_failure("C is disconnected: its link to the master is down: Unable to AUTH")
+
+
+@pytest.mark.slow
+def test_only_a_replica_that_sentinel_knows_is_said_to_wait_for_it(cli):
+    """D is a replica of B from the start, and C becomes one."""
+    files = ""
+    for number, master in enumerate([0, 1, 1, 2], 1):
+        follows = f"replicaof 192.0.2.{master} 6379\n" if master else ""
+        cli.write(f"{number}.conf", f"bind 192.0.2.{number}\n{follows}")
+        files += f" --config {number}.conf"
+    scenario = """
+        expect role C follower within 60s
+        expect role D follower within 60s
+        call follow C to B
+        expect role C backoff within 60s
+        +3s expect role D follower within 0s
+        +0s expect role D leader within 0s  # fails, so that the run does not wait for D to recover
+    """
+    run = cli.run(f"--timeouts short {files} -- redis failover-timeout=180000", scenario)
+
+    assert [event["met"] for event in run.events("expect")] == [True] * 4 + [False]

@@ -46,6 +46,9 @@ class Reason(Enum):
     behaves as it does in production: each address, path or identity is mapped to one of ours, and
     an empty, missing or partial list stays so. A command that is only given our paths is PATH.
 
+    ADDRESS and PEERS become BEHAVIOUR if the user's nodes could not reach each other at the value
+    that was replaced or dropped: see addresses.py.
+
     With any other reason, the verdict line ends in "not tested as configured: NAME". Prefer keeping
     a setting to reporting it, and do not mark one whose value is already the one that we need."""
 
@@ -72,6 +75,7 @@ class Rules:
     replaced: Mapping[Reason, str] = field(default_factory=dict)  # the adapter supplies a value
     dropped: Mapping[Reason, str] = field(default_factory=dict)  # `replaced` takes precedence
     secrets: str = ""  # secrets with names that _SECRET_NAME does not match
+    local: str = ""  # addresses that no other node needs, so that loopback is no mistake
 
 
 @dataclass(frozen=True)
@@ -83,6 +87,15 @@ class Change:
 
 def _matches(name: str, patterns: str) -> bool:
     return any(fnmatchcase(name.lower(), pattern) for pattern in patterns.lower().split())
+
+
+def _as_text(value: object) -> str:
+    """Returns the values in a setting, at any depth, with spaces between."""
+    if isinstance(value, Mapping):
+        value = list(value.values())
+    if isinstance(value, list):
+        return " ".join(map(_as_text, value))
+    return "" if value is None else str(value)
 
 
 def find_secrets(name: str, value: object, patterns: str = "") -> list[str]:
@@ -119,6 +132,8 @@ class ConfigFile:
     parts: Mapping[str, Sequence["ConfigFile"]] = field(default_factory=dict)
     changes: list[Change] = field(default_factory=list)
     secrets: list[str] = field(default_factory=list)
+    # The last value of each setting that was changed for the reason ADDRESS or PEERS, as text.
+    addresses: dict[str, str] = field(default_factory=dict)
 
     def error(self, problem: str, line: int = 0) -> UsageError:
         """Returns a UsageError for this file. `problem` must not quote possibly secret values."""
@@ -176,16 +191,20 @@ class ConfigFile:
     def accepts(self, name: str, value: object, rules: Rules) -> bool:
         """Returns true if a setting is used unchanged. Records its secrets and any change."""
         self.secrets += find_secrets(name, value, rules.secrets)
-        for reason, patterns in rules.replaced.items():
-            if _matches(name, patterns):
-                self.mark_replaced(name, reason)
-                return False
+        changes = [
+            Change(name, reason, is_replaced)
+            for is_replaced, table in ((True, rules.replaced), (False, rules.dropped))
+            for reason, patterns in table.items()
+            if _matches(name, patterns)
+            and (is_replaced or reason is not Reason.COMMAND or not self.runs_commands)
+        ]
+        if not changes:
+            return True
 
-        for reason, patterns in rules.dropped.items():
-            if _matches(name, patterns) and not (reason is Reason.COMMAND and self.runs_commands):
-                self.mark_dropped(name, reason)
-                return False
-        return True
+        self.changes.append(changes[0])
+        if changes[0].reason in (Reason.ADDRESS, Reason.PEERS) and not _matches(name, rules.local):
+            self.addresses[name] = _as_text(value)
+        return False
 
     def filter(self, settings: Mapping[str, Any], rules: Rules, prefix: str = "") -> Tree:
         """Returns the settings that accepts() allows, recursively."""

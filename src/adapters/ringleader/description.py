@@ -8,6 +8,8 @@ import sys
 from collections.abc import Callable, Iterable, Iterator
 
 from ringleader import haproxy
+from ringleader.addresses import find_repaired
+from ringleader.config import Reason
 from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.system import System
@@ -101,12 +103,16 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
     for file in proxy_files:
         yield "proxy-file", f"{_letters(file.nodes)}\t{file.name}"
 
+    count = max(system.nodes, len(config.members), needed)
+    layers = [config.files_by_node(kind)[:count] for kind in system.config_kinds]
+    repaired = {(file.path, name) for file, name in find_repaired(layers)}
     for file in *system.config_files, *proxy_files:
         for secret in file.secrets:
             yield "secret", secret
         for change in file.changes:
             key = "replaced" if change.is_replaced else "dropped"
-            yield key, f"{change.reason.value}\t{file.name}\t{change.name}"
+            reason = Reason.BEHAVIOUR if (file.path, change.name) in repaired else change.reason
+            yield key, f"{reason.value}\t{file.name}\t{change.name}"
 
 
 def _ports(system: System) -> str:

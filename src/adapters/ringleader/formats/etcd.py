@@ -29,6 +29,7 @@ RULES = Rules(
         Reason.PROCESS: "log-* debug enable-log-rotation *memory-mlock version",
         Reason.ACCESS: "host-whitelist",
     },
+    local="listen-metrics-urls listen-client-http-urls",
 )
 
 PEER_URLS = "initial-advertise-peer-urls"

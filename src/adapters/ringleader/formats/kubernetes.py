@@ -22,6 +22,7 @@ RULES = Rules(
         Reason.PROCESS: "log*",
         Reason.INSTALLED: "profiles",  # a profile may name plugins of another build
     },
+    local="*",
 )
 
 

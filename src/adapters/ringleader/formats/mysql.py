@@ -32,6 +32,7 @@ _RULES = Rules(
         Reason.ACCESS: "skip_grant_tables validate_password* *_password_check* "
         "connection_control* pam_* binlog_do_db replicate_*do_* *allowlist *whitelist",
     },
+    local="admin_* mysqlx*",
 )
 _SERVER_GROUP = re.compile(r"(mysqld|mariadbd?)(-[\d.]+)?|server|client-server|galera")
 _LINE = re.compile(r"""([\w.-]+)\s*(?:=\s*((?:"[^"]*"|'[^']*'|[^#])*))?(?:#.*)?""")

@@ -47,6 +47,7 @@ _RULES = Rules(
         "cluster.authorization",
     },
     secrets="jetstream.*key jetstream.ek",
+    local="http",
 )
 
 

@@ -49,6 +49,7 @@ RULES = Rules(
         Reason.ACCESS: "ctl restapi.auth* restapi.allowlist* *.pg_ident *.initdb.auth*",
     },
     secrets="restapi.auth",
+    local="etcd3 *.proxy_address",
 )
 
 

@@ -26,6 +26,7 @@ RULES = Rules(
         Reason.ACCESS: "auth_* default_permissions.* proxy_protocol",
         Reason.PROCESS: "total_memory_available_override_value",
     },
+    local="listeners.tcp* *.consul.* *.etcd.* *.k8s.*",
 )
 
 # Prefixes of the most common setting names.

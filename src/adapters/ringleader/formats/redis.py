@@ -100,13 +100,14 @@ def filter_directives(file: ConfigFile) -> list[Directive]:
         if line.name == "user":
             file.secrets += [word[1:] for word in line.words if word.startswith((">", "#"))]
 
+        value = line.text if line.name in ("bind", *_REPLICAOF) else line.words[-1]
         is_as_needed = str(line).lower() == "protected-mode no"
         if line.name in ("include", "aclfile") and (parts := file.parts.get(line.words[0])):
             file.mark_replaced(line.name, Reason.PATH)
             kept += [item for part in parts for item in filter_directives(part)]
         elif line.name in ("include", "aclfile"):
             file.mark_missing_include(line.name, line.words[0])
-        elif is_as_needed or file.accepts(line.name, line.words[-1], RULES):
+        elif is_as_needed or file.accepts(line.name, value, RULES):
             kept.append(line)
     return kept
 

@@ -27,6 +27,7 @@ RULES = Rules(
         "*.chroot_namespace storage.*.token storage.*.username storage.*.password",
     },
     secrets="*.pin",
+    local="storage.*.address",
 )
 
 NODE_ID = "node_id"
@@ -80,12 +81,27 @@ def _parse(file: ConfigFile) -> Tree:
     return tree
 
 
+def _values_at(value: Any, path: Sequence[str]) -> list[str]:
+    """Returns a setting's value in each of the same-named stanzas that have it."""
+    if isinstance(value, Block):
+        items = (item for name, item in value if [name] == path[:1])
+        return [found for item in items for found in _values_at(item, path[1:])]
+    if isinstance(value, list):
+        return [found for item in value for found in _values_at(item, path)]
+    return [] if path else [str(value)]
+
+
 def filter_settings(file: ConfigFile) -> Tree:
     tree = _parse(file)
     listener = tree.get("listener", {})
     if isinstance(listener, dict) and _is_on(flatten(listener).get("tcp.tls_disable")):
         del listener["tcp"]["tls_disable"]
-    return file.filter(tree, RULES)
+    kept = file.filter(tree, RULES)
+
+    for name in file.addresses:  # all listeners count, but `tree` has merged them
+        if name.startswith("listener."):
+            file.addresses[name] = " ".join(_values_at(parse_blocks(file), name.split(".")))
+    return kept
 
 
 def _values(value: Any, name: str) -> Iterator[Any]:

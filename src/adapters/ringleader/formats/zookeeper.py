@@ -25,6 +25,7 @@ RULES = Rules(
         "requireClientAuthScheme",
     },
     secrets="*superDigest",
+    local="admin.*",
 )
 
 FORCED = {"admin.enableServer": "false", "4lw.commands.whitelist": "*"}

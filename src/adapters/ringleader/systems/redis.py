@@ -96,7 +96,6 @@ def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
     file = next((item for item in files if {*monitors} & {*filter_directives(item)}), files[0])
     if not monitors or any(len(line.words) != 4 for line in monitors):
         raise file.error("expected a line `sentinel monitor NAME HOST PORT QUORUM`")
-    file.mark_replaced("sentinel monitor", Reason.PEERS)
 
     others = {line.words[0] for line in monitors} - {monitors[0].words[0]}
     for name in sorted(others):
@@ -107,6 +106,9 @@ def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
         return line not in monitors and not is_of_other
 
     last = next(line for line in reversed(monitors) if line.words[0] not in others)
+    owner = next(item for item in reversed(files) if last in filter_directives(item))
+    owner.mark_replaced(last.name, Reason.PEERS)
+    owner.addresses[last.name] = ":".join(last.words[1:3])
     return [last, *filter(is_retained, lines)]
 
 
@@ -152,7 +154,7 @@ class Redis(RedisBase):
         leader      accepts a write
         refusing    is a master, but refuses writes
         follower    is a replica whose link is up; otherwise `syncing` or `disconnected`
-        backoff     its Sentinel waits for failover-timeout, as after a split vote
+        backoff     Sentinel waits for failover-timeout, to vote again or repoint it
         monitor     runs only a Sentinel
     """
 
@@ -562,12 +564,19 @@ class Redis(RedisBase):
         except redis.ConnectionError:  # Sentinel drops all clients when it changes a role
             return self._server_role()
 
+    def _is_known_to(self, node: str) -> bool:
+        """Returns true if a node's Sentinel lists this replica. Sentinel learns of replicas from
+        the master, so it never finds or reconfigures the replica of a replica."""
+        sentinel = self.connection(node, SENTINEL_PORT, timeout_s=0.3)
+        return any(item["ip"] == IP for item in sentinel.sentinel_slaves(self.master_name))
+
     def _sentinel_has_work(self, followed: str | None) -> bool:
         """Returns true if a failover is due and possible, or this replica has missed one."""
         sentinel = self.connection(port=SENTINEL_PORT, timeout_s=0.3)
         master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
         if not master["is_odown"]:
-            return bool(master["ip"] != followed and not master["is_sdown"])
+            is_astray = master["ip"] != followed and not master["is_sdown"]
+            return is_astray and any(attempt(self._is_known_to, node) for node in sentinel_nodes())
 
         # Raises without a quorum.
         sentinel.execute_command("SENTINEL", "CKQUORUM", self.master_name)
