@@ -141,9 +141,10 @@ void survey_control_execute(struct campaign_run *run) {
     self->window_us = time_max(app->longest_quiet_us / 2, app_baseline_window_us(&app->baseline));
     self->length_us = run->result.end_us - app->baseline.all.last_us;
     if (measure(self, &run->spec)) {
-        const struct app_control control = { (int64_t)self->slowest.successes,
-                                             self->slowest.until_us - self->slowest.from_us,
-                                             self->longest_gap_us };
+        const struct app_control control = {
+            (int64_t)self->slowest.successes, self->slowest.until_us - self->slowest.from_us,
+            self->longest_gap_us, app_ended_works(&system_state(&self->result.details)->app)
+        };
         if (recheck(self, &run->spec, control)) {
             system_setup(&run->spec.header)->control = control;
             run->result = self->result;

@@ -627,7 +627,8 @@ static bool repair_fault(const struct row_step *self) {
         text_append(&statements, "\nrevive all");
 
     row->repair_us = self->now_us;
-    row->was_app_down_at_repair |= statements.length > 0 && app_has_failed(&self->system->app);
+    row->was_app_down_at_repair |= statements.length > 0 && app_has_failed(&self->system->app) &&
+                                   !self->system->app.last.is_quiet;
     row->was_forced_down |= is_shutting_down(self->state);
     return run_statements(self, statements.data, statements.data);
 }

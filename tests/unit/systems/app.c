@@ -181,7 +181,8 @@ static void prepare(int max_downtime_ms) {
 /* Measures the baseline, for at most two minutes. */
 static void start(struct load load) {
     monitor_init(&monitor, &header, NULL);
-    now_us = next_us = status_us = second_us = reply_us = 0;
+    now_us = next_us = status_us = reply_us = 0;
+    second_us = -MS(NEVER_MS);
     put(EVENT_START, B);
     put(EVENT_START, C);
     start_leader(A);
@@ -193,7 +194,7 @@ static void start(struct load load) {
 
 /* Sets a control whose slowest window had this gap between successes. */
 static void set_control(int gap_ms, int longest_gap_ms) {
-    control = (struct app_control){ 100, MS(100 * gap_ms), MS(longest_gap_ms) };
+    control = (struct app_control){ 100, MS(100 * gap_ms), MS(longest_gap_ms), 0 };
 }
 
 static void begin(struct load load, int max_downtime_ms) {
@@ -477,8 +478,9 @@ TEST(random_arrivals_seldom_decide_the_verdict) {
 /* ---- patterns ---- */
 
 TEST(each_pattern_of_the_baseline_must_match_again_however_rare) {
-    static const int intervals_ms[] = { 500, 4000, 20000 };
+    static const int intervals_ms[] = { 500, 4000, 20000, 70000 };
     works = "page shown\norder saved";
+    set_control(100, 100);
 
     for (size_t i = 0; i < COUNT_OF(intervals_ms); i++) {
         const struct load both = { .gap_ms = 100, .second_ms = intervals_ms[i] };
@@ -490,10 +492,11 @@ TEST(each_pattern_of_the_baseline_must_match_again_however_rare) {
     }
 }
 
-TEST(a_pattern_that_matches_only_at_startup_is_reported_as_unchecked) {
-    works = "page shown\nconnected";
+/* The second pattern matches for the first two seconds. */
+static int exit_after_startup_pattern(void) {
     prepare(15000);
     monitor_init(&monitor, &header, NULL);
+    now_us = next_us = status_us = second_us = reply_us = 0;
     put(EVENT_START, B);
     start_leader(A);
     run_for((struct load){ .gap_ms = 100, .second_ms = 200 }, 2000);
@@ -502,8 +505,39 @@ TEST(a_pattern_that_matches_only_at_startup_is_reported_as_unchecked) {
 
     put(EVENT_READY, NODE_NONE);
     fail_over();
-    assert_int_equal(finish(fast), EXIT_PASS);
-    EXPECT_TEXT(report(), "The baseline had no recurring line of --works `connected`, [...]");
+    run_for(stopped, 3000);
+    return finish(fast);
+}
+
+TEST(a_pattern_that_matched_only_at_startup_needs_a_control) {
+    works = "page shown\nconnected";
+    assert_int_equal(exit_after_startup_pattern(), EXIT_INCONCLUSIVE);
+    assert_true(app_needs_control(app()));
+    assert_int_equal(app_ended_works(app()), 2);
+
+    set_control(100, 100);
+    assert_int_equal(exit_after_startup_pattern(), EXIT_VIOLATED);
+    assert_reason("--works `connected` stopped matching");
+
+    control.ended_works = 2;
+    assert_int_equal(exit_after_startup_pattern(), EXIT_PASS);
+    assert_non_null(strstr(report(), "The control had no recurring line of --works `connected`"));
+}
+
+TEST(a_frequent_pattern_that_stops_needs_errors_or_a_control_to_fail) {
+    const struct load both = { .gap_ms = 100, .second_ms = 1000 };
+    const struct load failing = { .gap_ms = 100, .error = "Error: read-only" };
+    works = "page shown\norder saved";
+    for (int limit_ms = 0; limit_ms <= 15000; limit_ms += 15000) {
+        control = (struct app_control){ 0 };
+        assert_int_equal(exit_after_failover(both, failing, limit_ms), EXIT_VIOLATED);
+        assert_int_equal(exit_after_failover(both, fast, limit_ms), EXIT_INCONCLUSIVE);
+
+        set_control(100, 100);
+        assert_int_equal(exit_after_failover(both, fast, limit_ms), EXIT_VIOLATED);
+        control.ended_works = 2;
+        assert_int_equal(exit_after_failover(both, fast, limit_ms), EXIT_PASS);
+    }
 }
 
 /* ---- no evidence ---- */
@@ -595,6 +629,72 @@ TEST(pauses_that_the_control_also_has_are_not_downtime) {
     assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(5000));
     assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 1600 }, 15000),
                      EXIT_VIOLATED);
+}
+
+/* After an outage with errors and a recovery, the application pauses while the old leader
+ * returns. */
+static int exit_after_pause(int outage_ms, int pause_ms) {
+    begin(fast, 7000);
+    fail_over();
+    run_for((struct load){ .error = "Error: circuit open" }, outage_ms);
+    run_for(fast, 7000);
+    run_for(stopped, 2000);
+    start_leader(A);
+    run_for(stopped, pause_ms - 2000);
+    return finish(fast);
+}
+
+TEST(a_pause_beyond_the_limit_fails_only_against_a_control) {
+    assert_int_equal(exit_after_pause(3000, 9000), EXIT_INCONCLUSIVE);
+    assert_true(app_needs_control(app()));
+    assert_int_equal(exit_after_pause(3000, 130000), EXIT_VIOLATED);
+    assert_false(app_needs_control(app()));
+
+    set_control(100, 100);
+    assert_int_equal(exit_after_pause(3000, 9000), EXIT_VIOLATED);
+    set_control(100, 9000);
+    assert_int_equal(exit_after_pause(3000, 9000), EXIT_PASS);
+    assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(3600));
+    set_control(100, 130000);
+    assert_int_equal(exit_after_pause(3000, 130000), EXIT_VIOLATED);
+}
+
+TEST(a_pause_does_not_distort_a_failure) {
+    for (int has_control = 0; has_control <= 1; has_control++) {
+        if (has_control)
+            set_control(100, 4500);
+        begin(fast, 5000);
+        fail_over();
+        run_for((struct load){ .error = "Error: circuit open" }, 7000);
+        run_for(fast, 4000);
+        run_for(stopped, 4000);
+        assert_int_equal(finish(fast), EXIT_VIOLATED);
+        assert_reason("it was not served for ");
+        assert_non_null(strstr(report(), "printing `Error: circuit open`"));
+        assert_int_equal(app_needs_control(app()), !has_control);
+    }
+    assert_in_range(verdict().summary.app.downtime_us, MS(6900), MS(7600));
+
+    /* The run does not end in the pause. */
+    reset_options();
+    begin(fast, 5000);
+    fail_over();
+    run_for(stopped, 7000);
+    run_for(fast, 10000);
+    run_for(stopped, 6000);
+    assert_int_equal(finish(fast), EXIT_VIOLATED);
+    assert_false(app_is_down(app()));
+}
+
+TEST(no_control_excuses_a_gap_while_the_cluster_is_unavailable) {
+    set_control(100, 6000);
+    begin(fast, 0);
+    kill_node(A);
+    run_for(stopped, 3000);
+    start_leader(A);
+    assert_int_equal(finish(fast), EXIT_PASS);
+    assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(3600));
+    assert_false(verdict().summary.app.is_upper_bound);
 }
 
 /* ---- jobs ---- */

@@ -5,9 +5,9 @@
  * form its baseline, with which later time windows are compared; see app_baseline.h and
  * assets/manual/applications.md.  Times are cluster time.
  *
- * Downtime is "quiet" if the application is merely slower or pauses, without errors, while the
- * cluster is available.  It may do that by itself, so only a control (struct app_control) can show
- * that a fault is to blame.
+ * Downtime is "quiet" if the application is merely slower, pauses or stops matching a pattern,
+ * without errors, while the cluster is available.  It may do that by itself, so only a control
+ * (struct app_control) can show that a fault is to blame.
  */
 #pragma once
 
@@ -57,6 +57,7 @@ struct app_outage {
     int64_t quiet_us;        /* the quiet part of length_us; 0 if there is a control */
     int64_t lag_us;          /* how long the cluster has been available since from_us */
     int64_t cluster_down_us; /* the cluster's longest outage in this period */
+    bool is_quiet;           /* the latest downtime was added to quiet_us */
     bool is_overdue;         /* lag_us has reached app.recovery_limit_us */
 
     enum app_symptom symptom;
@@ -82,6 +83,8 @@ struct app {
     bool lacks_replies; /* successes without replies have lasted as long as an outage may */
     bool lacks_control; /* an outage was too long, but only with its quiet part */
     bool is_still_slow; /* the latest window needed that tolerance */
+    uint32_t
+        ended_signals; /* bit set of the patterns that are tolerated, or ended in the control */
 
     /* Last success of the application, and of the built-in clients. */
     int64_t served_us, cluster_served_us;
@@ -96,8 +99,9 @@ struct app {
     /* The current leaders, and those before the active fault.  A change restarts the
      * observation. */
     struct node_set leaders, leaders_before_fault;
-    int64_t last_fault_us; /* time of the last fault or repair, or 0 */
-    int64_t disturbed_us;  /* when the cluster last changed, was unavailable or had a bad link */
+    int64_t last_fault_us;  /* time of the last fault or repair, or 0 */
+    int64_t disturbed_us;   /* when the cluster last changed, was unavailable or had a bad link */
+    int64_t unavailable_us; /* when it was last unavailable */
 
     /* The observation that confirms a recovery.  It restarts after downtime, and whenever the
      * cluster changes. */
@@ -144,10 +148,14 @@ static inline bool app_is_down(const struct app *self) {
 }
 /* Returns true if a control could change the verdict or the downtime. */
 bool app_needs_control(const struct app *self);
+/* Returns the bit set of the --works patterns that have stopped matching. */
+uint32_t app_ended_works(const struct app *self);
+/* Returns true if a recovery requires the signal to occur again. */
+bool app_expects_signal(const struct app *self, uint8_t signal);
 /* Returns true if the outage, less its quiet part, exceeds the recovery limit or --max-downtime. */
 bool app_outage_fails(const struct app *self, const struct app_outage *outage);
-/* Returns true if the application is down although the cluster has recovered, and
- * app_outage_fails() holds for its worst outage. */
+/* Returns true if the application is down, and not only quietly, although the cluster has
+ * recovered, and app_outage_fails() holds for its worst outage. */
 bool app_has_failed(const struct app *self);
 /* Returns the deadline of a wait for recovery that began at from_us.  Returns TIME_DISTANT_PAST if
  * the application has recovered, has failed or cannot be checked. */

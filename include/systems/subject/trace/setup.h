@@ -59,6 +59,7 @@ struct pattern_groups {
 struct app_control {
     int64_t successes, window_us; /* of its slowest window */
     int64_t longest_gap_us;
+    int64_t ended_works; /* bit set of the --works patterns that stopped matching */
 };
 
 /* The part of a system that declares the leader down after a fixed timeout.  Both strings are "" if

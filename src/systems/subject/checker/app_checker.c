@@ -127,7 +127,7 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
     static const struct custom_unchecked_reason no_control = {
         .text = "there was no control without the fault",
         .forbids_pass = true,
-        .inconclusive_text = "your application's throughput fell without errors, and no control "
+        .inconclusive_text = "your application did less work without errors, and no control "
                              "shows whether the fault is to blame",
     };
     static const struct custom_unchecked_reason not_recovered = {

@@ -185,8 +185,9 @@ void app_report_describe_caveats(const struct app *app, struct text *out) {
         const bool is_expected =
             i >= APP_FIRST_PATTERN ||
             (i < app->process_count && has_lines && (app->duplicate_processes >> i & 1) == 0);
-        if (is_expected && !app_baseline_has_signal(&app->baseline, i)) {
-            text_append(out, "The baseline had no recurring line of ");
+        if (is_expected && !app_expects_signal(app, i) && !app->lacks_control) {
+            text_appendf(out, "The %s had no recurring line of ",
+                         app->ended_signals >> i & 1 ? "control" : "baseline");
             app_append_signal_name(app, i, out);
             text_append(out, ", so its recovery was not checked.\n");
         }

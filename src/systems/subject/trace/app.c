@@ -25,6 +25,7 @@
 #define CLUSTER_GAP_US (2 * WRITES_LAG_US)
 
 #define NOTABLE_QUIET_US US_PER_S /* less is not worth a control */
+#define PATTERN_SIGNALS ((1U << APP_REPLIES) - (1U << APP_FIRST_PATTERN))
 
 /* Points that a good window adds toward a recovery.  A window with unusually high throughput scores
  * less, because an application may drain a backlog and then stop again. */
@@ -52,6 +53,7 @@ void app_init(struct state *state, const struct trace_header *header) {
         .recovery_limit_us = recovery_limit_us(header),
         .max_downtime_us = header->max_downtime_us,
         .control = setup->control,
+        .ended_signals = (uint32_t)setup->control.ended_works << APP_FIRST_PATTERN,
         .pace = 1,
         .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
     };
@@ -135,7 +137,11 @@ static void track_cluster(struct app *self, const struct state *state, const str
      * a partitioned node may change roles forever. */
     const bool has_changed =
         is_command || has_moved || (event->kind == EVENT_ROLE && !has_fault(state));
-    if (has_changed || state->link_faults != 0 || !app_cluster_is_available(self, event->t_us))
+    const bool was_pausing =
+        event->t_us - self->served_us > app_baseline_max_gap_us(&self->baseline);
+    if (!app_cluster_is_available(self, event->t_us))
+        self->disturbed_us = self->unavailable_us = event->t_us;
+    if (((is_command || has_moved) && !was_pausing) || state->link_faults != 0)
         self->disturbed_us = event->t_us;
     if (!has_changed)
         return;
@@ -172,7 +178,11 @@ static bool has_errors(const struct app *self, int64_t now_us) {
 
 static bool is_quiet_gap(const struct app *self, int64_t until_us) {
     return self->served_us > time_plus(self->disturbed_us, IN_FLIGHT_US) &&
-           !has_errors(self, until_us) && until_us - self->served_us <= outage_limit_us(self);
+           !has_errors(self, until_us) && until_us - self->served_us <= self->recovery_limit_us;
+}
+
+static int64_t blamed_us(const struct app_outage *outage) {
+    return outage->length_us - outage->quiet_us;
 }
 
 static void add_downtime(struct app *self, int64_t from_us, int64_t until_us, bool is_quiet) {
@@ -194,7 +204,8 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us, bo
         until_us;
     self->last.length_us += until_us - from_us;
     self->downtime_us = time_plus(self->downtime_us, until_us - from_us);
-    if (is_quiet && !has_control(self)) {
+    self->last.is_quiet = is_quiet && !has_control(self);
+    if (self->last.is_quiet) {
         self->last.quiet_us += until_us - from_us;
         self->quiet_us += until_us - from_us;
         self->longest_quiet_us = time_max(self->longest_quiet_us, self->last.quiet_us);
@@ -208,9 +219,12 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us, bo
 /* Call when a period of quiet downtime has ended. */
 static void check_quiet_downtime(struct app *self) {
     const struct app_outage *last = &self->last;
-    if (last->quiet_us > 0 && !app_outage_fails(self, last) &&
-        (last->lag_us >= self->recovery_limit_us || last->length_us > outage_limit_us(self)))
-        self->lacks_control = self->is_still_slow = true;
+    if (last->quiet_us == 0 || app_outage_fails(self, last) ||
+        (last->lag_us < self->recovery_limit_us && last->length_us <= outage_limit_us(self)))
+        return;
+
+    self->lacks_control = self->is_still_slow = true;
+    self->ended_signals |= last->silent_signals & PATTERN_SIGNALS;
 }
 
 /* Updates the other members of the outage after its downtime has grown. */
@@ -220,36 +234,55 @@ static void update_outage(struct app *self, const struct state *state, enum app_
     last->totals = self->totals;
     last->totals.until_us = last->until_us;
     last->lag_us = self->lag_us;
-    last->is_overdue |= last->lag_us - last->quiet_us >= self->recovery_limit_us &&
+    last->is_overdue |= !last->is_quiet &&
+                        last->lag_us - last->quiet_us >= self->recovery_limit_us &&
                         app_cluster_is_available(self, state->now_us);
     last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
     last->evidence = self->evidence;
 
-    const bool fails = app_outage_fails(self, last);
-    const bool is_worse = last->is_overdue || (fails != app_outage_fails(self, &self->worst)
-                                                   ? fails
-                                                   : last->length_us >= self->worst.length_us);
-    if (last->from_us == self->worst.from_us || (is_worse && !self->worst.is_overdue))
+    /* Quiet downtime must not replace the description of a failure. */
+    const struct app_outage *worst = &self->worst;
+    const bool is_worse =
+        app_outage_fails(self, worst)
+            ? blamed_us(last) > blamed_us(worst) || last->is_overdue > worst->is_overdue
+            : app_outage_fails(self, last) || last->length_us >= worst->length_us;
+    if (is_worse && (last->from_us == worst->from_us || !worst->is_overdue))
         self->worst = *last;
+}
+
+/* Returns true for a pattern that has matched, but too seldom to tell when it is due again. */
+static bool is_rare(const struct app *self, uint8_t signal) {
+    return (PATTERN_SIGNALS >> signal & 1) != 0 && self->baseline.signal[signal].count > 0 &&
+           !app_baseline_has_signal(&self->baseline, signal);
+}
+
+bool app_expects_signal(const struct app *self, uint8_t signal) {
+    return (self->ended_signals >> signal & 1) == 0 &&
+           (app_baseline_has_signal(&self->baseline, signal) || is_rare(self, signal));
 }
 
 /* Returns the bit set of the baseline's signals that have not occurred since since_us. */
 static uint32_t signals_missing_since(const struct app *self, int64_t since_us) {
     uint32_t missing = 0;
     for (uint8_t signal = 0; signal < (self->lacks_replies ? APP_REPLIES : APP_SIGNALS); signal++)
-        missing |= (uint32_t)(app_baseline_has_signal(&self->baseline, signal) &&
-                              self->signal_us[signal] < since_us)
-                   << signal;
+        missing |=
+            (uint32_t)(app_expects_signal(self, signal) && self->signal_us[signal] < since_us)
+            << signal;
     return missing;
 }
 
 /* Once a signal has occurred again, it may slow down along with the whole application. */
 static bool is_overdue(const struct app *self, uint8_t signal) {
+    if (!app_expects_signal(self, signal))
+        return false;
+    if (is_rare(self, signal))
+        return self->served_us - time_max(self->signal_us[signal], self->disturbed_us) >
+               self->recovery_limit_us;
+
     const int64_t silence_us =
         self->served_us - time_max(self->signal_us[signal], self->resumed_us);
     const double pace = self->signal_us[signal] > self->disturbed_us ? self->pace : 1;
-    return app_baseline_has_signal(&self->baseline, signal) &&
-           (double)silence_us * pace > (double)app_baseline_max_silence_us(&self->baseline, signal);
+    return (double)silence_us * pace > (double)app_baseline_max_silence_us(&self->baseline, signal);
 }
 
 /* Returns the bit set of the sources and patterns that have gone silent. */
@@ -264,12 +297,15 @@ static uint32_t silent_signals(const struct app *self) {
 static void extend_gap(struct app *self, const struct state *state, int64_t until_us) {
     const int64_t due_us = self->served_us + app_baseline_mean_gap_us(&self->baseline);
     const int64_t gap_us = until_us - self->served_us;
+    const bool is_quiet =
+        is_quiet_gap(self, until_us) && (silent_signals(self) & ~PATTERN_SIGNALS) == 0;
     struct app_outage *last = &self->last;
 
-    add_downtime(self, time_min(due_us, until_us), until_us,
-                 is_quiet_gap(self, until_us) && silent_signals(self) == 0);
-    if (gap_us > outage_limit_us(self))
-        last->quiet_us = 0; /* it has not paused, but stopped */
+    add_downtime(self, time_min(due_us, until_us), until_us, is_quiet);
+    if (gap_us > self->recovery_limit_us) { /* it has not paused, but stopped */
+        self->quiet_us -= last->quiet_us;
+        last->quiet_us = 0;
+    }
     last->gap_count += self->condition != APP_STOPPED;
     self->condition = APP_STOPPED;
 
@@ -322,9 +358,16 @@ static void on_bad_window(struct app *self, const struct state *state, enum app_
         return;
     }
 
-    const struct app_window bad = self->bad_windows;
+    struct app_window bad = self->bad_windows;
+    const uint32_t silent = silent_signals(self);
+    for (uint8_t signal = 0; signal < APP_REPLIES; signal++) {
+        if ((silent >> signal & 1) != 0 && is_rare(self, signal))
+            bad.from_us = time_min(bad.from_us, bad.until_us - self->recovery_limit_us);
+    }
+
     const bool is_new = !self->has_outage;
-    const bool is_quiet = symptom == APP_SYMPTOM_SLOW && !has_errors(self, bad.until_us);
+    const bool is_quiet = symptom != APP_SYMPTOM_ERRORS && (silent & ~PATTERN_SIGNALS) == 0 &&
+                          !has_errors(self, bad.until_us);
     add_downtime(self, bad.from_us, bad.until_us, is_quiet);
     if (is_new && app_cluster_is_available(self, state->now_us))
         self->lag_us = self->last.length_us;
@@ -333,7 +376,7 @@ static void on_bad_window(struct app *self, const struct state *state, enum app_
 
     self->bad_windows = (struct app_window){ 0 };
     self->condition = APP_DEGRADED;
-    self->last.silent_signals = silent_signals(self);
+    self->last.silent_signals = silent;
     update_outage(self, state, symptom);
     if (is_quiet)
         check_quiet_downtime(self);
@@ -348,7 +391,8 @@ static void close_window(struct app *self, const struct state *state) {
     self->pace = comparison == APP_TOO_SLOW
                      ? app_window_throughput(&self->window) / app_window_throughput(&before)
                      : 1;
-    self->is_still_slow = self->lacks_control && (is_slow || self->window.has_skipped_pause);
+    self->is_still_slow = self->lacks_control &&
+                          (is_slow || self->window.has_skipped_pause || self->ended_signals != 0);
 
     if (silent_signals(self) != 0)
         on_bad_window(self, state, APP_SYMPTOM_SILENT);
@@ -371,8 +415,9 @@ static bool is_gap(const struct app *self, int64_t until_us) {
     if (is_quiet_gap(self, until_us))
         return !self->lacks_control && gap_us > 2 * own_us;
 
-    /* One of its own pauses may also coincide with a change in the cluster. */
-    return gap_us > own_us + own_us / 4 || has_errors(self, until_us);
+    /* One of its own pauses may also coincide with a change that leaves the cluster available. */
+    return gap_us > time_min(own_us + own_us / 4, self->recovery_limit_us) ||
+           has_errors(self, until_us) || self->unavailable_us > self->served_us;
 }
 
 /* Returns false if the latest success is no evidence, because no node is replying. */
@@ -572,17 +617,22 @@ struct app_summary app_measure(const struct state *state) {
 }
 
 bool app_needs_control(const struct app *self) {
-    return app_is_checked(self) && !self->lacks_replies && !app_outage_fails(self, &self->worst) &&
+    return app_is_checked(self) && !self->lacks_replies &&
            (self->lacks_control || self->quiet_us >= NOTABLE_QUIET_US);
 }
 
+uint32_t app_ended_works(const struct app *self) {
+    return (self->ended_signals | silent_signals(self)) >> APP_FIRST_PATTERN;
+}
+
 bool app_outage_fails(const struct app *self, const struct app_outage *outage) {
-    return outage->is_overdue || (self->max_downtime_us > 0 &&
-                                  outage->length_us - outage->quiet_us > self->max_downtime_us);
+    return outage->is_overdue ||
+           (self->max_downtime_us > 0 && blamed_us(outage) > self->max_downtime_us);
 }
 
 bool app_has_failed(const struct app *self) {
-    return app_is_down(self) && app_outage_fails(self, &self->worst) &&
+    return app_is_down(self) && blamed_us(&self->last) > 0 &&
+           app_outage_fails(self, &self->worst) &&
            (self->last.is_overdue ||
             self->lag_us > CLUSTER_GAP_US + self->baseline.all.longest_gap_us);
 }
