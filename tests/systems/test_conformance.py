@@ -34,7 +34,7 @@ class Cluster:
 class Wipe:
     """What happens when the leader restarts at once with an empty disk."""
 
-    files: str = ""  # the configuration that the adapter puts on that disk before the server starts
+    files: str = ""  # the configuration that the adapter may put on that disk before the server starts
     # An expression in the adapter for an ID that the server stores, if it has one that is not
     # derived from its configuration.
     stored_id: str = "None"
@@ -112,7 +112,8 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="not able to reach a majority",
-        wipe=Wipe(stored_id="adapter.admin_query('select @@server_uuid')", procedure="provision"),
+        # The procedure may have created the data directory by then.
+        wipe=Wipe("data", stored_id="adapter.admin_query('select @@server_uuid')", procedure="provision"),
     ),
     "nats": Adapter(
         LOCAL_READ,
@@ -347,7 +348,7 @@ def test_a_wiped_node_is_empty_and_rejoins_or_is_reported(cli, system):
     node = killed_node(row)
     _, before, after = row.log(node).split("observed files:", 2)
 
-    assert after.partition("\n")[0].split() == wipe.files.split()
+    assert set(after.partition("\n")[0].split()) <= set(wipe.files.split())
     if wipe.stored_id != "None":
         old, new = (re.findall("observed ID: (.+)", log) for log in (before, after))
         assert old[-1] != new[-1]
