@@ -26,7 +26,7 @@
 #include "report/document.h"
 #include "report/run_record.h"
 
-enum { ENTRY_METRICS_MAX = 24, RESULTS_TOTALS_MAX = 64 };
+enum { ENTRY_METRICS_MAX = 24, ENTRY_QUOTES_BYTES = 16000, RESULTS_TOTALS_MAX = 64 };
 
 /* The result of one run, or of one search over many runs or states (such as a model check). */
 struct entry {
@@ -50,10 +50,10 @@ struct entry {
 
     /* Human-readable text. */
     const char *reason;
-    const char *notes, *details;   /* lines; `details` is shown only with -v */
-    const char *incident, *advice; /* lines: how the run failed, and how to fix it */
-    const char *log_excerpts;      /* lines; see subject_report.quote_logs */
-    const char *altered_settings;  /* lines; see subject_report.describe_setup */
+    const char *notes, *details;           /* lines; `details` is shown only with -v */
+    const char *incident, *advice;         /* lines: how the run failed, and how to fix it */
+    const char *log_excerpts, *log_advice; /* lines; see subject_report.quote_logs */
+    const char *altered_settings;          /* lines; see subject_report.describe_setup */
     const char *repeat_command;
 
     /* Machine-readable output. */
@@ -71,6 +71,9 @@ struct entry {
 
 /* Returns PASS, FAIL, INCONCLUSIVE, ERROR or SKIP, or CUT for an incomplete trace. */
 const char *entry_verdict_word(const struct entry *self);
+
+/* Appends the entry's log excerpts as lines, each followed by its advice, if it has any. */
+void entry_describe_quotes(const struct entry *self, struct text *out);
 
 struct results {
     const struct results_kind *kind;

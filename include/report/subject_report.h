@@ -32,8 +32,6 @@ struct finished_run {
     enum property violated; /* the property in the verdict's reason, or PROPERTY_COUNT */
 };
 
-#define QUOTE_ADVICE_INDENT "  "
-
 struct subject_report {
     /* ---- report text ---- */
 
@@ -72,9 +70,9 @@ struct subject_report {
     void (*describe_setup)(const struct finished_run *run, struct text *out, struct text *altered);
     /* Appends complete sentences that always accompany the verdict. */
     void (*explain)(const struct finished_run *run, struct text *out);
-    /* Appends the node log lines that are relevant to a run that did not pass.  Each may be
-     * followed by a line of advice that starts with QUOTE_ADVICE_INDENT. */
-    void (*quote_logs)(const struct finished_run *run, struct text *out);
+    /* Appends the node log lines that are relevant to a run that did not pass.  For each of them,
+     * `advice` receives one line: the general advice of its log rule, which may be empty. */
+    void (*quote_logs)(const struct finished_run *run, struct text *quotes, struct text *advice);
     /* Appends a hint on how to avoid the violation, if there is one, as a clause without a full
      * stop. */
     void (*append_advice)(const struct finished_run *run, enum property violated, struct text *out);

@@ -87,6 +87,16 @@ const char *entry_verdict_word(const struct entry *self) {
     return self->cause == CAUSE_TRUNCATED_TRACE ? "CUT" : verdict_label(self->exit_code);
 }
 
+void entry_describe_quotes(const struct entry *self, struct text *out) {
+    struct text line = text_local(ENTRY_QUOTES_BYTES);
+    const char *quotes = self->log_excerpts, *advice = self->log_advice;
+    while (results_next_line(&quotes, &line)) {
+        text_appendf(out, "%s\n", line.data);
+        if (results_next_line(&advice, &line) && line.length > 0)
+            text_appendf(out, "  %s\n", line.data);
+    }
+}
+
 /* ---- adding ---- */
 
 static bool append(struct results *self, struct entry *entry) {
@@ -110,7 +120,7 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
                              .group = results_copy_string(self, group),
                              .summary = summary_unmeasured() };
     entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
-    entry->log_excerpts = entry->altered_settings = "";
+    entry->log_excerpts = entry->log_advice = entry->altered_settings = "";
     entry->label = entry->repeat_command = entry->extra_json = entry->loaded_json = "";
     return append(self, entry) ? entry : NULL;
 }

@@ -127,7 +127,10 @@ static void put_output(FILE *out, const struct entry *entry) {
 static void put_case(FILE *out, const struct entry *entry) {
     put_xml(out, "  <testcase classname=\"ringleader\" name=\"", entry->name, "\"");
     end_tag_with_time(out, time_max(entry->duration_us, 0));
-    put_problem(out, result_of_entry(entry), entry->reason, entry->incident, entry->log_excerpts,
+
+    struct text quotes = text_local(ENTRY_QUOTES_BYTES);
+    entry_describe_quotes(entry, &quotes);
+    put_problem(out, result_of_entry(entry), entry->reason, entry->incident, quotes.data,
                 entry->exit_code != EXIT_PASS ? entry->repeat_command : "");
     put_output(out, entry);
     fputs("  </testcase>\n", out);
@@ -224,7 +227,10 @@ static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
     put_comments(out, "", entry->notes);
     if (!is_ok)
         put_comments(out, "  ", entry->incident);
-    put_comments(out, "  ", entry->log_excerpts);
+
+    struct text quotes = text_local(ENTRY_QUOTES_BYTES);
+    entry_describe_quotes(entry, &quotes);
+    put_comments(out, "  ", quotes.data);
 }
 
 void results_write_tap(const struct results *results, FILE *out) {

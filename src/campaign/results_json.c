@@ -152,6 +152,7 @@ static const struct saved_field display_fields[] = {
     { "details", SAVED_LINES, IF_SET(entry, details) },
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
     { "log_excerpts", SAVED_LINES, IF_SET(entry, log_excerpts) },
+    { "log_advice", SAVED_LINES, IF_SET(entry, log_advice) },
     { "lines", SAVED_LINES, IF_SET(entry, incident) },
     { 0 },
 };

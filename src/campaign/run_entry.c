@@ -228,13 +228,6 @@ void run_describe_explanation(const struct campaign_run *run, struct text *out) 
         report->explain(&finished, out);
 }
 
-static void describe_log_excerpts(const struct campaign_run *run, struct text *out) {
-    const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct finished_run finished = finished_run_of(run);
-    if (report->quote_logs != NULL && run->spec.collects_details)
-        report->quote_logs(&finished, out);
-}
-
 static void describe_advice(const struct campaign_run *run, struct text *out) {
     struct text advice = text_local(RUN_LINE_BYTES);
     run_describe_advice(run, &advice);
@@ -401,6 +394,19 @@ static void add_descriptions(struct results *results, const struct campaign_run 
         entry->incident = format_text(results, run, describe_incident);
 }
 
+static void add_quotes(struct results *results, const struct campaign_run *run,
+                       struct entry *entry) {
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    if (report->quote_logs == NULL || !run->spec.collects_details)
+        return;
+
+    const struct finished_run finished = finished_run_of(run);
+    struct text quotes = text_local(ENTRY_QUOTES_BYTES), advice = text_local(ENTRY_QUOTES_BYTES);
+    report->quote_logs(&finished, &quotes, &advice);
+    entry->log_excerpts = results_copy_string(results, quotes.data);
+    entry->log_advice = results_copy_string(results, advice.data);
+}
+
 const char *run_entry_add_setup(struct results *results, const struct campaign_run *run) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
     if (report->describe_setup == NULL || !run->spec.collects_details)
@@ -434,7 +440,7 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
     entry->is_measured = !is_aborted(result);
 
     entry->reason = format_text(results, run, describe_reason);
-    entry->log_excerpts = format_text(results, run, describe_log_excerpts);
+    add_quotes(results, run, entry);
     entry->altered_settings = run_entry_add_setup(results, run);
     results_json_add_members(results, entry, write_extra_json, run);
     if (entry->is_measured) {

@@ -327,9 +327,8 @@ static void add_row_lines(const struct results *results, enum audience audience,
     }
 }
 
-/* Adds the separate verdicts, without repeating advice. */
-static void add_separate_verdicts(const struct results *results, struct document *out) {
-    struct text printed = text_local(PRINTED_BYTES), line = text_local(ROW_BYTES);
+static void add_separate_verdicts(const struct results *results, enum audience audience,
+                                  struct document *out) {
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         const struct entry *entry = group.worst;
         if (!has_separate_verdict(results, entry))
@@ -342,14 +341,10 @@ static void add_separate_verdicts(const struct results *results, struct document
         if (entry->metrics[SURVEY_FAILED_BY] == SURVEY_FAILED_BY_APP)
             text_append(&lines, entry->advice);
 
-        for (const char *at = entry->log_excerpts; results_next_line(&at, &line);) {
-            const bool is_advice = text_starts_with(line.data, QUOTE_ADVICE_INDENT);
-            if (is_advice && strstr(printed.data, line.data) != NULL)
-                continue;
-
-            text_append(&printed, is_advice ? line.data : "");
-            text_appendf(&lines, "%s\n", line.data);
-        }
+        if (audience >= FOR_VERBOSE)
+            entry_describe_quotes(entry, &lines);
+        else
+            text_append(&lines, entry->log_excerpts);
         document_add_text(out, BLOCK_LINES, TONE_PLAIN, lines.data);
     }
 }
@@ -387,7 +382,7 @@ static void add_notes(const struct results *results, enum audience audience, str
         document_add(out, BLOCK_ITEM, "%s", note.data);
     entry_blocks_add_setup(out, results);
 
-    add_separate_verdicts(results, out);
+    add_separate_verdicts(results, audience, out);
 }
 
 /* ---- the document ---- */

@@ -104,11 +104,15 @@ static void start_and_be_ready(void) {
     put(EVENT_READY, NODE_NONE);
 }
 
+static char quoted_advice[4000]; /* of the last call of quoted_with() */
+
 static const char *quoted_with(int exit) {
     static char buffer[4000];
     struct text out = text_init(buffer, sizeof buffer);
+    struct text advice = text_init(quoted_advice, sizeof quoted_advice);
     quote_report_describe(
-        &(struct finished_run){ .private_state = run.private_data, .exit_code = exit }, &out);
+        &(struct finished_run){ .private_state = run.private_data, .exit_code = exit }, &out,
+        &advice);
     return buffer;
 }
 
@@ -282,7 +286,7 @@ TEST(an_exit_gets_the_advice_for_its_error_and_is_not_quoted_twice) {
     check(false);
 
     assert_true(text_starts_with(quoted(), "C 2.0 s: exited with status 2: "));
-    assert_non_null(strstr(quoted(), "now.\n" QUOTE_ADVICE_INDENT));
-    assert_non_null(strstr(quoted(), "redis-check-rdb"));
+    assert_null(strstr(quoted(), "redis-check-rdb"));
+    assert_non_null(strstr(quoted_advice, "redis-check-rdb"));
     assert_null(strstr(quoted(), "C 1.0 s"));
 }

@@ -130,16 +130,16 @@ static void describe_line(const struct shown_line *line, struct text *out) {
     if (has_others)
         text_appendf(out, "%salso on %s)", repeats ? "" : " (", short_names(line->others).data);
     text_append_char(out, '\n');
-
-    if (line->advice[0] != '\0')
-        text_appendf(out, QUOTE_ADVICE_INDENT "%s\n", line->advice);
 }
 
-void quote_report_describe(const struct finished_run *run, struct text *out) {
+void quote_report_describe(const struct finished_run *run, struct text *quotes,
+                           struct text *advice) {
     struct shown_lines shown;
     collect_lines(run, &shown);
-    for (int i = 0; i < shown.count; i++)
-        describe_line(&shown.line[i], out);
+    for (int i = 0; i < shown.count; i++) {
+        describe_line(&shown.line[i], quotes);
+        text_appendf(advice, "%s\n", shown.line[i].advice);
+    }
     line_matcher_close(shown.matcher);
 }
 
