@@ -235,8 +235,9 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     for (rewind_script(bytes, length); read_step();) {
         if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-"))
             continue;
-        *error = (struct statement_error){ 0, step.column,
-                                           "the dashboard uses stdout" EXCLUSIVE_ADVICE };
+        *error =
+            (struct statement_error){ .column = step.column,
+                                      .message = "the dashboard uses stdout" EXCLUSIVE_ADVICE };
         return script.line;
     }
 

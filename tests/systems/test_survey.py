@@ -80,7 +80,7 @@ def test_max_downtime_limits_any_outage(cli, limit, code):
 
 
 def test_an_interrupted_survey_reports_its_finished_rows(cli):
-    options = "-n 2 --only kill-all,follower-partition,link-cut -j 1 --format json --trace %.jsonl"
+    options = "-n 2 --only kill-all,follower-partition,reset -j 1 --format json --trace %.jsonl"
     with cli.start(f"survey {options} --report report.md -- {NOTEBOOK}"):
         wait_for(lambda: list(cli.directory.glob("*.jsonl")))
     result = json.loads(cli.read("stdout"))

@@ -14,12 +14,14 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 
-enum { STATEMENT_MESSAGE_BYTES = 576, READER_EXPECTED_MAX = 64 };
+enum { STATEMENT_MESSAGE_BYTES = 576, STATEMENT_REASON_BYTES = 200, READER_EXPECTED_MAX = 64 };
 #define STATEMENT_DURATION_MAX_US (INT64_C(1000000) * US_PER_S)
 
 struct statement_error {
     uint32_t line, column; /* 1-based, in characters; `line` is set only for files */
     char message[STATEMENT_MESSAGE_BYTES];
+    /* The message without any advice.  Only statement_fail() sets it. */
+    char reason[STATEMENT_REASON_BYTES];
 };
 
 /* An item that would have been accepted at the current word. */

@@ -129,6 +129,9 @@ int statement_resolve_commands(const struct statement *self, const struct select
 /* Fills in *error and returns false. */
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* Appends `advice`, which begins with its own punctuation, to the message of statement_fail().
+ * Returns false. */
+bool statement_advise(struct statement_error *error, const char *advice);
 /* Returns true if `message` is NULL.  Otherwise sets *error to `message` for the whole statement,
  * and returns false. */
 bool statement_fail_if(struct statement_error *error, const char *message);

@@ -93,7 +93,14 @@ bool statement_fail(struct statement_error *error, uint32_t column, const char *
     va_start(arguments, format);
     text_vappendf(&message, format, arguments);
     va_end(arguments);
+    text_copy(error->reason, sizeof error->reason, error->message);
     error->column = column;
+    return false;
+}
+
+bool statement_advise(struct statement_error *error, const char *advice) {
+    const size_t length = strlen(error->message);
+    text_copy(error->message + length, sizeof error->message - length, advice);
     return false;
 }
 

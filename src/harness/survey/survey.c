@@ -11,6 +11,7 @@
 #include "harness/survey/survey_results.h"
 #include "harness/survey/survey_row.h"
 #include "harness/survey/survey_run.h"
+#include "harness/survey/survey_selection.h"
 #include "campaign/results.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
@@ -20,11 +21,11 @@
 #include "report/phrases.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
-#include "systems/subject/session/machine_probe.h"
 #include "systems/subject/trace/setup.h"
 
 struct survey {
     const struct survey_request *request;
+    struct survey_selection selection;
     struct reporter reporter;
     struct survey_shared *shared;
     struct run_order next_link; /* its part is 0 until `link-cut` has begun */
@@ -62,29 +63,6 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     }
 }
 
-/* Checks that the system and this machine support the fault. */
-static enum err check_fault(struct survey *self, const struct fault_template *fault,
-                            struct err_info *info) {
-    struct survey_row row;
-    struct campaign_run run = { .private_data = &row };
-    plan_run(self, fault, &run);
-
-    struct text statements = text_local(SURVEY_STATEMENTS_BYTES),
-                lines = text_local(SURVEY_SCRIPT_BYTES);
-    survey_fault_format_injection(fault, (struct fault_params){ .from = "A", .to = "B" },
-                                  &statements);
-    survey_statements_append(statements.data, 0, &lines);
-    survey_statements_append(survey_fault_repair(fault), 0, &lines);
-    survey_statements_parse(lines.data, &self->scenario);
-
-    struct statement_error error;
-    if (scenario_validate(&self->scenario, &run.spec.header, &error, 1) > 0)
-        return err_describe(info, ERR_USAGE, "%s", error.message);
-
-    const struct scenario_line *line;
-    return machine_probe_scenario(&self->scenario, &line, info);
-}
-
 /* ---- the campaign ---- */
 
 static bool has_next_link(const struct survey *self) {
@@ -93,26 +71,10 @@ static bool has_next_link(const struct survey *self) {
            part < links + self->shared->can_move_leader;
 }
 
-/* Truncates an error message after its first clause. */
-static void drop_advice(char *message) {
-    char *end = strpbrk(message, ":;");
-    while (end != NULL && end[1] != ' ')
-        end = strpbrk(end + 1, ":;");
-    if (end != NULL)
-        *end = '\0';
-}
-
 static enum campaign_next next_fault(struct survey *self, struct campaign_run *run) {
     const struct fault_template *fault = self->request->faults[run->order.position];
-    struct results *results = &self->reporter.results;
-
-    struct err_info error_info;
-    if (check_fault(self, fault, &error_info) != ERR_NONE) {
-        drop_advice(error_info.text);
-        results_add_lines(results, &results->notes,
-                          text_temp("%s was skipped: %s.", fault->name, error_info.text));
+    if (!survey_selection_runs(&self->selection, (int)run->order.position))
         return NEXT_SKIP;
-    }
 
     if (fault->survey->sequence == SEQUENCE_EACH_LINK)
         self->next_link = (struct run_order){ run->order.position, .part = 1 };
@@ -179,22 +141,9 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     entry->scenario = NULL;
 }
 
-static int check_all_faults(struct survey *self) {
-    for (int i = 0; i < self->request->fault_count; i++) {
-        const struct fault_template *fault = self->request->faults[i];
-        struct err_info error_info, info;
-        const enum err err = check_fault(self, fault, &error_info);
-        if (err != ERR_NONE)
-            return diagnostics_report(
-                err_describe(&info, err, "--only %s: %s", fault->name, error_info.text), &info);
-    }
-
-    return EXIT_PASS;
-}
-
 static int execute_all(struct survey *self) {
     const struct survey_request *request = self->request;
-    int exit_code = request->requires_all_faults ? check_all_faults(self) : EXIT_PASS;
+    int exit_code = survey_select(&self->selection, request);
     if (exit_code == EXIT_PASS)
         exit_code = reporter_open(&self->reporter, &survey_results, &request->output);
     if (exit_code != EXIT_PASS)
@@ -207,6 +156,10 @@ static int execute_all(struct survey *self) {
     results->totals[SURVEY_REPEATS] = (int64_t)request->limits.repeats;
     for (int i = 0; i < request->fault_count; i++)
         survey_entry_widen_table(results, &request->spec.header, request->faults[i]);
+
+    struct text skipped = text_local(SURVEY_SKIPPED_BYTES);
+    survey_selection_describe_skipped(&self->selection, &skipped);
+    results_add_lines(results, &results->notes, skipped.data);
     reporter_print_header(&self->reporter);
 
     struct campaign campaign = {

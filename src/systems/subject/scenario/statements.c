@@ -60,9 +60,8 @@ static bool check_action(const struct system_setup *setup, const char *action,
     }
 
     if (text_equal(action, VERB_RESIGN))
-        return statement_fail(error, 1,
-                              "%s has no action `resign` for a switchover: %s; try `shutdown`",
-                              system, available.data);
+        return statement_fail(error, 1, "%s has no action `resign` for a switchover", system) ||
+               statement_advise(error, text_temp(": %s; try `shutdown`", available.data));
 
     if (action_restarts_node(action))
         return statement_fail(error, 1, "`%s` needs the system's option upgrade-to=DIR", action);
@@ -85,12 +84,12 @@ static bool check_component(const struct system_setup *setup, const struct comma
         return true;
 
     if (command_component(command) == COMPONENT_MANAGER)
-        return statement_fail(
-            error, 1, "%s has no separate manager (its adapter has no `# manager:`); try `%s`",
-            system, alternative);
+        return statement_fail(error, 1, "%s has no separate manager", system) ||
+               statement_advise(
+                   error, text_temp(" (its adapter has no `# manager:`); try `%s`", alternative));
 
-    return statement_fail(error, 1, "the adapter of %s names no server with `# server:`; try `%s`",
-                          system, alternative);
+    return statement_fail(error, 1, "the adapter of %s names no server", system) ||
+           statement_advise(error, text_temp(" with `# server:`; try `%s`", alternative));
 }
 
 /* Checks that an action has a target if it needs one, and none that it would ignore. */
