@@ -57,8 +57,9 @@ struct entry {
     const char *repeat_command;
 
     /* Machine-readable output. */
-    const char *extra_json;  /* additional members of the entry's JSON object */
-    const char *loaded_json; /* the whole JSON object, if the entry was loaded */
+    const char *failure_kinds; /* lines: a name for each way in which the run failed */
+    const char *extra_json;    /* additional members of the entry's JSON object */
+    const char *loaded_json;   /* the whole JSON object, if the entry was loaded */
 
     /* For reports and saved runs; not written to JSON.  The pointers may be NULL. */
     struct run_record *record;       /* owned */

@@ -93,7 +93,8 @@ struct run_result {
     struct verdict verdict; /* exit code, metrics and unchecked properties */
     enum run_cause cause;
     enum property property; /* the property that the main failure violated, or PROPERTY_COUNT */
-    enum err err;           /* may be set although `cause` is a violation, which takes precedence */
+    uint32_t violated_properties; /* bit set; includes the allowed ones */
+    enum err err; /* may be set although `cause` is a violation, which takes precedence */
     struct err_info info;
 
     bool has_started;

@@ -120,7 +120,7 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
                              .group = results_copy_string(self, group),
                              .summary = summary_unmeasured() };
     entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
-    entry->log_excerpts = entry->log_advice = entry->altered_settings = "";
+    entry->log_excerpts = entry->log_advice = entry->altered_settings = entry->failure_kinds = "";
     entry->label = entry->repeat_command = entry->extra_json = entry->loaded_json = "";
     return append(self, entry) ? entry : NULL;
 }

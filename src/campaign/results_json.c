@@ -93,6 +93,7 @@ static const struct saved_field entry_fields[] = {
     { "fault_us", SAVED_COUNT, IF_SET(entry, fault_duration_us) },
     { "repeat", SAVED_STRING, IF_SET(entry, repeat_command) },
     { "reason", SAVED_STRING, ALWAYS(entry, reason) },
+    { "failure_kinds", SAVED_LINES, IF_SET(entry, failure_kinds) },
     { "altered_settings", SAVED_LINES, IF_SET(entry, altered_settings) },
     { 0 },
 };

@@ -193,6 +193,8 @@ static void fill_verdict(const struct monitor *monitor, int64_t now_us, uint64_t
     out->leader_wait_timed_out = monitor->gave_up_reason[0] != '\0';
     if (monitor->main_failure.is_violation)
         out->property = (enum property)monitor->main_failure.property;
+    for (enum property i = 0; i < PROPERTY_COUNT; i++)
+        out->violated_properties |= (uint32_t)(monitor->state.violation_counts[i] > 0) << i;
 }
 
 static void fill_details(const struct monitor *monitor, int64_t now_us, struct run_details *out) {

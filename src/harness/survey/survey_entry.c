@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "harness/survey/survey_advice.h"
+#include "harness/survey/survey_checks.h"
 #include "harness/survey/survey_evidence.h"
 #include "harness/survey/survey_faults.h"
 #include "harness/survey/survey_results.h"
@@ -15,6 +16,7 @@
 #include "campaign/table.h"
 #include "core/base/text.h"
 #include "core/checker/verdict.h"
+#include "core/trace/property.h"
 #include "core/trace/summary.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/checker/properties.h"
@@ -424,6 +426,28 @@ static void note_methods(struct results *results, const struct campaign_run *run
     note_clause(results, &members);
 }
 
+/* Returns the kinds of failure of a run: those of its phases, and the properties it violated. */
+static uint32_t find_failed_checks(const struct campaign_run *run) {
+    const struct survey_row *row = run->private_data;
+    const struct app_summary *app = &run->result.verdict.summary.app;
+    uint32_t checks = row->failed_checks;
+    for (enum survey_check check = 0; check < SURVEY_CHECK_COUNT; check++) {
+        const char *property = survey_checks[check].property;
+        if (property != NULL &&
+            (run->result.violated_properties >> property_by_name(property) & 1) != 0)
+            checks |= CHECK_BIT(check);
+    }
+
+    /* These checks share their properties. */
+    checks &= app->has_jobs ? ~(CHECK_BIT(CHECK_REPEATED_JOBS) | CHECK_BIT(CHECK_SKIPPED_JOBS))
+                            : ~(CHECK_BIT(CHECK_DUPLICATE_JOBS) | CHECK_BIT(CHECK_LOST_JOBS));
+    if ((checks & CHECK_BIT(CHECK_APP_NO_FAILOVER)) == 0)
+        return checks;
+    if (app->missed_limit_us == 0)
+        return (checks & ~CHECK_BIT(CHECK_APP_NO_FAILOVER)) | CHECK_BIT(CHECK_APP_DOWNTIME);
+    return app->is_ongoing ? checks | CHECK_BIT(CHECK_APP_NO_RECOVERY) : checks;
+}
+
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, run->spec.header.scenario);
     if (entry == NULL)
@@ -432,6 +456,9 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
     for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
         entry->metrics[i] = SUMMARY_UNMEASURED;
     if (entry->is_measured) {
+        struct text kinds = text_local(DESCRIPTION_BYTES);
+        survey_checks_append_lines(find_failed_checks(run), &kinds);
+        entry->failure_kinds = results_copy_string(results, kinds.data);
         set_descriptions(results, run, entry);
         add_label(results, run->private_data, entry);
         if (entry->is_skipped)

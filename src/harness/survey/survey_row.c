@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "harness/survey/survey_checks.h"
 #include "harness/survey/survey_faults.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
@@ -154,6 +155,27 @@ static int64_t deadline_us(const struct row_step *self, const struct phase_evide
            time_min(cpu_wait_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
 }
 
+/* Returns the kinds of failure of a phase that has missed its deadline. */
+static uint32_t missed_checks(const struct row_step *self, const struct phase_evidence *phase) {
+    switch (phase - self->row->phase) {
+    case PHASE_BASELINE:
+        return 0;
+    case PHASE_FAULT:
+        return CHECK_BIT(CHECK_NO_SHUTDOWN);
+    case PHASE_FAILOVER:
+        return CHECK_BIT(CHECK_NO_FAILOVER);
+    case PHASE_LAST_STEP:
+        return CHECK_BIT(CHECK_NO_STANDBY);
+    default:
+        if (phase->problem != PROBLEM_UNHEALTHY)
+            return CHECK_BIT(CHECK_NO_RECOVERY);
+        return CHECK_BIT(CHECK_UNHEALTHY_MEMBER) |
+               (summary_of(self->state, self->now_us).is_ongoing[SUMMARY_DOWNTIME]
+                    ? CHECK_BIT(CHECK_NO_RECOVERY)
+                    : 0);
+    }
+}
+
 /* Ends a phase whose deadline has passed.  The phase fails if the deadline was configured, and is
  * inconclusive if it was assumed. */
 static bool end_phase_at_deadline(const struct row_step *self, struct phase_evidence *phase,
@@ -170,10 +192,11 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
         cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us &&
         ((problem == PROBLEM_UNHEALTHY && !self->system->has_store) ||
          !health_is_any_client_served(self->state, HEALTH_PERSISTENT_US, self->now_us));
-    return end_phase(self, phase,
-                     is_deadline_configured && !awaits_store && !phase->was_overloaded
-                         ? PHASE_FAILED
-                         : PHASE_INCONCLUSIVE);
+    if (!is_deadline_configured || awaits_store || phase->was_overloaded)
+        return end_phase(self, phase, PHASE_INCONCLUSIVE);
+
+    self->row->failed_checks |= missed_checks(self, phase);
+    return end_phase(self, phase, PHASE_FAILED);
 }
 
 /* ---- waiting for evidence ---- */

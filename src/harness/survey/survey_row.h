@@ -17,6 +17,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "harness/survey/survey_checks.h"
 #include "harness/survey/survey_faults.h"
 #include "harness/survey/survey_links.h"
 #include "harness/survey/survey_service.h"
@@ -110,6 +111,7 @@ struct survey_row {
 
     struct phase_evidence phase[SURVEY_PHASE_COUNT];
     enum survey_phase current_phase;
+    uint32_t failed_checks; /* the kinds of failure of the phases, in all rounds */
     struct impacts impacts;
     struct node_set targets; /* of the fault */
     uint8_t first_leader;    /* at the first fault, or NODE_NONE */

@@ -1,0 +1,106 @@
+/* The table of a row's checks, and their values in an entry. */
+#include "harness/survey/survey_checks.h"
+
+#include "core/base/time.h"
+#include "core/trace/summary.h"
+
+enum { MARGIN_FACTOR = 2, MARGIN_S = 3, MARGIN_COUNT = 10 };
+
+_Static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
+
+const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
+    [CHECK_NO_FAILOVER] = { "no-failover", CHECK_HAS_NO_VALUE, NULL },
+    [CHECK_NO_RECOVERY] = { "no-recovery", CHECK_HAS_NO_VALUE, NULL },
+    [CHECK_NO_STANDBY] = { "no-standby", CHECK_HAS_NO_VALUE, NULL },
+    [CHECK_NO_SHUTDOWN] = { "no-shutdown", CHECK_HAS_NO_VALUE, NULL },
+    [CHECK_UNHEALTHY_MEMBER] = { "unhealthy-member", CHECK_HAS_NO_VALUE, "healthy-members" },
+    [CHECK_LOST_WRITES] = { "lost-writes", CHECK_IS_COUNT, "durability" },
+    [CHECK_SPLIT_BRAIN] = { "split-brain", CHECK_IS_TIME, "single-leader" },
+    [CHECK_SHARED_TERM] = { "shared-term", CHECK_HAS_NO_VALUE, "election-safety" },
+    [CHECK_TERM_REGRESSION] = { "term-regression", CHECK_HAS_NO_VALUE, "vote-and-term" },
+    [CHECK_STALE_READS] = { "stale-reads", CHECK_HAS_NO_VALUE, "fresh-reads" },
+    [CHECK_STALE_TOKEN] = { "stale-token", CHECK_HAS_NO_VALUE, "rising-tokens" },
+    [CHECK_REPEATED_JOBS] = { "repeated-jobs", CHECK_IS_COUNT, "at-most-once" },
+    [CHECK_SKIPPED_JOBS] = { "skipped-jobs", CHECK_IS_COUNT, "at-least-once" },
+    [CHECK_STORE_LOST_WRITES] = { "store-lost-writes", CHECK_IS_COUNT, "store-durability" },
+    [CHECK_APP_NO_FAILOVER] = { "app-no-failover", CHECK_HAS_NO_VALUE, "application" },
+    [CHECK_APP_NO_RECOVERY] = { "app-no-recovery", CHECK_HAS_NO_VALUE, NULL },
+    [CHECK_DUPLICATE_JOBS] = { "duplicate-jobs", CHECK_IS_COUNT, "at-most-once" },
+    [CHECK_LOST_JOBS] = { "lost-jobs", CHECK_IS_COUNT, "at-least-once" },
+    [CHECK_FAILOVER] = { "failover", CHECK_IS_TIME, "recovery" },
+    [CHECK_DOWNTIME] = { "downtime", CHECK_IS_TIME, "downtime-limit" },
+    [CHECK_APP_DOWNTIME] = { "app-downtime", CHECK_IS_TIME, NULL },
+};
+
+enum survey_check survey_check_find(const char *name) {
+    enum survey_check check = 0;
+    while (check < SURVEY_CHECK_COUNT && !text_equal(survey_checks[check].name, name))
+        check++;
+    return check;
+}
+
+void survey_checks_append_lines(uint32_t checks, struct text *out) {
+    for (enum survey_check check = 0; check < SURVEY_CHECK_COUNT; check++) {
+        if ((checks & CHECK_BIT(check)) != 0)
+            text_appendf(out, "%s\n", survey_checks[check].name);
+    }
+}
+
+uint32_t survey_checks_failed_in(const struct entry *entry) {
+    struct text name = text_local(NAME_BYTES);
+    uint32_t checks = 0;
+    for (const char *at = entry->failure_kinds; results_next_line(&at, &name);)
+        checks |= CHECK_BIT(survey_check_find(name.data));
+    return checks & ~CHECK_BIT(SURVEY_CHECK_COUNT);
+}
+
+static int64_t value_if(bool is_measured, int64_t value) {
+    return is_measured ? value : SUMMARY_UNMEASURED;
+}
+
+int64_t survey_check_value(enum survey_check check, const struct entry *entry) {
+    const uint32_t endless = CHECK_BIT(CHECK_NO_FAILOVER) | CHECK_BIT(CHECK_NO_RECOVERY);
+    const uint32_t failed = survey_checks_failed_in(entry);
+    const struct summary *summary = &entry->summary;
+    const struct app_summary *app = &summary->app;
+    if (!entry->is_measured)
+        return SUMMARY_UNMEASURED;
+
+    switch (check) {
+    case CHECK_LOST_WRITES:
+        return summary->lost_writes;
+    case CHECK_SPLIT_BRAIN:
+        return summary->split_brain_us;
+    case CHECK_REPEATED_JOBS:
+        return value_if(summary->jobs.applies && !app->has_jobs, summary->jobs.repeated);
+    case CHECK_SKIPPED_JOBS:
+        return value_if(summary->jobs.applies && !app->has_jobs, summary->jobs.skipped);
+    case CHECK_STORE_LOST_WRITES:
+        return value_if(entry->has_store_summary, entry->store_summary.lost_writes);
+    case CHECK_DUPLICATE_JOBS:
+        return value_if(app->has_jobs, app->duplicate_jobs);
+    case CHECK_LOST_JOBS:
+        return value_if(app->has_jobs, app->lost_jobs);
+    case CHECK_FAILOVER:
+        return summary_needed_no_failover(summary) ? 0 : summary->failover_us;
+    case CHECK_DOWNTIME:
+        return value_if((failed & endless) == 0, summary->downtime_us);
+    case CHECK_APP_DOWNTIME:
+        return value_if(app->is_measured &&
+                            (failed & (endless | CHECK_BIT(CHECK_APP_NO_FAILOVER))) == 0,
+                        app->downtime_us);
+    default:
+        return SUMMARY_UNMEASURED;
+    }
+}
+
+int64_t survey_check_add_margin(enum survey_check check, int64_t value) {
+    if (survey_checks[check].type == CHECK_IS_COUNT)
+        return MARGIN_FACTOR * value + MARGIN_COUNT;
+    return ((MARGIN_FACTOR * value + US_PER_S - 1) / US_PER_S + MARGIN_S) * US_PER_S;
+}
+
+struct short_text survey_check_format(enum survey_check check, int64_t value) {
+    return survey_checks[check].type == CHECK_IS_COUNT ? short_count((uint64_t)value)
+                                                       : summary_time(value);
+}

@@ -1,0 +1,66 @@
+/* What is checked in each row of a survey: the kinds of failure, and the metrics that can have a
+ * limit.  The file of --expected uses these names; see assets/manual/ci.md. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "campaign/results.h"
+#include "core/base/text.h"
+
+/* In the order in which they are printed. */
+enum survey_check {
+    CHECK_NO_FAILOVER,
+    CHECK_NO_RECOVERY,
+    CHECK_NO_STANDBY,
+    CHECK_NO_SHUTDOWN,
+    CHECK_UNHEALTHY_MEMBER,
+    CHECK_LOST_WRITES,
+    CHECK_SPLIT_BRAIN,
+    CHECK_SHARED_TERM,
+    CHECK_TERM_REGRESSION,
+    CHECK_STALE_READS,
+    CHECK_STALE_TOKEN,
+    CHECK_REPEATED_JOBS,
+    CHECK_SKIPPED_JOBS,
+    CHECK_STORE_LOST_WRITES,
+    CHECK_APP_NO_FAILOVER,
+    CHECK_APP_NO_RECOVERY,
+    CHECK_DUPLICATE_JOBS,
+    CHECK_LOST_JOBS,
+
+    /* Every run has these times, so they fail only if they exceed a limit. */
+    CHECK_FAILOVER,
+    CHECK_DOWNTIME,
+    CHECK_APP_DOWNTIME,
+    SURVEY_CHECK_COUNT
+};
+
+/* A set of checks is a uint32_t with these bits. */
+#define CHECK_BIT(check) (UINT32_C(1) << (check))
+#define CHECKS_FAILURES (CHECK_BIT(CHECK_FAILOVER) - 1)
+
+struct survey_check_info {
+    const char *name; /* "lost-writes" */
+    enum { CHECK_HAS_NO_VALUE, CHECK_IS_TIME, CHECK_IS_COUNT } type;
+    const char *property; /* name of the property that it violates, or NULL */
+};
+
+extern const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT];
+
+/* Returns the check with this name, or SURVEY_CHECK_COUNT. */
+enum survey_check survey_check_find(const char *name);
+/* Appends the names of a set, each followed by a newline. */
+void survey_checks_append_lines(uint32_t checks, struct text *out);
+/* Returns the set that entry->failure_kinds names. */
+uint32_t survey_checks_failed_in(const struct entry *entry);
+
+/* Returns the value in the table, in microseconds or as a count.  Returns SUMMARY_UNMEASURED if
+ * there is none, and for a downtime that a failure such as `no-recovery` left without an end,
+ * because that only shows how long the row waited. */
+int64_t survey_check_value(enum survey_check check, const struct entry *entry);
+/* Returns the largest value that differs from `value` only by noise: twice as much, plus 3 s or 10,
+ * rounded up to whole seconds. */
+int64_t survey_check_add_margin(enum survey_check check, int64_t value);
+/* Formats a value: "4.8 s" or "1,024". */
+struct short_text survey_check_format(enum survey_check check, int64_t value);
