@@ -10,6 +10,9 @@
  * mark. */
 void entry_blocks_add(struct document *document, const struct entry *entry, enum audience audience);
 
+/* Adds the log excerpts of `entry`, with their advice. */
+void entry_blocks_add_quotes(struct document *document, const struct entry *entry);
+
 /* Adds results->setup as a list. */
 void entry_blocks_add_setup(struct document *document, const struct results *results);
 

@@ -53,7 +53,7 @@ struct entry {
     const char *notes, *details;           /* lines; `details` is shown only with -v */
     const char *incident, *advice;         /* lines: how the run failed, and how to fix it */
     const char *log_excerpts, *log_advice; /* lines; see subject_report.quote_logs */
-    const char *altered_settings;          /* lines; see subject_report.describe_setup */
+    const char *setup, *altered_settings;  /* lines; see subject_report.describe_setup */
     const char *repeat_command;
 
     /* Machine-readable output. */
@@ -154,6 +154,9 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
 /* Appends each of `new_lines` that is not yet in *lines.  `lines` points to a member such as
  * self->notes. */
 void results_add_lines(struct results *self, const char **lines, const char *new_lines);
+/* Like results_add_lines(), but also omits the lines that are in `known`. */
+void results_add_other_lines(struct results *self, const char **lines, const char *new_lines,
+                             const char *known);
 
 /* Copies the first line of *lines to `line` and advances *lines.  Returns false at the end. */
 bool results_next_line(const char **lines, struct text *line);

@@ -18,15 +18,17 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 struct entry *run_entry_add_session(struct results *results, struct session *session,
                                     int64_t now_us, const char *name);
 
-/* Adds the description of the run's setup to results->setup.  run_entry_add() already does this.
- * Returns the run's altered settings, as lines that the results own. */
-const char *run_entry_add_setup(struct results *results, const struct campaign_run *run);
+/* Adds the description of the run's setup to the results, and to `entry` unless it is NULL.
+ * run_entry_add() already does this. */
+void run_entry_add_setup(struct results *results, const struct campaign_run *run,
+                         struct entry *entry);
 
 /* Appends the advice that the subject (the system under test) gives for the violated property, if
  * any.  The text is a clause, for use inside a sentence. */
 void run_describe_advice(const struct campaign_run *run, struct text *out);
-/* Appends the subject's explanation of the result, as newline-terminated lines. */
-void run_describe_explanation(const struct campaign_run *run, struct text *out);
+/* Appends the subject's explanation of the result; see subject_report.explain. */
+void run_describe_explanation(const struct campaign_run *run, struct text *out,
+                              struct text *advice);
 /* Appends the location, time and description of a failure. */
 void run_failure_describe(const struct run_failure *failure, const struct run_spec *spec,
                           struct text *out);

@@ -18,6 +18,7 @@ enum block_kind {
     BLOCK_VERDICT, /* two cells: a word such as FAIL, which may be empty, and the reason */
     BLOCK_RESULT,  /* like BLOCK_VERDICT, but a single line on a terminal, for scripts */
     BLOCK_LINES,   /* lines below a result; never wrapped */
+    BLOCK_DETAIL,  /* a paragraph below a result */
     BLOCK_METRIC,  /* three cells: a name, a value and its definition */
     BLOCK_HEADING,
     BLOCK_SUBHEADING,

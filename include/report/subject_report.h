@@ -68,8 +68,9 @@ struct subject_report {
      * once.  `altered` receives the names of the user's settings that did not have their
      * configured effect, one per line and the most important first. */
     void (*describe_setup)(const struct finished_run *run, struct text *out, struct text *altered);
-    /* Appends complete sentences that always accompany the verdict. */
-    void (*explain)(const struct finished_run *run, struct text *out);
+    /* Appends complete sentences that always accompany the verdict, as lines.  What to do about
+     * them goes to `advice`, which may be `out`: one piece per line, the most important first. */
+    void (*explain)(const struct finished_run *run, struct text *out, struct text *advice);
     /* Appends the node log lines that are relevant to a run that did not pass.  For each of them,
      * `advice` receives one line: the general advice of its log rule, which may be empty. */
     void (*quote_logs)(const struct finished_run *run, struct text *quotes, struct text *advice);

@@ -20,7 +20,7 @@ static void add_lines(struct document *document, const char *lines) {
         document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
 }
 
-static void add_quotes(struct document *document, const struct entry *entry) {
+void entry_blocks_add_quotes(struct document *document, const struct entry *entry) {
     struct text quotes = text_local(ENTRY_QUOTES_BYTES);
     entry_describe_quotes(entry, &quotes);
     add_lines(document, quotes.data);
@@ -65,7 +65,7 @@ void entry_blocks_add(struct document *document, const struct entry *entry,
         add_lines(document, entry->details);
     add_lines(document, entry->advice);
     add_lines(document, entry->incident);
-    add_quotes(document, entry);
+    entry_blocks_add_quotes(document, entry);
 
     if (entry->exit_code != EXIT_PASS && entry->repeat_command[0] != '\0')
         document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat_command);
@@ -90,7 +90,7 @@ static void add_verdict(struct document *document, const struct entry *entry) {
     struct text line = text_local(4000);
     for (const char *at = entry->advice; results_next_line(&at, &line);)
         document_add(document, BLOCK_PARAGRAPH, "%s", line.data);
-    add_quotes(document, entry);
+    entry_blocks_add_quotes(document, entry);
 }
 
 static void add_repeat_instructions(struct document *document, const struct results *results,

@@ -120,13 +120,14 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
                              .group = results_copy_string(self, group),
                              .summary = summary_unmeasured() };
     entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
-    entry->log_excerpts = entry->log_advice = entry->altered_settings = entry->failure_kinds = "";
-    entry->label = entry->repeat_command = entry->extra_json = entry->loaded_json = "";
+    entry->log_excerpts = entry->log_advice = entry->setup = entry->altered_settings = "";
+    entry->label = entry->repeat_command = entry->failure_kinds = "";
+    entry->extra_json = entry->loaded_json = "";
     return append(self, entry) ? entry : NULL;
 }
 
-static bool has_line(const struct text *lines, const char *target, size_t target_bytes) {
-    for (const char *at = lines->data, *end = at + lines->length; at < end;) {
+static bool has_line(const char *lines, const char *target, size_t target_bytes) {
+    for (const char *at = lines, *end = at + strlen(lines); at < end;) {
         size_t bytes;
         const char *line = text_next_line(&at, end, &bytes);
         if (bytes == target_bytes && memcmp(line, target, bytes) == 0)
@@ -137,13 +138,18 @@ static bool has_line(const struct text *lines, const char *target, size_t target
 }
 
 void results_add_lines(struct results *self, const char **lines, const char *new_lines) {
+    results_add_other_lines(self, lines, new_lines, "");
+}
+
+void results_add_other_lines(struct results *self, const char **lines, const char *new_lines,
+                             const char *known) {
     struct text all = text_local(LINES_BYTES);
     text_append(&all, *lines);
 
     for (const char *end = new_lines + strlen(new_lines); new_lines < end;) {
         size_t bytes;
         const char *line = text_next_line(&new_lines, end, &bytes);
-        if (bytes > 0 && !has_line(&all, line, bytes)) {
+        if (bytes > 0 && !has_line(all.data, line, bytes) && !has_line(known, line, bytes)) {
             text_append_n(&all, line, bytes);
             text_append_char(&all, '\n');
         }

@@ -154,6 +154,7 @@ static const struct saved_field display_fields[] = {
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
     { "log_excerpts", SAVED_LINES, IF_SET(entry, log_excerpts) },
     { "log_advice", SAVED_LINES, IF_SET(entry, log_advice) },
+    { "setup", SAVED_LINES, IF_SET(entry, setup) },
     { "lines", SAVED_LINES, IF_SET(entry, incident) },
     { 0 },
 };

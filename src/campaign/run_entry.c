@@ -221,11 +221,12 @@ void run_describe_advice(const struct campaign_run *run, struct text *out) {
         report->append_advice(&finished, run->result.property, out);
 }
 
-void run_describe_explanation(const struct campaign_run *run, struct text *out) {
+void run_describe_explanation(const struct campaign_run *run, struct text *out,
+                              struct text *advice) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
     const struct finished_run finished = finished_run_of(run);
     if (report->explain != NULL && run->spec.collects_details)
-        report->explain(&finished, out);
+        report->explain(&finished, out, advice);
 }
 
 static void describe_advice(const struct campaign_run *run, struct text *out) {
@@ -234,7 +235,7 @@ static void describe_advice(const struct campaign_run *run, struct text *out) {
     if (advice.length > 0)
         text_appendf(out, "advice: %s\n", advice.data);
 
-    run_describe_explanation(run, out);
+    run_describe_explanation(run, out, out);
     if (run->result.verdict.counts.ended_early && run->result.verdict.exit != EXIT_VIOLATED)
         append_line(
             out, "`end` stopped the run early: the last fault may not have had its full effect.");
@@ -382,12 +383,8 @@ static const char *format_text(struct results *results, const struct campaign_ru
 static void add_descriptions(struct results *results, const struct campaign_run *run,
                              struct entry *entry) {
     results_add_lines(results, &entry->notes, format_text(results, run, describe_notes));
-
-    /* Omit details that duplicate a note. */
-    const char *both = entry->notes;
-    results_add_lines(results, &both, format_text(results, run, describe_details));
-    if (!results->is_out_of_memory)
-        entry->details = both + strlen(entry->notes);
+    results_add_other_lines(results, &entry->details, format_text(results, run, describe_details),
+                            entry->notes);
 
     entry->advice = format_text(results, run, describe_advice);
     if (entry->exit_code != EXIT_PASS)
@@ -407,17 +404,21 @@ static void add_quotes(struct results *results, const struct campaign_run *run,
     entry->log_advice = results_copy_string(results, advice.data);
 }
 
-const char *run_entry_add_setup(struct results *results, const struct campaign_run *run) {
+void run_entry_add_setup(struct results *results, const struct campaign_run *run,
+                         struct entry *entry) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
     if (report->describe_setup == NULL || !run->spec.collects_details)
-        return "";
+        return;
 
     const struct finished_run finished = finished_run_of(run);
     struct text lines = text_local(TEXT_BYTES), altered = text_local(TEXT_BYTES);
     report->describe_setup(&finished, &lines, &altered);
     results_add_lines(results, &results->setup, lines.data);
     results_add_lines(results, &results->altered_settings, altered.data);
-    return results_copy_string(results, altered.data);
+    if (entry != NULL) {
+        results_add_lines(results, &entry->setup, lines.data);
+        entry->altered_settings = results_copy_string(results, altered.data);
+    }
 }
 
 struct entry *run_entry_add(struct results *results, const struct campaign_run *run,
@@ -441,7 +442,7 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 
     entry->reason = format_text(results, run, describe_reason);
     add_quotes(results, run, entry);
-    entry->altered_settings = run_entry_add_setup(results, run);
+    run_entry_add_setup(results, run, entry);
     results_json_add_members(results, entry, write_extra_json, run);
     if (entry->is_measured) {
         add_descriptions(results, run, entry);

@@ -334,7 +334,7 @@ static void add_legend(const struct table_builder *self, struct document *docume
                      "(T): Duration of the fault. A longer fault can lose more: --set fault-time.");
     if (self->has_busy && !document->has_busy_note)
         document_add(document, BLOCK_NOTE,
-                     "%s: The machine was busy, which may have affected this time. Lower --jobs.",
+                     "%s: The machine was busy, which may have affected this time.",
                      SUMMARY_BUSY_MARK);
     document->has_busy_note |= self->has_busy;
 }

@@ -131,6 +131,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
     case BLOCK_SUBHEADING:
         put_between(out, "<h3>", block->text, "</h3>\n");
         break;
+    case BLOCK_DETAIL:
     case BLOCK_PARAGRAPH:
         put_between(out, block->tone == TONE_STRONG ? "<p class=\"strong\">" : "<p>", block->text,
                     "</p>\n");

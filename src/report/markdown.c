@@ -122,6 +122,7 @@ static const struct block *put_block(FILE *out, const struct block *block,
     case BLOCK_SUBHEADING:
         put_between(out, "#### ", block->text, "\n");
         break;
+    case BLOCK_DETAIL:
     case BLOCK_PARAGRAPH:
         put_between(out, "", block->text, "\n");
         break;

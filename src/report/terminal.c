@@ -189,6 +189,9 @@ static void put_block(struct cursor *self, const struct block *block) {
         put(self, block->cell[1]);
         end_line(self);
         break;
+    case BLOCK_DETAIL:
+        put_wrapped(self, RESULT_COLS, "", block->text);
+        break;
     case BLOCK_LINES:
         put_code(self, RESULT_COLS, block->text);
         break;

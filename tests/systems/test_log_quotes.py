@@ -88,8 +88,8 @@ def test_a_survey_shows_why_sentinel_gave_up_but_not_that_the_master_is_down(cli
     lines = done.stdout[done.stdout.index("FAIL  kill: no node took over") :].splitlines()
 
     assert done.returncode == FAIL
-    at = next(i for i, line in enumerate(lines) if "s: -failover-abort-no-good-slave" in line)
-    assert "replica-priority" in lines[at + 1]
+    assert any("s: -failover-abort-no-good-slave" in line for line in lines)
+    assert "SENTINEL REPLICAS" not in done.stdout  # general advice, which needs -v
     assert "+sdown" not in done.stdout and "+odown" not in done.stdout
 
 

@@ -44,6 +44,7 @@ enum err {
 };
 
 struct err_info {
+    /* Lines: a complete message, and then any output of nodes and hints. */
     char text[480];
 };
 

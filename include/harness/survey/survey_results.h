@@ -1,6 +1,6 @@
 /* The results of `survey`.  A row of its table is an entry group: the repeated runs of one fault.
- * Each line of entry.notes and entry.advice is a sentence, or a clause that can become one.  The
- * main advice comes first. */
+ * entry.notes complete the reason, entry.details are only for -v and the report, and each line of
+ * entry.advice is one piece of advice, the most important first. */
 #pragma once
 
 #include "campaign/results.h"
@@ -10,7 +10,11 @@
 
 /* Indexes into entry.metric.  Each value may be SUMMARY_UNMEASURED. */
 enum survey_metric {
-    SURVEY_FAILED_BY, /* the enum summary_metric that fully explains a failure */
+    /* A hash of how and why the run failed.  Rows with the same value are explained together.  A
+     * run that passed has one only if its application gave cause for a remark.  Code that
+     * replaces the verdict or the reason of an entry must reset it to SUMMARY_UNMEASURED. */
+    SURVEY_FINGERPRINT,
+    SURVEY_FAULT_BEGAN_US, /* unmeasured if the run ended before its fault, or has none */
     /* A service's takeover time when its leader is crashed at the end of the row. */
     SURVEY_LAST_STEP_US,
     SURVEY_OUTAGE_US, /* The longest single outage: that of --app, if it had any. */
@@ -26,13 +30,8 @@ enum survey_total {
     SURVEY_NAME_WIDTH,
 };
 
-/* Value of SURVEY_FAILED_BY: the application's downtime. */
-#define SURVEY_FAILED_BY_APP SUMMARY_DOWNTIME
-/* Value of SURVEY_FAILED_BY: the row ended before its fault began. */
-#define SURVEY_FAILED_BEFORE_FAULT SUMMARY_METRIC_COUNT
-
 extern const struct results_kind survey_results;
 
-/* Returns the worst entry, which the final verdict line describes, or NULL if nothing was
- * tested. */
-const struct entry *survey_worst_entry(const struct results *results);
+/* Returns the run that did not pass and that a reader should look at first, or NULL if there is
+ * none.  The choice does not depend on any measured time. */
+const struct entry *survey_first_problem(const struct results *results);

@@ -110,12 +110,11 @@ static void add_repeat_command(struct results *results, const struct survey_row 
     entry->repeat_command = results_format_command(results, &changes);
 }
 
-/* Reports an entry.  The final "show" command refers to the failure in the conclusion, if that was
- * saved. */
+/* Reports an entry.  The final "show" command refers to the first failure, if that was saved. */
 static void report_entry(struct reporter *reporter, struct entry *entry, struct campaign_run *run) {
     struct results *results = &reporter->results;
     const char *shown = results->show_command;
-    if (entry == survey_worst_entry(results))
+    if (entry == survey_first_problem(results))
         results->show_command = "";
 
     reporter_add(reporter, entry, run);

@@ -3,7 +3,6 @@
 #include "harness/survey/survey_entry.h"
 
 #include <ctype.h>
-#include <string.h>
 
 #include "harness/survey/survey_advice.h"
 #include "harness/survey/survey_checks.h"
@@ -14,22 +13,24 @@
 #include "campaign/results_json.h"
 #include "campaign/run_entry.h"
 #include "campaign/table.h"
+#include "core/base/hash.h"
 #include "core/base/text.h"
 #include "core/checker/verdict.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
 #include "runtime/io/writer.h"
-#include "systems/subject/checker/properties.h"
 #include "systems/subject/report/app_report.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/job_describe.h"
 #include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -40,6 +41,7 @@
 enum {
     DESCRIPTION_BYTES = 4000,
     ELECTIONS_EXPECTED = 2, /* one for the fault, and one for its end */
+    FINGERPRINT_SHIFT = 12, /* leaves 52 bits, which all JSON parsers read exactly */
 };
 
 /* ---- the fault ---- */
@@ -141,8 +143,7 @@ static int64_t downtime_from_lost_writes_us(const struct survey_row *row,
     return writes_metrics(writes, 0, row->fault_us).downtime_us - row->downtime_before_fault_us;
 }
 
-/* Describes what the metrics do not show: a stale leader, and the most important other
- * observation. */
+/* Describes the most important observation that the metrics do not show. */
 static void describe_side_effects(const struct campaign_run *run, struct text *out) {
     const struct survey_row *row = run->private_data;
     const struct summary *summary = &run->result.verdict.summary;
@@ -150,14 +151,7 @@ static void describe_side_effects(const struct campaign_run *run, struct text *o
         downtime_from_lost_writes_us(row, &system_state(&run->result.details)->writes);
     const bool has_split = summary->split_brain_us > 0;
 
-    if (!has_split && summary_has_excess_claims(summary)) {
-        summary_describe_claims(summary, out);
-        text_append_char(out, '\n');
-    }
-
-    if (run->result.details.hint[0] != '\0')
-        text_appendf(out, "%s", run->result.details.hint);
-    else if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
+    if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
         summary_describe_stale(summary, out);
     else if (2 * row->downtime_before_fault_us > row->fault_us - row->phase[PHASE_BASELINE].from_us)
         text_append(out, "writes took more than half a second even before the fault");
@@ -170,6 +164,7 @@ static void describe_side_effects(const struct campaign_run *run, struct text *o
              summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
         text_appendf(out, "there were several outages; the longest lasted %s",
                      summary_longest_outage(summary).data);
+    text_append_char(out, '\n');
 }
 
 static void describe_versions(const struct campaign_run *run, struct text *out) {
@@ -182,30 +177,24 @@ static void describe_versions(const struct campaign_run *run, struct text *out) 
     text_append_char(out, '\n');
 }
 
-static void describe_system(const struct campaign_run *run, struct entry *entry,
+/* Returns true if there is a finding about the run's application. */
+static bool describe_system(const struct campaign_run *run, const struct entry *entry,
                             struct advice *advice) {
-    const enum property violated = entry->exit_code == EXIT_VIOLATED && run->result.has_started
-                                       ? run->result.property
-                                       : PROPERTY_COUNT;
-    if (violated == PROPERTY_DURABILITY && entry->summary.lost_writes > 0)
-        entry->metrics[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
-    if (violated == PROPERTY_SINGLE_LEADER && entry->summary.split_brain_us > 0)
-        entry->metrics[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
-    const bool is_by_app = violated == PROPERTY_APPLICATION ||
-                           (entry->summary.app.has_jobs && (violated == PROPERTY_AT_MOST_ONCE ||
-                                                            violated == PROPERTY_AT_LEAST_ONCE));
-    if (is_by_app)
-        entry->metrics[SURVEY_FAILED_BY] = SURVEY_FAILED_BY_APP;
+    const struct summary *summary = &run->result.verdict.summary;
+    const size_t old_length = advice->notes.length;
+    run_describe_explanation(run, &advice->notes, &advice->recommendations);
+    const bool has_app_finding = summary->app.is_measured && advice->notes.length > old_length;
 
-    /* What delays an application is useful even if the row passes. */
-    const bool is_advice =
-        is_by_app || (entry->exit_code == EXIT_PASS && entry->summary.app.is_measured);
-    run_describe_explanation(run, is_advice ? &advice->recommendations : &advice->notes);
-    summary_describe_client_anomalies(&entry->summary, "", &advice->notes);
+    summary_describe_client_anomalies(summary, "", &advice->notes);
     describe_versions(run, &advice->notes);
-    describe_side_effects(run, &advice->notes);
+    if ((survey_checks_failed_in(entry) & CHECK_BIT(CHECK_STALE_READS)) != 0)
+        summary_describe_stale(summary, &advice->notes);
+    else if (summary->split_brain_us <= 0 && summary_has_excess_claims(summary) && !has_app_finding)
+        summary_describe_claims(summary, &advice->notes);
+    text_appendf(&advice->notes, "\n%s\n", run->result.details.hint);
     run_describe_advice(run, &advice->recommendations);
     text_append_char(&advice->recommendations, '\n');
+    return has_app_finding;
 }
 
 /* ---- a service ---- */
@@ -247,6 +236,8 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
     }
 
     entry->fault_duration_us = fault_duration_us(row);
+    if (row->fault_us != TIME_NEVER)
+        entry->metrics[SURVEY_FAULT_BEGAN_US] = row->fault_us;
     entry->metrics[SURVEY_OUTAGE_US] = summary_app_observed_us(&summary->app) > 0
                                            ? summary->app.worst_outage_us
                                            : summary->longest_outage.length_us;
@@ -296,7 +287,48 @@ static bool has_failed_over(const struct survey_row *row, const struct summary *
     return summary->failover_count > 0 || (summary->is_multi_primary && row->election_count > 0);
 }
 
-static void describe_run(const struct campaign_run *run, struct entry *entry,
+/* Returns a hash of the log rules that matched, in any order, and of the servers' exits. */
+static uint64_t hash_quotes(const struct entry *entry, const struct log_quotes *quotes) {
+    struct text advice = text_local(DESCRIPTION_BYTES);
+    uint64_t hash = 0;
+    for (const char *at = entry->log_advice; results_next_line(&at, &advice);)
+        hash += advice.length > 0 ? hash_string(advice.data) : 0;
+    for (uint8_t node = 0; node < NODES_MAX; node++)
+        hash += quotes->exit[node].count > 0;
+    return hash;
+}
+
+/* Returns the value of SURVEY_FINGERPRINT.  It leaves out times, counts and nodes, which differ
+ * between any two runs.  Advice is tied to a cause; without advice, the logs tell causes apart. */
+static int64_t fingerprint_of(const struct campaign_run *run, const struct entry *entry) {
+    const struct survey_row *row = run->private_data;
+    const struct system_state *state = system_state(&run->result.details);
+    const struct app_evidence *app = &state->app.worst.evidence;
+    const enum survey_phase phase = survey_row_failed_phase(row);
+    const bool is_explained_by_logs = entry->log_excerpts[0] != '\0' && entry->advice[0] == '\0' &&
+                                      !survey_row_tests_service(row);
+    const bool has_app_outage = summary_app_observed_us(&entry->summary.app) > 0;
+
+    const uint64_t facts[] = {
+        run->result.cause,
+        run->result.property,
+        survey_checks_failed_in(entry),
+        row->fault_us == TIME_NEVER,
+        phase,
+        phase < SURVEY_PHASE_COUNT ? row->phase[phase].problem : PROBLEM_NONE,
+        hash_string(entry->advice),
+        is_explained_by_logs ? hash_quotes(entry, &state->quotes) : 0,
+        entry->summary.is_ongoing[SUMMARY_SPLIT_BRAIN],
+        row->service.is_store_wiped,
+        row->service.has_store_failed_over,
+        has_app_outage ? app_connections_main_symptom(&app->connections) : CONNECTION_NONE,
+        has_app_outage ? hash_without_numbers(app->error) : 0,
+    };
+    return (int64_t)(hash_bytes((const char *)facts, sizeof facts) >> FINGERPRINT_SHIFT);
+}
+
+/* Returns true if the run needs an explanation below the table. */
+static bool describe_run(const struct campaign_run *run, struct entry *entry,
                          struct advice *advice) {
     const struct survey_row *row = run->private_data;
     set_metrics(row, entry);
@@ -318,15 +350,14 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
                      short_names(row->targets).data, summary_time(SURVEY_SHUTDOWN_GRACE_US).data);
 
     summary_describe_client_anomalies(&entry->store_summary, "in the store, ", &advice->notes);
-    if (!survey_row_tests_service(row))
-        describe_system(run, entry, advice);
-    else if (row->service.closed_us > 0 && !entry->is_skipped)
+    const bool has_app_finding =
+        !survey_row_tests_service(row) && describe_system(run, entry, advice);
+    if (survey_row_tests_service(row) && row->service.closed_us > 0 && !entry->is_skipped)
         describe_service(run, entry, advice);
 
-    if (entry->exit_code != EXIT_PASS && run->result.has_started && row->fault_us == TIME_NEVER)
-        entry->metrics[SURVEY_FAILED_BY] = SURVEY_FAILED_BEFORE_FAULT;
     if (entry->cause == CAUSE_GAVE_UP && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
         text_append(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
+    return entry->exit_code != EXIT_PASS || (has_app_finding && !entry->is_skipped);
 }
 
 /* Replaces the text of the entry.  The run's own notes become details. */
@@ -335,32 +366,30 @@ static void set_descriptions(struct results *results, const struct campaign_run 
     const struct survey_row *row = run->private_data;
     struct advice advice = { text_local(DESCRIPTION_BYTES), text_local(DESCRIPTION_BYTES),
                              text_local(DESCRIPTION_BYTES) };
-    describe_run(run, entry, &advice);
+    const bool needs_explanation = describe_run(run, entry, &advice);
     if (advice.reason.length > 0)
         entry->reason = results_copy_string(results, advice.reason.data);
 
     struct text details = text_local(DESCRIPTION_BYTES);
+    if (!survey_row_tests_service(row))
+        describe_side_effects(run, &details);
     describe_details(row, &details);
     if (!entry->summary.app.has_jobs)
         describe_jobs(run, &details);
 
     const char *run_notes = survey_row_tests_service(row) ? "" : entry->notes;
-    entry->notes = entry->advice = "";
+    entry->notes = entry->details = entry->advice = "";
     results_add_lines(results, &entry->notes, advice.notes.data);
     results_add_lines(results, &entry->advice, advice.recommendations.data);
+    if (needs_explanation)
+        entry->metrics[SURVEY_FINGERPRINT] = fingerprint_of(run, entry);
 
-    /* Duplicate lines are skipped.  The line about the client is a note for all rows, so it is
-     * excluded. */
-    struct text client = text_local(DESCRIPTION_BYTES);
-    header_describe_client(&run->spec.header, &client);
-    const char *all = entry->notes;
-    results_add_lines(results, &all, client.data);
-    const size_t notes_bytes = strlen(all);
-
-    results_add_lines(results, &all, details.data);
-    results_add_lines(results, &all, run_notes);
-    if (!results->is_out_of_memory)
-        entry->details = all + notes_bytes;
+    /* The line about the client is a note for all rows. */
+    struct text known = text_local(2 * DESCRIPTION_BYTES);
+    text_append(&known, entry->notes);
+    header_describe_client(&run->spec.header, &known);
+    results_add_other_lines(results, &entry->details, details.data, known.data);
+    results_add_other_lines(results, &entry->details, run_notes, known.data);
 }
 
 /* Adds the caveats of a passing verdict to the notes, once for all rows. */

@@ -317,7 +317,7 @@ static void handle_seed(struct cluster_search *self, struct campaign_run *run) {
     const struct verdict *verdict = &run->result.verdict;
     results->totals[TOTAL_CLUSTER_RUNS]++;
     results->totals[TOTAL_FAULTS] += trial_of(run)->schedule.count;
-    run_entry_add_setup(results, run);
+    run_entry_add_setup(results, run, NULL);
     count_anomalies(results->totals, &run->result);
     if (run->result.has_started)
         results_add_checked(results, &verdict->unchecked);

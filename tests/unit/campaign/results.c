@@ -81,7 +81,7 @@ TEST(the_median_is_the_worse_of_the_middle_two_and_any_busy_run_marks_it) {
         "  pause            4.0 s  SKIP\n"
         "  The upper row shows the medians.\n"
         "  >T: A lower bound: no failover had succeeded when the fault or the run ended.\n"
-        "  *: The machine was busy, which may have affected this time. Lower --jobs.\n");
+        "  *: The machine was busy, which may have affected this time.\n");
     results_free(&results);
 }
 

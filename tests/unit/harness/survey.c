@@ -59,7 +59,7 @@ static struct entry *record(int64_t until_us, unsigned changes) {
     return add_entry("partition");
 }
 
-TEST(the_table_is_followed_by_the_worst_metric_and_its_advice) {
+TEST(rows_that_fail_alike_share_one_explanation) {
     record(TIME_NEVER, UNCHANGED);
     add_entry("unplug");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
@@ -68,9 +68,27 @@ TEST(the_table_is_followed_by_the_worst_metric_and_its_advice) {
                 "  partition     2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
                 "  unplug        2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
                 "  (T): Duration of the fault. A longer fault can lose more: --set fault-time.\n"
-                "FAIL  survey: a partition of 9 s lost 197 acknowledged writes; see "
-                "`min-replicas-to-write`\n");
+                "FAIL  partition: 197 of [...] acknowledged writes lost\n"
+                "      advice: see `min-replicas-to-write`\n"
+                "      likewise: unplug\n"
+                "FAIL  survey: 2 of 2 rows failed: partition, unplug\n");
     assert_int_equal(printed_exit, EXIT_VIOLATED);
+}
+
+TEST(a_row_with_other_advice_or_another_failed_phase_has_its_own_explanation) {
+    record(TIME_NEVER, UNCHANGED);
+    row.phase[PHASE_RECOVERY] =
+        (struct phase_evidence){ .result = PHASE_FAILED, .problem = PROBLEM_UNHEALTHY };
+    add_entry("pause");
+    row.phase[PHASE_RECOVERY] = (struct phase_evidence){ 0 };
+    text_copy(system_setup(&monitor.header)->advice[ADVICE_LOST_WRITES], ADAPTER_ADVICE_BYTES,
+              "use WAIT");
+    add_entry("unplug");
+
+    const char *text = printed(RESULTS_TEXT, FOR_TERMINAL);
+    EXPECT_TEXT(text, "[...]FAIL  partition: [...]FAIL  pause: [...]did not return[...]"
+                      "FAIL  unplug: [...]advice: use WAIT\nFAIL  survey[...]");
+    assert_null(strstr(text, "likewise"));
 }
 
 TEST(a_busy_machine_is_reported_in_one_line_and_exempts_no_lost_write) {
@@ -84,7 +102,8 @@ TEST(a_busy_machine_is_reported_in_one_line_and_exempts_no_lost_write) {
 TEST(writes_that_were_not_read_back_are_not_called_safe) {
     record(20 * US_PER_S, NO_VIOLATION);
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]INCONCLUSIVE survey: with a partition, [...]read[...]");
+                "[...]INCONCLUSIVE partition: [...]read[...]"
+                "INCONCLUSIVE survey: 1 of 1 row remained inconclusive: partition\n");
 }
 
 TEST(json_has_the_summary) {
@@ -125,14 +144,15 @@ static void add_runs(const char *line) {
         entry->metrics[SURVEY_OUTAGE_US] = entry->summary.downtime_us;
         entry->summary.split_brain_us = atoi(split) * US_PER_S;
         entry->summary.lost_writes = atoi(lost);
-        entry->metrics[SURVEY_LAST_STEP_US] = entry->metrics[SURVEY_FAILED_BY] = SUMMARY_UNMEASURED;
+        entry->metrics[SURVEY_LAST_STEP_US] = entry->metrics[SURVEY_FINGERPRINT] =
+            SUMMARY_UNMEASURED;
         entry->exit_code = text_equal(outcome, "open") ? EXIT_INCONCLUSIVE : EXIT_PASS;
 
         if (text_equal(outcome, "lost") || text_equal(outcome, "split")) {
             entry->exit_code = EXIT_VIOLATED;
-            entry->metrics[SURVEY_FAILED_BY] =
-                outcome[0] == 'l' ? SUMMARY_LOST_WRITES : SUMMARY_SPLIT_BRAIN;
-            entry->advice = outcome[0] == 'l' ? "replicate\n" : "fence\n";
+            entry->metrics[SURVEY_FINGERPRINT] = (unsigned char)outcome[0];
+            entry->reason = outcome[0] == 'l' ? "writes lost" : "split brain";
+            entry->advice = outcome[0] == 'l' ? "replicate\nflush\n" : "fence\n";
         }
     }
 }
@@ -143,33 +163,61 @@ static void conclude(const char *line, struct text *out) {
     text_appendf(out, "%d %s", results.exit_code, results.reason);
 }
 
-TEST(the_conclusion_describes_the_worst_row) {
+TEST(the_conclusion_names_the_rows_that_did_not_pass_or_else_the_longest_outage) {
     SCRIPT(conclude,
-           "kill 0 0 0 pass, hung-disk 9 0 0 skip => 0 no downtime was seen\n"
-           "kill 3 0 0 pass, unplug 5 0 0 pass => 0 an unplug caused the longest outage, 5.0 s\n"
-           "kill-all 9> 0 0 pass => 0 a kill-all caused the longest outage, at least 9.0 s\n"
+           "kill 0 0 0 pass, hung-disk 9 0 0 skip => 0 1 row passed; no downtime was seen\n"
+           "kill 3 0 0 pass, unplug 5 0 0 pass => 0 2 rows passed; the longest outage was 5.0 s\n"
+           "kill-all 9> 0 0 pass => 0 1 row passed; the longest outage was at least 9.0 s\n"
            "kill-all 9> 0 0 pass, kill 0 0 0 pass => "
-           "0 where a failover was possible, no downtime was seen\n"
-           "kill 3 0 0 pass, pause 1 0 0 open => 3 with a pause, no leader came\n"
-           "pause 9 9 0 split, wipe 5 0 7 lost, partition 1 4 60 lost, kill 9 0 0 open => "
-           "1 a partition lost 60 acknowledged writes; replicate\n"
-           /* --max-lost has allowed the loss. */
-           "kill 3 0 9 pass, crash 9 1 9 split, pause 1 2 0 split => "
-           "1 a pause caused 2.0 s of split brain; fence\n");
+           "0 2 rows passed; where a failover was possible, no downtime was seen\n"
+           "kill 3 0 0 pass, pause 1 0 0 open => 3 1 of 2 rows remained inconclusive: pause\n"
+           "kill 9 0 0 open, pause 9 9 0 split, wipe 5 0 7 lost, reset 0 0 0 skip => "
+           "1 2 of 3 rows failed: pause, wipe; 1 remained inconclusive: kill\n");
 }
 
-TEST(each_piece_of_advice_is_printed_once) {
-    add_runs("pause 1 2 0 split, crash 1 1 0 split, kill 1 0 0 open, wipe 1 0 1 lost");
+TEST(every_row_that_did_not_pass_is_explained_before_the_setup) {
+    add_runs("pause 1 2 0 split, kill 1 0 0 open, crash 1 1 0 split, wipe 1 0 1 lost, "
+             "reset 1 0 0 open, unplug 1 0 0 open");
+    results.entries[0]->setup = "Differs: a=1 on A\n";
+    results.entries[1]->setup = "Differs: a=1 on B\n";
+    results.entries[5]->reason = "another reason";
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]FAIL\n- pause: Fence.\n- kill: No leader came.\n"
-                "FAIL  survey: a wipe lost 1 acknowledged write; replicate\n");
+                "[...]INCONCLUSIVE\n"
+                "FAIL  pause: split brain\n      advice: fence\n      likewise: crash\n"
+                "INCONCLUSIVE kill: no leader came\n      likewise: reset\n"
+                "FAIL  wipe: writes lost\n      advice: replicate\n"
+                "INCONCLUSIVE unplug: another reason\n"
+                "- Differs: a=1 on A\nFAIL  survey: [...]");
+}
+
+/* Prints `count` rows that fail in different ways, with four quotes each. */
+static const char *printed_with_quotes(size_t count, enum audience audience) {
+    add_runs("a 1 0 1 lost, b 1 0 1 lost, c 1 0 1 lost, d 1 0 1 lost, e 1 0 1 lost");
+    for (size_t i = 0; i < results.count; i++) {
+        results.entries[i]->metrics[SURVEY_FINGERPRINT] = (int64_t)(i < count ? i : 0);
+        results.entries[i]->log_excerpts = "q1\nq2\nq3\nq4\n";
+        results.entries[i]->log_advice = "\nin general\n\n\n";
+    }
+
+    return printed(RESULTS_TEXT, audience);
+}
+
+TEST(many_explanations_have_fewer_quotes_and_verbose_output_has_everything) {
+    EXPECT_TEXT(printed_with_quotes(1, FOR_TERMINAL),
+                "[...]a: writes lost\n      q1\n      q2\n      q3\n      advice: replicate\n"
+                "      likewise: b, c, d, e\nFAIL  survey[...]");
+    EXPECT_TEXT(printed_with_quotes(5, FOR_TERMINAL),
+                "[...]a: writes lost\n      q1\n      advice: replicate\nFAIL  b[...]");
+    EXPECT_TEXT(printed_with_quotes(1, FOR_VERBOSE),
+                "[...]e: writes lost\n      q1\n      q2\n        in general\n      q3\n      q4\n"
+                "      advice: replicate\n      advice: flush\n[...]");
 }
 
 TEST(repeated_runs_give_the_median_and_the_worst_and_one_failure_fails_them) {
     add_runs("kill 5 0 0 pass, kill 1+ 0 4 lost, kill 9 0 0 pass");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...] 9.0 s [...] 0  FAIL\n    worst of 3 [...] 1.0 s+ [...] 4\n[...]"
-                "- kill: 1 of 3 runs failed.\nFAIL[...]");
+                "FAIL  kill (1 of 3 runs): writes lost\n[...]");
 }
 
 TEST(a_row_with_missing_runs_is_printed_at_the_end) {
@@ -198,7 +246,7 @@ TEST(a_sum_of_outages_is_called_a_sum) {
     add_runs("repeated-failover 6 0 0 pass, kill 3 0 0 pass");
     results.entries[0]->metrics[SURVEY_OUTAGE_US] = 2 * US_PER_S;
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]downtime: The sum[...]a kill caused the longest outage, 3.0 s\n");
+                "[...]downtime: The sum[...]the longest outage was 3.0 s\n");
 }
 
 TEST(the_table_of_a_store_has_only_rows_that_affected_it) {

@@ -1048,11 +1048,12 @@ TEST(the_text_has_each_piece_of_advice_once) {
                 "It, 3 nodes\n"
                 "  fault      failover  downtime  split brain  verdict\n"
                 "  kill          5.0 s     5.0 s            0  PASS\n[...]"
-                "- reset: A continued to work for 3.0 s after B began to work.\n"
-                "- partition: A never noticed that it had lost the lock, or ignored it.\n"
-                "- A lease of 10s was assumed. Specify yours with --lease.\n"
-                "FAIL  survey: with a partition, A continued to work for 20.9 s after B began to "
-                "work; check the lock before each batch, and stop working when that fails\n");
+                "FAIL  reset: A continued to work for 3.0 s after B began to work\n[...]"
+                "FAIL  partition: A continued to work for 20.9 s after B began to work\n"
+                "      A never noticed that it had lost the lock, or ignored it\n"
+                "      advice: check the lock before each batch, and stop working when that fails\n"
+                "[...]- A lease of 10s was assumed. Specify yours with --lease.\n"
+                "FAIL  survey: 2 of 3 rows failed: reset, partition\n");
 }
 
 TEST(json_and_junit_have_the_verdict_and_the_advice) {

@@ -228,7 +228,7 @@ static const char *report(void) {
     const struct finished_run run = { &monitor.header, &result.summary,
                                       .private_state = monitor.state.private_data,
                                       .violated = (enum property)result.failure.property };
-    app_report_describe(&run, &text);
+    app_report_describe(&run, &text, &text);
     app_report_describe_caveats(app(), &text);
     return lines;
 }

@@ -15,6 +15,7 @@
 #include "systems/subject/report/app_advice.h"
 #include "systems/subject/trace/setup.h"
 
+#include "campaign/results.h"
 #include "unit/notation.h"
 
 enum {
@@ -117,7 +118,11 @@ static const char *report(int64_t resumed_us) {
     static char buffer[400];
     struct text text = text_init(buffer, sizeof buffer);
     app_advice_append_observation(&history, &header, resumed_us, &text);
-    app_advice_append(&history, &header, &text);
+
+    struct text advice = text_local(200), line = text_local(200);
+    app_advice_append(&history, &header, &advice);
+    for (const char *at = advice.data; results_next_line(&at, &line);)
+        text_appendf(&text, " %s", line.data);
     assert_int_equal(text.length > 0, app_connections_have_symptom(&history));
     return buffer;
 }

@@ -12,7 +12,7 @@
 /* Appends a line with observations and advice on the application's worst outage, if that outage
  * failed the run or lasted much longer than the cluster's.  Then appends lines on lost or duplicate
  * jobs, on too little load before the first fault, and on exits of the application. */
-void app_report_describe(const struct finished_run *run, struct text *out);
+void app_report_describe(const struct finished_run *run, struct text *out, struct text *advice);
 /* If the application has recovered, appends a line for each sign that the recovery may be
  * incomplete, such as requests that still fail. */
 void app_report_describe_caveats(const struct app *app, struct text *out);

@@ -493,11 +493,15 @@ class Patroni(PostgresCluster):
         wait_until(APPLIED_SETTINGS.exists, timeout_s=5)
         stored = json.loads(APPLIED_SETTINGS.read_text())
         names = [name for name in (*REPORTED, *self.overrides) if not name.startswith(PARAMETERS)]
+        parameters = self.read_parameters(*with_prefix(self.overrides, PARAMETERS))
+        if stored.get("synchronous_mode") not in (None, False, "off"):
+            parameters.pop("synchronous_standby_names", None)  # Patroni keeps changing it
+
         return {
             **{
                 name: get_path(stored, name) for name in names if get_path(stored, name) is not None
             },
-            **self.read_parameters(*with_prefix(self.overrides, PARAMETERS)),
+            **parameters,
         }
 
     def configured_settings(self) -> Mapping[str, object]:

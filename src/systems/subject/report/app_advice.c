@@ -61,7 +61,7 @@ void app_advice_append_observation(const struct app_connection_history *history,
 
 static void append_advice(const char *advice, struct text *out) {
     if (advice[0] != '\0')
-        text_appendf(out, " %s", advice);
+        text_appendf(out, "%s\n", advice);
 }
 
 /* Adds advice for an application that sticks to a node that cannot serve it. */

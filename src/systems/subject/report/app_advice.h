@@ -15,7 +15,7 @@ void app_advice_append_observation(const struct app_connection_history *history,
                                    const struct trace_header *header, int64_t resumed_us,
                                    struct text *out);
 
-/* Appends the adapter's advice for the main symptom, with a space before each sentence.  Appends
+/* Appends the adapter's advice for the main symptom, as lines, the main one first.  Appends
  * nothing unless the run shows that the advice applies. */
 void app_advice_append(const struct app_connection_history *history,
                        const struct trace_header *header, struct text *out);

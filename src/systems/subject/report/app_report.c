@@ -44,7 +44,6 @@ static void append_reason(const struct app *app, const struct trace_header *head
                                                : "%sIt %s printing `%s`.",
                      has_symptom ? " " : "", is_worst_outage_ongoing(app) ? "keeps" : "kept",
                      evidence->error);
-    app_advice_append(&evidence->connections, header, out);
 }
 
 static bool is_far_behind(const struct app *app) {
@@ -52,8 +51,8 @@ static bool is_far_behind(const struct app *app) {
            app->worst.lag_us >= NOTABLE_US + app->baseline.all.longest_gap_us;
 }
 
-static void describe_outage(const struct app *app, const struct finished_run *run,
-                            struct text *out) {
+static void describe_outage(const struct app *app, const struct finished_run *run, struct text *out,
+                            struct text *advice) {
     const struct app_summary *summary = &run->summary->app;
     const bool fails = app_outage_fails(app, &app->worst);
     if (!summary->is_measured || (!fails && !is_far_behind(app)))
@@ -76,42 +75,49 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
     }
 
     /* Advice is useless if the cluster itself was down for nearly the whole outage. */
-    if (app->worst.cluster_down_us > 0 && !is_far_behind(app))
-        text_appendf(out, "The cluster itself was unavailable for %s.",
+    if (app->worst.cluster_down_us > 0 && !is_far_behind(app)) {
+        text_appendf(out, "The cluster itself was unavailable for %s.\n",
                      summary_time(app->worst.cluster_down_us).data);
-    else
-        append_reason(app, run->header, out);
+        return;
+    }
+
+    append_reason(app, run->header, out);
     text_append_char(out, '\n');
+    app_advice_append(&app->worst.evidence.connections, run->header, advice);
 }
 
 /* ---- jobs, baseline and exits ---- */
 
 static void describe_jobs(const struct system_state *state, const struct trace_header *header,
-                          struct text *out) {
+                          struct text *out, struct text *advice) {
     const struct app_jobs *jobs = &state->app.jobs;
     const struct system_setup *setup = system_setup(header);
 
     if (jobs->lost > 0) {
-        text_appendf(out, "The job `%s` began, but was still unfinished %s after the recovery. ",
+        text_appendf(out, "The job `%s` began, but was still unfinished %s after the recovery.",
                      jobs->first_lost_name, short_duration(jobs->timeout_us).data);
         if (jobs->late > 0)
-            text_appendf(out, "Of the lost jobs, %s ended later. ",
+            text_appendf(out, " Of the lost jobs, %s ended later.",
                          short_count((uint64_t)jobs->late).data);
-        text_append(out, "If your queue redelivers late, wait longer with --set job-timeout=DUR.");
-        text_append(out, jobs->lost > setup->max_lost_jobs
-                             ? " To allow lost jobs, use --set max-lost-jobs=N.\n"
-                             : "\n");
+        text_append_char(out, '\n');
+        text_append(advice,
+                    "If your queue redelivers late, wait longer with --set job-timeout=DUR.");
+        text_append(advice, jobs->lost > setup->max_lost_jobs
+                                ? " To allow lost jobs, use --set max-lost-jobs=N.\n"
+                                : "\n");
     }
 
     if (state->jobs.repeated > setup->max_duplicate_jobs) {
         text_append(out, "Among the duplicates, ");
         job_repeat_describe(&state->jobs.repeat[0], out);
-        text_append(out, ". If your queue delivers at least once, allow duplicates with --set "
-                         "max-duplicate-jobs=N.\n");
+        text_append(out, ".\n");
+        text_append(advice, "If your queue delivers at least once, allow duplicates with --set "
+                            "max-duplicate-jobs=N.\n");
     }
 }
 
-static void describe_missing_baseline(const struct app *app, struct text *out) {
+static void describe_missing_baseline(const struct app *app, struct text *out,
+                                      struct text *advice) {
     const struct app_baseline *baseline = &app->baseline;
     const uint8_t sparse = app_baseline_find_sparse_signal(baseline);
     const uint64_t count =
@@ -126,19 +132,20 @@ static void describe_missing_baseline(const struct app *app, struct text *out) {
     if (baseline->all.longest_gap_us >= SLOW_GAP_US)
         text_appendf(out, ", with gaps of up to %s",
                      summary_time(baseline->all.longest_gap_us).data);
-    text_append(out, ". Give it more load, or more time with --set wait-timeout=DUR.\n");
+    text_append(out, ".\n");
+    text_append(advice, "Give it more load, or more time with --set wait-timeout=DUR.\n");
 }
 
-void app_report_describe(const struct finished_run *run, struct text *out) {
+void app_report_describe(const struct finished_run *run, struct text *out, struct text *advice) {
     const struct system_state *state = run->private_state;
     const struct app *app = &state->app;
     if (!app->is_present)
         return;
 
-    describe_outage(app, run, out);
-    describe_jobs(state, run->header, out);
+    describe_outage(app, run, out, advice);
+    describe_jobs(state, run->header, out, advice);
     if (app->condition == APP_NO_BASELINE)
-        describe_missing_baseline(app, out);
+        describe_missing_baseline(app, out, advice);
     else if (app->baseline.all.longest_gap_us >= SLOW_GAP_US && app->downtime_us > 0)
         text_appendf(out,
                      "Your application had gaps of %s even without faults, so its measured "

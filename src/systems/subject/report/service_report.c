@@ -281,8 +281,10 @@ static void describe_result(const struct finished_run *run, struct text *notes,
     service_report_describe_work(run, notes);
 }
 
-static void describe_caveats(const struct finished_run *run, struct text *out) {
+static void describe_caveats(const struct finished_run *run, struct text *out,
+                             struct text *advice) {
     const struct system_state *state = run->private_state;
+    (void)advice;
     jobs_describe_caveat(&state->jobs, &state->work, out);
 }
 

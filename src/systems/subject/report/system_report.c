@@ -332,9 +332,10 @@ static void describe_result(const struct finished_run *run, struct text *notes,
     }
 }
 
-static void describe_findings(const struct finished_run *run, struct text *out) {
+static void describe_findings(const struct finished_run *run, struct text *out,
+                              struct text *advice) {
     const struct system_state *state = run->private_state;
-    app_report_describe(run, out);
+    app_report_describe(run, out, advice);
 
     const struct work_overlap worst = work_metrics(&state->work, run->end_us).longest_overlap;
     if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {
