@@ -56,4 +56,10 @@ struct executor {
 
     /* Optional: appends a line of progress for each running job. */
     void (*describe_jobs)(void *self, struct text *out);
+
+    /* For a dry run; only for real clusters.  Returns how many of `runs` clusters would run in
+     * parallel on this machine now.  Needs no open(). */
+    int (*count_parallel)(const struct campaign_limits *limits, const struct trace_header *header,
+                          int runs);
+    int64_t stagger_max_us; /* how long one start can delay the next */
 };

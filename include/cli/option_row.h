@@ -41,6 +41,8 @@ struct option_row {
     const char *const *choices; /* NULL-terminated */
     /* Alternative to `choices`: returns choice `i`, or NULL past the last choice. */
     const char *(*choice_at)(int i);
+    const char
+        *list_name; /* the `list` that shows the choices, if they are too many for an error */
     /* The default as it would be typed, or NULL.  It is appended to the help automatically, so
      * `help` must not repeat it. */
     const char *default_value;

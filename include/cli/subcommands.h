@@ -52,11 +52,20 @@ struct subcommand {
 /* The commands of the minimal build (`make run`). */
 extern const struct subcommand cmd_dashboard, cmd_run, cmd_do, cmd_course, cmd_help;
 
+/* A row of `survey`.  The strings are static. */
+struct fault_help {
+    const char *name, *description;
+    const char *subject; /* what has this row, such as "a real system" */
+    bool is_numbered;    /* further rows are called NAME-2, NAME-3, ... */
+};
+
 /* The commands of one build.  The linker drops commands that are not listed. */
 struct command_set {
     const struct subcommand *const *list;     /* the dashboard first; NULL-terminated */
     const struct executor *threads, *workers; /* for parallel runs; NULL if runs are sequential */
     const char *unknown_hint; /* advice for a name that is missing from this build, or NULL */
+    /* Gets row `nth`, or returns false past the last.  NULL in a build without `survey`. */
+    bool (*get_fault)(int nth, struct fault_help *out);
 };
 
 /* The commands of this build.  main() sets it before parsing. */

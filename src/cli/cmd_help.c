@@ -19,8 +19,12 @@
 
 enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
 
-/* Gets the name and summary of topic `index`: manual pages first, then commands.  Returns false
- * past the last topic. */
+static bool get_fault(int nth, struct fault_help *out) {
+    return command_set.get_fault != NULL && command_set.get_fault(nth, out);
+}
+
+/* Gets the name and summary of topic `index`: manual pages, commands, and then the rows of
+ * `survey`.  Returns false past the last topic. */
 static bool get_topic(int index, const char **name, const char **summary) {
     if (index < manual_page_count) {
         *name = manual_pages[index].name;
@@ -29,13 +33,50 @@ static bool get_topic(int index, const char **name, const char **summary) {
     }
 
     /* Skip the dashboard, the unnamed first entry.  The list ends with NULL. */
-    const struct subcommand *command = command_set.list[1 + index - manual_page_count];
-    if (command == NULL)
+    index -= manual_page_count;
+    for (const struct subcommand *const *command = command_set.list + 1; *command != NULL;
+         command++) {
+        *name = (*command)->name;
+        *summary = (*command)->summary;
+        if (index-- == 0)
+            return true;
+    }
+
+    struct fault_help fault;
+    if (!get_fault(index, &fault))
         return false;
 
-    *name = command->name;
-    *summary = command->summary;
+    *name = fault.name;
+    *summary = fault.description;
     return true;
+}
+
+static bool names_fault(const char *word, const struct fault_help *fault) {
+    if (!text_starts_with(word, fault->name))
+        return false;
+
+    const char *rest = word + strlen(fault->name);
+    uint64_t number = 0;
+    return rest[0] == '\0' || (fault->is_numbered && rest[0] == '-' &&
+                               text_parse_uint(rest + 1, strlen(rest + 1), &number) && number > 1);
+}
+
+/* Prints each row of `survey` that is called `word`.  Returns false if there is none. */
+static bool print_faults(struct manual *out, const char *word) {
+    struct fault_help fault;
+    bool is_found = false;
+    for (int i = 0; get_fault(i, &fault); i++) {
+        if (!names_fault(word, &fault))
+            continue;
+
+        manual_print_paragraphs(out, text_temp("`%s` is a row of `survey` for %s. %s\n", word,
+                                               fault.subject, fault.description));
+        is_found = true;
+    }
+
+    if (is_found)
+        manual_print_paragraphs(out, "`ringleader list faults` shows all rows.\n");
+    return is_found;
 }
 
 /* Prints the property whose name or title is `word`.  Returns false if there is none. */
@@ -63,8 +104,8 @@ static bool search_pages(struct manual *out, const char *word,
     return is_found;
 }
 
-/* Prints the best match for `word`.  Returns false if the manual does not mention it. */
-static bool print_topic(struct manual *out, const char *word) {
+/* Prints the page, command or section that is called `word`.  Returns false if there is none. */
+static bool print_named(struct manual *out, const char *word) {
     if (manual_page_find(word) != NULL) {
         print_lines(out->out, manual_page_find(word)->contents);
     } else if (subcommand_find(word) != NULL) {
@@ -74,11 +115,23 @@ static bool print_topic(struct manual *out, const char *word) {
         reference_print_keys(out);
     } else {
         return sections_print_named(out->out, manual_page_find("glossary"), word) ||
-               print_property(out, word) || search_pages(out, word, sections_print_named) ||
-               search_pages(out, word, sections_print_mentions);
+               print_property(out, word) || search_pages(out, word, sections_print_named);
     }
 
     return true;
+}
+
+/* Prints the best match for `word`.  Returns false if the manual does not mention it. */
+static bool print_topic(struct manual *out, const char *word) {
+    const bool is_named = print_named(out, word);
+    out->has_output |= is_named;
+    const bool is_fault = print_faults(out, word);
+    if (is_named)
+        return true;
+
+    if (is_fault)
+        print(out->out, "\n");
+    return search_pages(out, word, sections_print_mentions) || is_fault;
 }
 
 static int help_main(const struct options *options) {

@@ -251,6 +251,30 @@ int help_show(const struct subcommand *command) {
     return pager_close(&pager);
 }
 
+static bool is_first_of_its_subject(int nth, const char *subject) {
+    struct fault_help earlier;
+    while (nth-- > 0 && command_set.get_fault(nth, &earlier)) {
+        if (text_equal(earlier.subject, subject))
+            return false;
+    }
+
+    return true;
+}
+
+void help_print_faults(struct manual *out) {
+    struct fault_help first, fault;
+    for (int i = 0; command_set.get_fault(i, &first); i++) {
+        if (!is_first_of_its_subject(i, first.subject))
+            continue;
+
+        manual_print_heading(out, text_temp("The rows of `survey` for %s", first.subject));
+        for (int k = i; command_set.get_fault(k, &fault); k++) {
+            if (text_equal(fault.subject, first.subject))
+                manual_print_row(out, fault.name, fault.description);
+        }
+    }
+}
+
 /* ---- the man page ---- */
 
 static void print_reference(struct manual *out, const struct subcommand *command) {
@@ -289,6 +313,8 @@ void help_print_reference(struct manual *out) {
     help_print_settings(out);
     fputs("\n# SCENARIOS\n", out->out);
     help_print_statements(out);
+    fputs("\n# FAULTS\n", out->out);
+    help_print_faults(out);
     fputs("\n# KEYS\n", out->out);
     reference_print_keys(out);
 

@@ -173,9 +173,13 @@ static enum err reject_value(const struct option_row *row, const char *text,
 
     /* A very long list would crowd out the hint. */
     const struct line_text hint = did_you_mean(text, choices, count);
-    if (hint.data[0] != '\0' && expected.length > sizeof info->text / 2)
-        return err_describe(info, ERR_USAGE, "%s%s: `%s` is unknown%s", option_row_prefix(row),
-                            row->name, text_excerpt(text, 60), hint.data);
+    if (row->list_name != NULL || (hint.data[0] != '\0' && expected.length > sizeof info->text / 2))
+        return err_describe(
+            info, ERR_USAGE, "%s%s: `%s` is unknown%s%s", option_row_prefix(row), row->name,
+            text_excerpt(text, 60), hint.data,
+            row->list_name != NULL
+                ? text_temp(" (`ringleader list %s` shows them all)", row->list_name)
+                : "");
     return err_describe(info, ERR_USAGE, "%s%s: `%s`; expected %s%s", option_row_prefix(row),
                         row->name, text_excerpt(text, 60), expected.data, hint.data);
 }

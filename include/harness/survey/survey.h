@@ -18,6 +18,7 @@ struct survey_request {
     const struct fault_template *faults[SURVEY_FAULTS_MAX];
     int fault_count;
     bool requires_all_faults; /* an unsupported fault is an error instead of being skipped */
+    bool is_dry_run;          /* only describe the survey */
     int link_rows_max;        /* maximum number of rows for the fault `link-cut` */
 
     int64_t fault_us; /* duration of each fault (--set fault-time), or 0 for the default */

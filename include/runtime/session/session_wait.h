@@ -32,7 +32,7 @@ struct pending_work session_pending_work(const struct session *self);
  * starting, or has no startup phase. */
 int64_t session_unstable_since_us(const struct session *self);
 /* Returns how long a command may take to have its effect. */
-int64_t session_command_timeout_us(const struct session *self);
+int64_t session_command_timeout_us(const struct state *state);
 /* Returns when the run stops waiting for the nodes to finish a command of the scenario, or
  * TIME_NEVER if it waits for none. */
 int64_t session_command_deadline_us(const struct session *self);

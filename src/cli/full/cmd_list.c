@@ -188,6 +188,8 @@ static const struct list {
     { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
     { "nodes", "example node programs (run one with: ringleader NAME)", list_nodes, .width = 22 },
     { "systems", "real systems and stores, and how to install them", list_systems, .width = 15 },
+    { "faults", "the rows of `survey`, for real systems and for services", help_print_faults,
+      .width = 21 },
     { "settings", "settings for --set and scenarios, with their defaults", help_print_settings,
       .width = 28 },
     { "keys", "keys of the dashboard", reference_print_keys, .width = 13 },

@@ -24,10 +24,11 @@ _Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names 
 static const struct option_row survey_options[] = {
     { "fault-time", "DUR", "minimum duration of each fault, and of a service's long baselines",
       TAKES_DURATION, .min = 1, .is_setting = true },
-    { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_CHOICES,
-      .choice_at = survey_fault_name_at },
+    { "only", "FAULT", "only these rows, such as kill,pause (ringleader list faults)",
+      TAKES_CHOICES, .choice_at = survey_fault_name_at, .list_name = "faults" },
     { "links", "N", "maximum number of link-cut rows (default: one per distinct link)",
       TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
+    { "dry-run", "", "show the rows and the longest time, and run nothing", .needs = NEEDS(TEXT) },
     REPEAT_OPTION,
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
@@ -108,6 +109,7 @@ static int survey_main(const struct options *options) {
     struct survey_request request = {
         .spec = { .overwrite = options_overwrite_policy(options), .collects_details = true },
         .requires_all_faults = options_has(options, "only"),
+        .is_dry_run = options_has(options, "dry-run"),
         .link_rows_max = (int)options_number(options, "links", LINKS_MAX),
         .fault_us = options_duration_us(options, "fault-time", 0),
         .virtualizes_clocks = system_setup(settings)->movable_clocks,

@@ -8,6 +8,7 @@
 #include <sys/mman.h>
 
 #include "harness/survey/survey_entry.h"
+#include "harness/survey/survey_preview.h"
 #include "harness/survey/survey_results.h"
 #include "harness/survey/survey_row.h"
 #include "harness/survey/survey_run.h"
@@ -147,6 +148,10 @@ static int execute_all(struct survey *self) {
         exit_code = reporter_open(&self->reporter, &survey_results, &request->output);
     if (exit_code != EXIT_PASS)
         return exit_code;
+    if (request->is_dry_run) {
+        results_free(&self->reporter.results);
+        return survey_preview(&self->selection, request->output.out);
+    }
 
     struct results *results = &self->reporter.results;
     results->subject = results_copy_string(results, phrases_of(&request->spec.header).name);

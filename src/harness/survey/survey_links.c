@@ -5,6 +5,8 @@
 #include "core/base/text.h"
 #include "core/scenario/statement.h"
 #include "core/trace/state.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/setup.h"
 
 #define LAST_FOLLOWER "last follower"
 
@@ -64,6 +66,17 @@ void survey_links_find(struct survey_links *out, const struct state *state, uint
             out->links[out->count++] =
                 (struct survey_link){ { found.endpoints[one], found.endpoints[other] } };
     }
+}
+
+int survey_links_max_rows(const struct trace_header *header) {
+    const int nodes = header->elect.nodes;
+    return nodes * (nodes - 1) / 2 + (nodes > 2 && survey_links_can_move_leader(header));
+}
+
+bool survey_links_can_move_leader(const struct trace_header *header) {
+    const struct system_setup *setup = system_setup(header);
+    return !header_is_multi_primary(header) && !setup->switches_over_first &&
+           action_is_listed(setup->actions, VERB_RESIGN);
 }
 
 int survey_links_find_last_follower(const struct survey_links *self) {

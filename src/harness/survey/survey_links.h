@@ -13,6 +13,7 @@
 
 #include "core/base/node.h"
 #include "core/trace/event.h"
+#include "core/trace/header.h"
 #include "core/trace/state.h"
 
 enum { SURVEY_LINKS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 };
@@ -35,6 +36,11 @@ struct survey_links {
  * unknown. */
 void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
                        bool wants_all_links);
+/* Returns the most rows that `link-cut` can have.  The roles are not known before a cluster runs.
+ */
+int survey_links_max_rows(const struct trace_header *header);
+/* Returns true if the extra row can move the leadership. */
+bool survey_links_can_move_leader(const struct trace_header *header);
 /* Returns the index of the link between the leader and the last follower, which the extra row cuts,
  * or -1 if there are fewer than two followers. */
 int survey_links_find_last_follower(const struct survey_links *self);

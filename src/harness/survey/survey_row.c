@@ -68,12 +68,31 @@ static int64_t soak_us(const struct row_step *self) {
         detection_us(self));
 }
 
+static int64_t observation_us(const struct row_step *self) {
+    /* Each job may have its own lock, whose lease no takeover would reveal. */
+    const bool hides_lease = self->setup->groups.has_job && !self->setup->has_app &&
+                             self->setup->is_failover_assumed && self->fault->target == NULL &&
+                             self->fault->expected_impact != IMPACT_NODES_STOPPED;
+    return hides_lease ? soak_us(self) : detection_us(self);
+}
+
 /* Returns --set wait-timeout if it is set.  Otherwise returns the default timeout plus extra_us. */
 static int64_t timeout_us(const struct row_step *self, int64_t extra_us) {
     const int64_t us = state_recovery_timeout_us(self->state);
     return self->setup->configured_wait_timeout_us > 0
                ? us
                : steady_round_to_periods_us(self->state, us + extra_us);
+}
+
+static int64_t effect_timeout_us(const struct row_step *self) {
+    return time_max(state_failover_us(self->state) + EFFECT_MARGIN_US,
+                    self->row->plan.fault_time_us);
+}
+
+/* A node may have to start, and TCP backs off for as long as the fault has lasted. */
+static int64_t recovery_timeout_us(const struct row_step *self, int64_t startup_us,
+                                   int64_t fault_length_us) {
+    return timeout_us(self, startup_us + time_min(fault_length_us, TCP_BACKOFF_MAX_US));
 }
 
 /* ---- actions ---- */
@@ -490,12 +509,7 @@ static bool inject_fault(const struct row_step *self) {
     else
         survey_fault_format_injection(row->plan.fault, params, &statements);
 
-    /* Each job may have its own lock, whose lease no takeover would reveal. */
-    const bool hides_lease = self->setup->groups.has_job && !self->setup->has_app &&
-                             self->setup->is_failover_assumed && self->fault->target == NULL &&
-                             self->fault->expected_impact != IMPACT_NODES_STOPPED;
-    row->observation_us = hides_lease ? soak_us(self) : detection_us(self);
-
+    row->observation_us = observation_us(self);
     row->last_fault_us = TIME_NEVER;
     begin_phase(self, PHASE_FAULT, timeout_us(self, 0));
     return run_statements(self, statements.data, statements.data);
@@ -547,9 +561,7 @@ static bool check_effect(const struct row_step *self) {
         return wait_for(self, "the end of the action", TIME_NEVER);
     }
 
-    const int64_t last_us =
-        time_max(row->step_start_us, row->acted_us) +
-        time_max(state_failover_us(self->state) + EFFECT_MARGIN_US, row->plan.fault_time_us);
+    const int64_t last_us = time_max(row->step_start_us, row->acted_us) + effect_timeout_us(self);
     return self->now_us < last_us ? wait_for(self, "the fault to take effect", last_us)
                                   : end_phase(self, phase, PHASE_SKIPPED);
 }
@@ -682,12 +694,10 @@ static bool check_recovery(const struct row_step *self) {
     struct survey_row *row = self->row;
     struct phase_evidence *phase = &row->phase[PHASE_RECOVERY];
 
-    /* A node may have to start, and TCP backs off for as long as the fault has lasted. */
     if (self->is_first_call) {
         const int64_t fault_length_us = row->repair_us - row->phase[PHASE_FAULT].from_us;
         begin_phase(self, PHASE_RECOVERY,
-                    timeout_us(self, self->state->ready_us +
-                                         time_min(fault_length_us, TCP_BACKOFF_MAX_US)));
+                    recovery_timeout_us(self, self->state->ready_us, fault_length_us));
     }
 
     observe_service(self, phase);
@@ -940,16 +950,16 @@ static step_function *const mixed_steps[] = {
     run_procedure,  check_recovery, crash_leader,   check_last_step,      NULL,
 };
 
+static step_function *const *const sequences[] = {
+    [SEQUENCE_FAILOVER] = sustained_steps, [SEQUENCE_EACH_LINK] = sustained_steps,
+    [SEQUENCE_RESTART] = restart_steps,    [SEQUENCE_NO_FAULT] = baseline_steps,
+    [SEQUENCE_REPEATED] = repeated_steps,  [SEQUENCE_ROLLING] = rolling_steps,
+    [SEQUENCE_UPGRADE] = rolling_steps,    [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
+};
+
 /* Returns the current step, or NULL at the end.  A phase that does not pass ends the row.  The
  * failover phase is an exception, so that lost writes are still counted. */
 static step_function *current_step(const struct survey_row *self) {
-    static step_function *const *const steps[] = {
-        [SEQUENCE_FAILOVER] = sustained_steps, [SEQUENCE_EACH_LINK] = sustained_steps,
-        [SEQUENCE_RESTART] = restart_steps,    [SEQUENCE_NO_FAULT] = baseline_steps,
-        [SEQUENCE_REPEATED] = repeated_steps,  [SEQUENCE_ROLLING] = rolling_steps,
-        [SEQUENCE_UPGRADE] = rolling_steps,    [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
-    };
-
     for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++) {
         const struct phase_evidence *phase = &self->phase[i];
         const bool is_cut_short = phase->until_us > 0 && phase->result == PHASE_NOT_REACHED;
@@ -957,7 +967,7 @@ static step_function *current_step(const struct survey_row *self) {
             return NULL;
     }
 
-    return self->is_abandoned ? NULL : steps[self->plan.fault->survey->sequence][self->step];
+    return self->is_abandoned ? NULL : sequences[self->plan.fault->survey->sequence][self->step];
 }
 
 struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
@@ -991,6 +1001,94 @@ struct survey_action survey_row_next_action(struct survey_row *self, const struc
         self->summary = summary_of(&monitor->state, now_us);
     service_log_close(&self->service, &monitor->state, now_us);
     return (struct survey_action){ .kind = SURVEY_END };
+}
+
+/* ---- the longest row ---- */
+
+/* Returns the longest await_goal() of a phase that is observed for observed_us. */
+static int64_t max_goal_us(const struct row_step *self, int64_t limit_us, int64_t observed_us) {
+    const struct app *app = &self->system->app;
+    const int64_t store_us = self->system->has_store ? limit_us : 0;
+    const int64_t backoff_us =
+        self->setup->configured_wait_timeout_us > 0 ? 0 : self->setup->failover_backoff_us;
+    /* A streak that begins at the deadline needs a window, and then a gap of up to three. */
+    const int64_t streak_us = 4 * window_us(self) + COMPARISON_US;
+    return store_us + observed_us + limit_us + backoff_us + streak_us +
+           (app->is_present ? app_max_wait_us(app) : 0);
+}
+
+static int64_t max_failover_us(const struct row_step *self) {
+    const int64_t limit_us = timeout_us(self, 0);
+    const int64_t held_us = time_max(self->row->plan.fault_time_us, self->setup->lease_us);
+    const int64_t observed_us = time_max(held_us, observation_us(self));
+    if (self->fault->is_total_outage)
+        return observed_us;
+
+    /* A takeover at the last moment begins another observation. */
+    return max_goal_us(self, limit_us, observed_us) +
+           max_goal_us(self, limit_us, STALE_LEADER_WINDOWS * window_us(self));
+}
+
+/* Returns the longest time for the statements of inject_fault().  Only actions and waits take any
+ * time. */
+static int64_t max_injection_us(const struct row_step *self) {
+    const struct fault_template *fault = self->row->plan.fault;
+    const bool prepares = self->setup->pre_fault_actions[0] != '\0';
+    const bool acts = self->fault->expected_impact == IMPACT_ADAPTER_ACTIONS_RUN ||
+                      survey_needs_upgrade(self->fault);
+    const int waits = prepares + acts + header_is_scheduled(&self->monitor->header) +
+                      (fault->inject != NULL && strstr(fault->inject, "\n+") != NULL);
+    return waits * time_max(self->state->wait_timeout_us, state_failover_us(self->state));
+}
+
+static int64_t max_step_us(const struct row_step *self, step_function *step, int64_t startup_us) {
+    const int64_t limit_us = timeout_us(self, 0);
+    const bool has_last_step = needs_last_step(self);
+
+    if (step == check_baseline)
+        return max_goal_us(self, limit_us,
+                           has_long_baseline(self->row) ? soak_us(self) : window_us(self));
+    if (step == inject_fault)
+        return max_injection_us(self);
+    if (step == check_effect)
+        return time_max(effect_timeout_us(self), time_max(limit_us, SURVEY_SHUTDOWN_GRACE_US));
+    if (step == check_failover || (step == hold_for_app && self->system->app.is_present))
+        return max_failover_us(self);
+    if (step == run_procedure && self->setup->post_fault_actions[0] != '\0')
+        return self->state->wait_timeout_us;
+    if (step == check_recovery)
+        return max_goal_us(self, recovery_timeout_us(self, startup_us, TIME_NEVER),
+                           recovery_minimum_us(self));
+    if (step == check_version && survey_needs_upgrade(self->fault))
+        return limit_us;
+    if (step == crash_leader && has_last_step && work_is_scheduled(&self->system->work))
+        return max_goal_us(self, limit_us, 0);
+    return step == check_last_step && has_last_step ? max_goal_us(self, limit_us, 0) : 0;
+}
+
+int64_t survey_row_max_duration_us(struct survey_plan plan, const struct monitor *monitor,
+                                   int64_t startup_us) {
+    struct survey_row row = { .plan = plan };
+    const struct row_step self = { .row = &row,
+                                   .fault = plan.fault->survey,
+                                   .monitor = monitor,
+                                   .state = &monitor->state,
+                                   .system = system_state(&monitor->state),
+                                   .setup = system_setup(&monitor->header) };
+    row.observation_us = observation_us(&self);
+
+    int64_t total_us = 0, round_us = 0;
+    for (step_function *const *step = sequences[self.fault->sequence]; *step != NULL; step++) {
+        const int64_t step_us = max_step_us(&self, *step, startup_us);
+        total_us += step_us;
+        round_us += *step != check_baseline ? step_us : 0;
+        if (*step == repeat_failover)
+            total_us += (SURVEY_ROUNDS - 1) * round_us;
+        if (*step == repeat_for_next_node)
+            total_us += (set_count(header_instances(&monitor->header)) - 1) * round_us;
+    }
+
+    return total_us;
 }
 
 /* ---- events and results ---- */

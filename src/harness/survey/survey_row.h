@@ -167,6 +167,12 @@ void survey_row_handle_event(struct survey_row *self, const struct monitor *moni
 struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
                                             int64_t now_us);
 
+/* Returns the time from the baseline to the end of a row if each of its waits lasts until its
+ * deadline, on a machine that is not busy.  `monitor` has seen no event, and the cluster takes
+ * startup_us to start. */
+int64_t survey_row_max_duration_us(struct survey_plan plan, const struct monitor *monitor,
+                                   int64_t startup_us);
+
 static inline bool survey_row_tests_service(const struct survey_row *self) {
     return self->plan.fault->survey->scope != SCOPE_SYSTEM;
 }

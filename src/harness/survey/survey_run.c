@@ -13,7 +13,6 @@
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 #include "runtime/session/session.h"
-#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
@@ -38,16 +37,14 @@ static void end_as_inconclusive(struct survey_observer *self, struct run *run, c
 static void choose_link(struct survey_observer *self, struct run *run) {
     const struct session *session = run_session(run);
     const struct state *state = &session->monitor.state;
-    const struct system_setup *setup = system_setup(&session->header);
 
     struct survey_links links;
     survey_links_find(&links, state, state_leader(state, session->now_us),
                       header_is_custom_system(&session->header));
     const int to_last = survey_links_find_last_follower(&links);
     if (!atomic_exchange(&self->shared->has_started, true)) {
-        self->shared->can_move_leader = to_last >= 0 && !state->is_multi_primary &&
-                                        !setup->switches_over_first &&
-                                        action_is_listed(setup->actions, VERB_RESIGN);
+        self->shared->can_move_leader =
+            to_last >= 0 && survey_links_can_move_leader(&session->header);
         self->shared->link_count = links.count;
     }
 

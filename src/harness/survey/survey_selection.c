@@ -153,7 +153,7 @@ static enum err select_fault(struct survey_selection *self, struct cluster_model
     find_effect(model, fault, &model->effects[position]);
     for (int i = 0; i < position && reason.length == 0; i++) {
         if (is_same_effect(&model->effects[i], &model->effects[position]))
-            text_appendf(&reason, "same as %s in this cluster", request->faults[i]->name);
+            text_appendf(&reason, "same as %s", request->faults[i]->name);
     }
 
     return ERR_NONE;

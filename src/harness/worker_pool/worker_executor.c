@@ -331,7 +331,30 @@ static void cancel_job(void *pool, struct job *job) {
         worker_stop(&entry->worker);
 }
 
+static int count_parallel(const struct campaign_limits *limits, const struct trace_header *header,
+                          int runs) {
+    if (limits->max_parallel_runs > 0)
+        return limits->max_parallel_runs < runs ? limits->max_parallel_runs : runs;
+
+    struct err_info ignored;
+    if (programs_open(&ignored) != ERR_NONE)
+        return 1;
+
+    const struct machine machine = machine_read(programs_launcher.dir);
+    struct resources total = header_resource_usage(header);
+    int count = 1;
+    for (; count < runs; count++) {
+        resources_add(&total, header_resource_usage(header), 1);
+        if (!machine_has_capacity(&machine, total))
+            break;
+    }
+
+    return count;
+}
+
 const struct executor worker_executor = {
+    .count_parallel = count_parallel,
+    .stagger_max_us = START_BURST_MAX_US,
     .open = open_pool,
     .close = close_pool,
     .add = add_job,

@@ -213,7 +213,8 @@ static int64_t advance_callers(struct session *self) {
         self->engine.cluster->owner_wake_fds = control_wake_fds(self->control);
 
     for (;;) {
-        control_next(self->control, self->now_us, session_command_timeout_us(self), &action);
+        control_next(self->control, self->now_us, session_command_timeout_us(&self->monitor.state),
+                     &action);
         if (action.kind != RUNNER_SUBMIT)
             break;
         engine_submit(&self->engine, action.commands, action.command_count);

@@ -37,21 +37,21 @@ int64_t session_unstable_since_us(const struct session *self) {
     return time_max(now.since_us, self->last_fault_us);
 }
 
-int64_t session_command_timeout_us(const struct session *self) {
+int64_t session_command_timeout_us(const struct state *state) {
     /* An action may take the whole wait timeout, and a graceful stop 90 s.  The margin lets those
      * limits expire first, because their messages are more precise. */
     enum { MARGIN_S = 100 };
-    return time_plus(self->monitor.state.wait_timeout_us, MARGIN_S * US_PER_S);
+    return time_plus(state->wait_timeout_us, MARGIN_S * US_PER_S);
 }
 
 int64_t session_command_deadline_us(const struct session *self) {
     const struct runner *runner = &self->runner;
     if (runner->stage == STAGE_EFFECT)
-        return time_plus(runner->start_us, session_command_timeout_us(self));
+        return time_plus(runner->start_us, session_command_timeout_us(&self->monitor.state));
     if (runner->line_index == runner->line_count &&
         !set_is_empty(session_pending_work(self).busy_nodes))
         return time_plus(time_max(runner->done_us, self->last_fault_us),
-                         session_command_timeout_us(self));
+                         session_command_timeout_us(&self->monitor.state));
     return TIME_NEVER;
 }
 
@@ -167,7 +167,7 @@ void session_describe_timeout(const struct session *self, struct text *out) {
 
     struct session_wait unused;
     text_appendf(out, "timed out after %s waiting for ",
-                 short_seconds(session_command_timeout_us(self)).data);
+                 short_seconds(session_command_timeout_us(&self->monitor.state)).data);
     (void)describe(self, &unused, out);
 }
 

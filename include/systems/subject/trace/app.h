@@ -157,6 +157,8 @@ bool app_outage_fails(const struct app *self, const struct app_outage *outage);
 /* Returns true if the application is down, and not only quietly, although the cluster has
  * recovered, and app_outage_fails() holds for its worst outage. */
 bool app_has_failed(const struct app *self);
+/* Returns how long a wait for recovery can last. */
+int64_t app_max_wait_us(const struct app *self);
 /* Returns the deadline of a wait for recovery that began at from_us.  Returns TIME_DISTANT_PAST if
  * the application has recovered, has failed or cannot be checked. */
 int64_t app_deadline_us(const struct app *self, int64_t from_us);

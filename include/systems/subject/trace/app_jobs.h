@@ -14,6 +14,7 @@
 #include "systems/subject/trace/events.h"
 
 #define JOB_TIMEOUT_US (60 * US_PER_S) /* the default of --set job-timeout */
+enum { JOB_TIMEOUTS_MAX = 5 };         /* how often the wait for jobs can begin again */
 
 enum app_jobs_stage {
     APP_JOBS_NEED_RECOVERY, /* the application has not recovered yet */

@@ -18,7 +18,6 @@
 #define EVENTS_LAG_US                                                                              \
     (5 * US_PER_S) /* maximum delay of the events that reveal a missed deadline                    \
                     */
-enum { JOB_TIMEOUTS_MAX = 5 };
 
 static const struct app *app_of(const struct monitor *monitor) {
     return &system_state(&monitor->state)->app;

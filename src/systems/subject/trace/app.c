@@ -637,14 +637,17 @@ bool app_has_failed(const struct app *self) {
             self->lag_us > CLUSTER_GAP_US + self->baseline.all.longest_gap_us);
 }
 
+int64_t app_max_wait_us(const struct app *self) {
+    /* This limit is reached only if the windows keep alternating around the tolerance. */
+    const int64_t evidence_us = RECOVERED_POINTS * app_baseline_window_us(&self->baseline);
+    return time_plus(self->recovery_limit_us, time_max(evidence_us, APP_DEFAULT_LIMIT_US));
+}
+
 int64_t app_deadline_us(const struct app *self, int64_t from_us) {
     if (!app_is_checked(self) || self->condition == APP_RECOVERED || app_has_failed(self))
         return TIME_DISTANT_PAST;
 
-    /* This deadline is reached only if the windows keep alternating around the tolerance. */
-    const int64_t evidence_us = RECOVERED_POINTS * app_baseline_window_us(&self->baseline);
-    return time_plus(time_plus(from_us, self->recovery_limit_us),
-                     time_max(evidence_us, APP_DEFAULT_LIMIT_US));
+    return time_plus(from_us, app_max_wait_us(self));
 }
 
 bool app_cluster_is_available(const struct app *self, int64_t now_us) {
