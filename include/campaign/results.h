@@ -82,6 +82,7 @@ struct results {
     const char *subject;     /* the system under test, with its version and timeouts */
     const char *command;     /* the command that runs all shards */
     uint64_t scenarios_hash; /* hash of the user's scenario texts; 0 if there are none */
+    const char *inputs_json; /* a JSON object that describes what was tested, or "" */
     const struct command_line *command_line; /* borrowed; NULL for loaded results */
 
     struct shard_number shard;

@@ -16,6 +16,10 @@ void results_json_write(const struct results *results, FILE *file);
 enum err results_json_read(const char *object, const struct results_kind *const kinds[],
                            struct results *out, struct err_info *info);
 
+/* Sets results->inputs_json to the object that `write` produces. */
+void results_json_set_inputs(struct results *results,
+                             void (*write)(const void *context, struct writer *out),
+                             const void *context);
 /* Appends the JSON members produced by `write` to entry->extra_json. */
 void results_json_add_members(struct results *results, struct entry *entry,
                               void (*write)(const void *context, struct writer *out),

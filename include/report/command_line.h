@@ -43,7 +43,9 @@ struct command_line_edits {
     const struct settings *program; /* supplies the program if the line has none; may be NULL */
 };
 
-/* Appends the edited command line, quoted for a shell.  Omits --shard and the options that only
- * control output.  If the line does not fit, *out is left empty. */
+/* Returns true for --shard and the options that only control output. */
+bool command_line_always_omits(const char *name);
+/* Appends the edited command line, quoted for a shell, without the options that are always
+ * omitted.  If the line does not fit, *out is left empty. */
 void command_line_format(const struct command_line *self, const struct command_line_edits *edits,
                          struct text *out);

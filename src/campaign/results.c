@@ -35,7 +35,7 @@ static void *allocate(struct results *self, size_t bytes) {
 
 void results_init(struct results *self, const struct results_kind *kind) {
     *self = (struct results){ .kind = kind, .version = program_version, .shard = { 1, 1 } };
-    self->subject = self->command = self->missing_shards = self->reason = "";
+    self->subject = self->command = self->inputs_json = self->missing_shards = self->reason = "";
     self->setup = self->altered_settings = self->notes = self->saved_dirs = self->show_command = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)

@@ -221,11 +221,11 @@ static void write_fields(struct writer *out, const struct saved_field *field, co
 }
 
 /* Writes preformatted JSON values or members of any length. */
-static void write_verbatim(struct writer *out, const char *json) {
+static void write_verbatim(struct writer *out, const char *key, const char *json) {
     if (json[0] == '\0')
         return;
 
-    writer_literal(out, NULL, "");
+    writer_literal(out, key, "");
     print_lines(out->out, json);
 }
 
@@ -284,7 +284,7 @@ static void write_store(struct writer *out, const struct summary *store) {
 static void write_entry(struct writer *out, const struct results_kind *kind,
                         const struct entry *entry) {
     if (entry->loaded_json[0] != '\0') {
-        write_verbatim(out, entry->loaded_json);
+        write_verbatim(out, NULL, entry->loaded_json);
         return;
     }
 
@@ -295,7 +295,7 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
         write_store(out, &entry->store_summary);
     for (int i = 0; i < ENTRY_METRICS_MAX && kind->metric_keys[i] != NULL; i++)
         writer_measured(out, kind->metric_keys[i], entry->metrics[i]);
-    write_verbatim(out, entry->extra_json);
+    write_verbatim(out, NULL, entry->extra_json);
 
     writer_begin(out, "display", '{');
     write_fields(out, display_flags, entry);
@@ -334,6 +334,7 @@ void results_json_write(const struct results *results, FILE *file) {
     writer_put(&out, "passed", results_count_exit(results, EXIT_PASS));
     writer_put(&out, "failed", results_count_exit(results, EXIT_VIOLATED));
     write_totals(&out, results);
+    write_verbatim(&out, "inputs", results->inputs_json);
 
     writer_begin(&out, "runs", '[');
     for (size_t i = 0; i < results->count; i++)
@@ -342,9 +343,10 @@ void results_json_write(const struct results *results, FILE *file) {
     writer_end(&out);
 }
 
-void results_json_add_members(struct results *results, struct entry *entry,
-                              void (*write)(const void *context, struct writer *out),
-                              const void *context) {
+/* Appends what `write` produces to *member, a string of the results. */
+static void append_json(struct results *results, const char **member,
+                        void (*write)(const void *context, struct writer *out),
+                        const void *context) {
     char *json = NULL;
     size_t bytes;
     struct writer out = { .out = open_memstream(&json, &bytes), .depth = 1 };
@@ -353,15 +355,27 @@ void results_json_add_members(struct results *results, struct entry *entry,
         return;
     }
 
-    write_verbatim(&out, entry->extra_json);
+    write_verbatim(&out, NULL, *member);
     write(context, &out);
 
     const bool is_complete = !ferror(out.out);
     if (fclose(out.out) == 0 && is_complete && json != NULL)
-        entry->extra_json = results_copy_string(results, json);
+        *member = results_copy_string(results, json);
     else
         results->is_out_of_memory = true;
     free(json);
+}
+
+void results_json_set_inputs(struct results *results,
+                             void (*write)(const void *context, struct writer *out),
+                             const void *context) {
+    append_json(results, &results->inputs_json, write, context);
+}
+
+void results_json_add_members(struct results *results, struct entry *entry,
+                              void (*write)(const void *context, struct writer *out),
+                              const void *context) {
+    append_json(results, &entry->extra_json, write, context);
 }
 
 /* ---- reading ---- */
@@ -551,6 +565,8 @@ enum err results_json_read(const char *object, const struct results_kind *const 
     read_fields(&self, object, head_fields, out);
     check_key(&self, "shard", out->shard.index >= 1 && out->shard.index <= out->shard.count);
     read_totals(&self, object);
+    if (json_type_of(member_of(object, "inputs")) == JSON_OBJECT)
+        out->inputs_json = copy_object(out, member_of(object, "inputs"));
 
     const char *runs = member_of(object, "runs");
     check_key(&self, "runs", json_type_of(runs) == JSON_ARRAY);

@@ -23,6 +23,7 @@ enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };
 struct saved_shard {
     struct saved_shard *next;
     struct results results;
+    const char *path; /* borrowed */
     bool is_duplicate;
 };
 
@@ -88,19 +89,62 @@ static void insert(struct shards *self, struct saved_shard *shard) {
     free_shard(*link == shard ? existing : shard);
 }
 
-static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
+static bool is_compared(const struct shards *self, const struct saved_shard *shard) {
+    return shard != NULL && shard->results.kind == self->compared_kind &&
+           shard->results.shard.count == 1;
+}
+
+bool shards_are_pair(const struct shards *self) {
+    return is_compared(self, self->first) && self->first->next != NULL;
+}
+
+/* Checks that `shard` can be compared with the results that have been read. */
+static enum err check_pair(const struct shards *self, const struct saved_shard *shard,
+                           struct err_info *info) {
+    const char *name = self->compared_kind->name;
+    const struct saved_shard *whole = is_compared(self, shard) ? shard : self->first;
+    const struct saved_shard *other = whole == shard ? self->first : shard;
+
+    if (other->results.kind != whole->results.kind)
+        return err_describe(info, ERR_USAGE,
+                            "a %s (%s) cannot be compared with the results of `%s` (%s)", name,
+                            text_excerpt(whole->path, 100), other->results.kind->name,
+                            text_excerpt(other->path, 100));
+    if (!is_compared(self, other))
+        return err_describe(info, ERR_USAGE,
+                            "a whole %s (%s) cannot be compared with shard %" PRIu64 "/%" PRIu64
+                            " (%s); merge the shards first: ringleader explain SHARD... --format "
+                            "json > FILE",
+                            name, text_excerpt(whole->path, 100), other->results.shard.index,
+                            other->results.shard.count, text_excerpt(other->path, 100));
+    if (shards_are_pair(self))
+        return err_describe(info, ERR_USAGE,
+                            "this is a third %s; two are compared at a time, and only the parts of "
+                            "a --shard are merged",
+                            name);
+    return ERR_NONE;
+}
+
+static enum err read_shard(struct shards *self, const char *object, const char *path,
+                           struct err_info *info) {
     struct saved_shard *shard = calloc(1, sizeof *shard);
     if (shard == NULL)
         return ERR_NO_MEMORY;
 
+    shard->path = path;
     enum err err = results_json_read(object, self->kinds, &shard->results, info);
+    const bool is_second =
+        self->first != NULL && (is_compared(self, self->first) || is_compared(self, shard));
     if (err == ERR_NONE && self->first != NULL)
-        err = check_same_campaign(&self->first->results, &shard->results, info);
+        err = is_second ? check_pair(self, shard, info)
+                        : check_same_campaign(&self->first->results, &shard->results, info);
 
-    if (err == ERR_NONE)
-        insert(self, shard);
-    else
+    if (err != ERR_NONE)
         free_shard(shard);
+    else if (is_second)
+        self->first->next = shard;
+    else
+        insert(self, shard);
     return err;
 }
 
@@ -157,16 +201,28 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
             err = join_line(&joined, line, line + bytes, &object);
         if (object != NULL) {
             has_any = true;
-            err = read_shard(self, object, info);
+            err = read_shard(self, object, file->path, info);
         }
         if (err != ERR_NONE)
             break;
     }
 
     free(joined.data);
-    if (err == ERR_NONE && !has_any)
+    if (err == ERR_NONE && !has_any) {
         print(stderr, "ringleader: %s has no complete line of results\n", file->path);
+        self->empty_path = file->path;
+    }
     return err == ERR_USAGE ? lines_error(file, 1, info->text, info) : err;
+}
+
+const char *shards_take(struct shards *self, struct results *out) {
+    struct saved_shard *shard = self->first;
+    const char *path = shard->path;
+
+    self->first = shard->next;
+    *out = shard->results;
+    free(shard);
+    return path;
 }
 
 /* ---- merging ---- */
@@ -193,6 +249,10 @@ static void list_missing(const struct saved_shard *shard, struct text *out) {
 enum err shards_merge(struct shards *self, struct results *out, struct err_info *info) {
     if (self->first == NULL)
         return err_describe(info, ERR_TRUNCATED, "there are no results to merge");
+    if (is_compared(self, self->first) && self->empty_path != NULL)
+        return err_describe(info, ERR_TRACE, "there is nothing in %s to compare with the %s in %s",
+                            text_excerpt(self->empty_path, 100), self->compared_kind->name,
+                            text_excerpt(self->first->path, 100));
 
     const struct results *first = &self->first->results;
     struct text missing = text_local(2000);
@@ -202,6 +262,7 @@ enum err shards_merge(struct shards *self, struct results *out, struct err_info 
     out->version = first->version;
     out->command = first->command;
     out->subject = first->subject;
+    out->inputs_json = first->inputs_json;
     out->scenarios_hash = first->scenarios_hash;
     out->missing_shards =
         first->shard.count > 1 ? results_copy_string(out, missing.data) : first->missing_shards;

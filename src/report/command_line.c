@@ -5,14 +5,21 @@
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 
-static bool is_omitted(const struct parsed_option *option, const struct command_line_edits *edits) {
+bool command_line_always_omits(const char *name) {
     static const char *const always[] = { "report", "trace",   "keep", "format", "force",
                                           "quiet",  "verbose", "jobs", "shard",  "headless" };
 
     for (size_t i = 0; i < COUNT_OF(always); i++) {
-        if (text_equal(option->name, always[i]))
+        if (text_equal(name, always[i]))
             return true;
     }
+
+    return false;
+}
+
+static bool is_omitted(const struct parsed_option *option, const struct command_line_edits *edits) {
+    if (command_line_always_omits(option->name))
+        return true;
 
     for (int i = 0; i < COMMAND_LINE_EDITS_MAX && edits->without[i] != NULL; i++) {
         if (text_equal(option->name, edits->without[i]))

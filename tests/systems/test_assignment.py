@@ -87,6 +87,16 @@ def test_files_with_the_same_wildcard_do_not_include_each_other():
     assert list(assignment(redis(files)).values()) == [*"ABC"]
 
 
+def test_only_the_numbers_and_keywords_of_a_file_are_saved():
+    server = "port 1\nsave 900 1\nsave 60 5\nrequirepass phrase\nrename-command CONFIG x7f3a9"
+    system = redis({"redis.conf": server, "sentinel.conf": f"{MONITOR}sentinel auth-pass shop word"})
+    saved = dict(line.split("\t") for line in head_values(system, "file-setting"))
+
+    assert saved.pop("save") == "900 1, 60 5"
+    assert saved.keys() == {"requirepass", "rename-command", "sentinel monitor", "sentinel auth-pass"}
+    assert set(saved.values()) == {"(not shown)"}
+
+
 def test_an_acl_file_accompanies_its_parent_under_any_name():
     files = {"B:redis.conf": "aclfile /run/secrets/accounts", "users.acl": "user a on >phrase"}
     system = redis(files)

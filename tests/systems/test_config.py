@@ -1,5 +1,7 @@
 """Runs with --config: their JSON results and their nodes. config.txt covers the text output."""
 
+import json
+
 import pytest
 from lib import USAGE
 
@@ -16,6 +18,20 @@ def sentinel_conf(servers, sentinels):
 def dry_run(cli, arguments):
     cli.write("idle.ring", "0s end")
     return cli(f"run idle.ring --dry-run {arguments} -- redis")
+
+
+def test_two_surveys_differ_in_an_edited_file_and_an_option(cli):
+    for name, timeout, option in ("a", 5, ""), ("b", 7, "--max-downtime 1m"):
+        cli.write("main.conf", f"timeout={timeout} s\n")
+        command = f"survey --only kill --config main.conf {option} --format json"
+        cli.write(f"{name}.json", cli(f"{command} -- tests/systems/configured.sh").stdout)
+    inputs = json.loads(cli("explain a.json b.json --format json").stdout)["inputs"]
+
+    assert [(item["name"], item["before"], item["after"]) for item in inputs[:-1]] == [
+        ("--max-downtime", None, "1m"),
+        ("timeout", "5 s", "7 s"),
+    ]
+    assert inputs[-1]["name"] == "main.conf"
 
 
 def test_the_result_lists_the_files_their_changes_and_the_settings(cli):

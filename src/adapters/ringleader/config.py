@@ -36,6 +36,9 @@ _SECRET_IN_VALUE = re.compile(
 _PLACEHOLDER = re.compile(
     r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE
 )
+_PLAIN_WORD = re.compile(
+    r"(-|PT)?\d{1,12}(\.\d+)?[a-zA-Z%]{0,3}(\d{1,2}s)?|[a-z_-]{1,24}|[A-Z_]{1,24}"
+)
 _COMMON_HOST = re.compile(r"(^|//)(\*|0\.0\.0\.0|localhost|127\.0\.0\.1|\[?::[1*]?]?)?(:\d+)?/?$")
 
 
@@ -134,6 +137,7 @@ class ConfigFile:
     secrets: list[str] = field(default_factory=list)
     # The last value of each setting that was changed for the reason ADDRESS or PEERS, as text.
     addresses: dict[str, str] = field(default_factory=dict)
+    values: list[tuple[str, str]] = field(default_factory=list)  # see record()
 
     def error(self, problem: str, line: int = 0) -> UsageError:
         """Returns a UsageError for this file. `problem` must not quote possibly secret values."""
@@ -206,15 +210,37 @@ class ConfigFile:
             self.addresses[name] = _as_text(value)
         return False
 
+    def record(self, name: str, value: object) -> None:
+        """Records a setting that is in effect, so that `explain` can compare two surveys."""
+        text = " ".join(map(str, value)) if isinstance(value, list) else str(value)
+        self.values.append((name, text.lower() if isinstance(value, bool) else text))
+
     def filter(self, settings: Mapping[str, Any], rules: Rules, prefix: str = "") -> Tree:
         """Returns the settings that accepts() allows, recursively."""
         result = {}
         for key, value in settings.items():
             name = f"{prefix}{key}"
-            if self.accepts(name, value, rules):
-                is_nested = isinstance(value, Mapping)
-                result[key] = self.filter(value, rules, f"{name}.") if is_nested else value
+            if not self.accepts(name, value, rules):
+                continue
+            if isinstance(value, Mapping):
+                result[key] = self.filter(value, rules, f"{name}.")
+            else:
+                result[key] = value
+                self.record(name, value)
         return result
+
+
+def shareable_values(files: Sequence[ConfigFile]) -> dict[str, str]:
+    """Returns the recorded settings by name, with their distinct values in order. Results are
+    shared and not every secret can be recognized, so only numbers and keywords are shown."""
+    secrets = {secret for file in files for secret in file.secrets}
+    values: dict[str, dict[str, None]] = {}
+    for name, value in (pair for file in files for pair in file.values):
+        text = " ".join(word.strip("'\"") for word in value.split())
+        is_plain = all(map(_PLAIN_WORD.fullmatch, text.split()))
+        is_shown = is_plain and not any(f" {secret} " in f" {text} " for secret in secrets)
+        values.setdefault(name, {})[(text or "(empty)") if is_shown else "(not shown)"] = None
+    return {name: ", ".join(texts) for name, texts in values.items()}
 
 
 def read_files(runs_commands: bool) -> list[ConfigFile]:

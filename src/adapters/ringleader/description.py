@@ -6,15 +6,17 @@ import math
 import re
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from itertools import islice
 
 from ringleader import haproxy
 from ringleader.addresses import find_repaired
-from ringleader.config import Reason
+from ringleader.config import Reason, shareable_values
 from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.system import System
 
 _MAX_FAILOVER_S = 3600
+_MAX_FILE_SETTINGS = 1000
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
 _SESSIONS_ADVICE = (
     "Add `on-marked-down shutdown-sessions` to the servers in haproxy.cfg, so that HAProxy closes "
@@ -113,6 +115,10 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
             key = "replaced" if change.is_replaced else "dropped"
             reason = Reason.BEHAVIOUR if (file.path, change.name) in repaired else change.reason
             yield key, f"{reason.value}\t{file.name}\t{change.name}"
+
+    values = shareable_values([*system.config_files, *proxy_files])
+    for name, value in islice(values.items(), _MAX_FILE_SETTINGS):
+        yield "file-setting", f"{name:.200}\t{value:.200}"
 
 
 def _ports(system: System) -> str:

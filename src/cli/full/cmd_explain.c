@@ -1,6 +1,7 @@
-/* The `explain` command: describes log files, traces or saved results. */
+/* The `explain` command: describes log files, traces or saved results, or compares two surveys. */
 #include <stdio.h>
 
+#include "harness/survey/survey_comparison.h"
 #include "campaign/reporter.h"
 #include "cli/campaign_options.h"
 #include "cli/full/explain_input.h"
@@ -171,7 +172,13 @@ static int describe_input(struct explain_input *input, const struct options *opt
         return describe_logs(input->analysis, options);
 
     const struct reporter_request output = options_reporter(options);
-    return reporter_print_loaded(&input->results, &output);
+    if (!input->has_surveys)
+        return reporter_print_loaded(&input->results, &output);
+    if (output.format != RESULTS_TEXT && output.format != RESULTS_JSON)
+        return diagnostics_usage_error(
+            "explain: --format %s needs a verdict, and a comparison of two surveys has none",
+            options_text(options, "format"));
+    return survey_comparison_print(input->surveys, &output);
 }
 
 static int explain_main(const struct options *options) {

@@ -131,7 +131,7 @@ enum err explain_input_open_next_trace(struct explain_input *self, struct trace_
 
 /* ---- results and logs ---- */
 
-/* Reads and merges the saved results in request->paths[from] onwards. */
+/* Reads the saved results in request->paths[from] onwards. */
 static enum err read_results(struct explain_input *self, const struct explain_request *request,
                              int from, struct err_info *info) {
     enum err err = ERR_NONE;
@@ -143,7 +143,13 @@ static enum err read_results(struct explain_input *self, const struct explain_re
         lines_close(&file);
     }
 
-    return err == ERR_NONE ? shards_merge(&self->shards, &self->results, info) : err;
+    self->has_surveys = err == ERR_NONE && shards_are_pair(&self->shards);
+    if (!self->has_surveys)
+        return err == ERR_NONE ? shards_merge(&self->shards, &self->results, info) : err;
+
+    for (enum survey_side side = 0; side < SIDE_COUNT; side++)
+        self->surveys[side].name = shards_take(&self->shards, &self->surveys[side].results);
+    return ERR_NONE;
 }
 
 /* Returns the display name of input `number` (from 1): its path, "stdin" for -, or "pipe2" for
@@ -226,7 +232,8 @@ static bool is_scenario(const char *path) {
 
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info) {
-    *self = (struct explain_input){ .shards.kinds = kinds };
+    *self =
+        (struct explain_input){ .shards = { .kinds = kinds, .compared_kind = &survey_results } };
     const char *non_trace = NULL; /* a path that is known not to be a trace */
     bool has_results = false;
 
@@ -257,6 +264,8 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
 void explain_input_close(struct explain_input *self) {
     shards_free(&self->shards);
     results_free(&self->results);
+    for (enum survey_side side = 0; side < SIDE_COUNT; side++)
+        results_free(&self->surveys[side].results);
     free(self->trace_paths.data);
     lines_close(&self->pipe);
     close_logs(self);

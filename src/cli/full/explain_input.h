@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "harness/survey/survey_comparison.h"
 #include "campaign/results.h"
 #include "campaign/shards.h"
 #include "core/base/error.h"
@@ -32,15 +33,17 @@ struct explain_input {
     struct shards shards;
     /* The merged shards.  results.kind is NULL unless the operands are saved results. */
     struct results results;
+    bool has_surveys; /* two whole surveys are in `surveys` instead */
+    struct compared_survey surveys[SIDE_COUNT];
 
     struct log_reader *reader;
     struct analysis *analysis;
 };
 
 /* Opens the paths of `request`.  Traces are only listed, including those in a --keep directory.
- * Saved results are merged, and logs are read and analysed.  Returns ERR_TRACE if no log rule
- * matches the logs.  Returns ERR_USAGE for a scenario or a mix of traces and logs.  Call
- * explain_input_close() even after an error. */
+ * Saved results are merged, unless they are two whole surveys, and logs are read and analysed.
+ * Returns ERR_TRACE if no log rule matches the logs.  Returns ERR_USAGE for a scenario or a mix of
+ * traces and logs.  Call explain_input_close() even after an error. */
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info);
 void explain_input_close(struct explain_input *self);

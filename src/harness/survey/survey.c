@@ -8,6 +8,7 @@
 #include <sys/mman.h>
 
 #include "harness/survey/survey_entry.h"
+#include "harness/survey/survey_inputs.h"
 #include "harness/survey/survey_preview.h"
 #include "harness/survey/survey_results.h"
 #include "harness/survey/survey_row.h"
@@ -154,6 +155,13 @@ static int execute_all(struct survey *self) {
     }
 
     struct results *results = &self->reporter.results;
+    struct err_info info;
+    const enum err err = survey_inputs_record(results, &request->spec.header, &info);
+    if (err != ERR_NONE) {
+        results_free(results);
+        return diagnostics_report(err, &info);
+    }
+
     results->subject = results_copy_string(results, phrases_of(&request->spec.header).name);
     results->totals[SURVEY_NODES] = request->spec.header.elect.nodes;
     results->totals[SURVEY_FAULT_US] = request->fault_us;

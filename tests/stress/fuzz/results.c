@@ -1,11 +1,13 @@
-/* Fuzzes the reader of saved results.  The results are printed in each format and as a report.
- * This must not crash or emit raw control characters, and the JSON output must be valid. */
+/* Fuzzes the reader of saved results.  The results are printed in each format and as a report,
+ * or compared if they are two surveys.  This must not crash or emit raw control characters, and the
+ * JSON output must be valid. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "unit/all_subjects.h"
+#include "harness/survey/survey_comparison.h"
 #include "campaign/reporter.h"
 #include "campaign/results.h"
 #include "cli/full/explain_input.h"
@@ -26,16 +28,18 @@ static void write_report(struct results *results, FILE *out) {
     document_free(&report);
 }
 
-static void print_in_format(struct results *results, enum results_format format) {
+static void print_in_format(struct explain_input *input, enum results_format format) {
     char *output;
     size_t bytes, error;
     FILE *out = open_memstream(&output, &bytes);
     ENSURE(out != NULL);
 
-    if (format == RESULTS_TEXT)
-        write_report(results, out);
+    if (format == RESULTS_TEXT && !input->has_surveys)
+        write_report(&input->results, out);
     const struct reporter_request request = { out, format, .audience = FOR_VERBOSE };
-    ENSURE(reporter_print_loaded(results, &request) <= EXIT_ENVIRONMENT);
+    ENSURE((input->has_surveys
+                ? survey_comparison_print(input->surveys, &request)
+                : reporter_print_loaded(&input->results, &request)) <= EXIT_ENVIRONMENT);
     ENSURE(fclose(out) == 0);
 
     for (size_t i = 0; i < bytes; i++)
@@ -57,8 +61,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     for (enum results_format format = 0; is_read && format <= RESULTS_TAP; format++) {
         struct explain_input input;
         is_read = explain_input_open(&input, &request, &(struct err_info){ "" }) == ERR_NONE;
-        if (is_read)
-            print_in_format(&input.results, format);
+        if (is_read && (!input.has_surveys || format <= RESULTS_JSON))
+            print_in_format(&input, format);
         explain_input_close(&input);
     }
 

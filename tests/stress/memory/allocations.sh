@@ -12,6 +12,11 @@ ${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fa
     { echo "1..0 # SKIP this is not the GNU C library"; exit 0; }
 traces=$(realpath tests/data/traces)
 . tests/oracles/logs/small.sh
+(
+    . tests/data/surveys/write.sh
+    inputs=$(list options --repeat=2) survey "$(run kill 0 1 0)"
+    survey "$(run kill 1 9 5 "$(kinds lost-writes)")"
+) > "$here/pair"
 cd "$here" || exit 1
 nights
 "$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> errors
@@ -80,6 +85,7 @@ run -q --engine threads -n 2 --format tap led.ring
 run -q --engine sim --seed 1 --report o.html --report o.md leader-dies
 test --only random --seeds 1..3 -q --set fault-time=1s
 test --only scenarios -n 3 --quorum none
+explain --report o.md pair
 explain -q sums
 explain --format json sums
 test --only model -n 2 -q

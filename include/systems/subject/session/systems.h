@@ -12,6 +12,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
+#include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster.h"
 
 /* Defaults, used if the adapter declares no value. */
@@ -34,6 +35,18 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
  * ERR_USAGE for invalid options. */
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
                                struct err_info *info);
+
+/* What is known of the --config files.  Each buffer holds a string of lines "NAME\tVALUE". */
+struct config_listing {
+    struct buffer settings; /* the adapter's `# file-setting:` lines */
+    struct buffer hashes;   /* of the content of each file, without its secrets */
+};
+
+/* Fills the zeroed *out.  Returns an error of loading the adapter or of reading a file.  Call
+ * config_listing_free() even then. */
+enum err systems_list_config(const struct trace_header *header, struct config_listing *out,
+                             struct err_info *info);
+void config_listing_free(struct config_listing *self);
 
 /* Starts the cluster described by `header`.  The caller closes *out with cluster_close().  Each
  * verb (start, state, write, read) runs the user's command if one was specified, and the adapter

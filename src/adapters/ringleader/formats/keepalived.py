@@ -170,6 +170,8 @@ def _adapt_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
             file.mark_replaced(entry.name, Reason.PEERS)
         elif entry.block and entry.name not in _NAME_LISTS:
             _adapt_lines(file, entry, source_ip)
+        elif not entry.block and entry.name.isidentifier():  # not an address
+            file.record(entry.name, entry.value or True)
 
 
 def _track_service(file: ConfigFile, root: Entry) -> None:

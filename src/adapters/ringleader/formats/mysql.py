@@ -120,6 +120,7 @@ def filter_setting(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Se
     elif line.name == "default_time_zone" and re.match(r"(?i)(?!system)[a-z]", line.value):
         file.mark_dropped(line.name, Reason.INSTALLED)  # the time zone tables are empty
     elif file.accepts(line.name, value, rules) and file.accepts(line.name, value, _RULES):
+        file.record(line.name, line.value)
         yield line
 
 

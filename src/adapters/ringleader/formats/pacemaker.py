@@ -188,6 +188,8 @@ class Cib:
             is_off = pair.get("value") in ("false", "0")
             if not is_off and not self._file.accepts(pair.get("name", ""), None, PROPERTY_RULES):
                 self._remove(pair)
+            else:
+                self._file.record(pair.get("name", ""), pair.get("value"))
         for alert in () if self._file.runs_commands else self._root.findall("alerts/alert"):
             self._file.mark_dropped(f"alert {alert.get('id')}", Reason.COMMAND)
             self._remove(alert)

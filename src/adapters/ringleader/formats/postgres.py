@@ -195,6 +195,7 @@ def filter_parameters(
             kept[name] = "true"  # if unset, WAL piles up and repmgr refuses a switchover
         elif _is_harmless(name, value) or file.accepts(name, value, RULES):
             kept[name] = value
+            file.record(name, value)
     return kept
 
 

@@ -109,6 +109,7 @@ def filter_directives(file: ConfigFile) -> list[Directive]:
             file.mark_missing_include(line.name, line.words[0])
         elif is_as_needed or file.accepts(line.name, value, RULES):
             kept.append(line)
+            file.record(line.name, line.text)
     return kept
 
 

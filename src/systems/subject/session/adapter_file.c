@@ -481,12 +481,13 @@ enum err adapter_file_load(struct adapter_file *file, const struct program_confi
     const struct system_setup *setup = programs_setup(programs);
     file->programs = programs;
     file->first_node = first_node;
+    file->home = getenv("HOME");
 
     file->has_short_timeouts = text_equal(setup->timeouts, "short");
 
     enum err err = programs_open(info);
     if (err == ERR_NONE)
-        err = config_files_copy(setup->config_paths, getenv("HOME"), file->config_files, info);
+        err = config_files_copy(setup->config_paths, file->home, file->config_files, info);
     if (err == ERR_NONE && file->is_class)
         err = load_class(file, info);
     else if (err == ERR_NONE && file->path[0] != '\0')

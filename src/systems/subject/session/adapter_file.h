@@ -29,6 +29,7 @@ struct adapter_file {
     bool has_short_timeouts; /* --timeouts short */
     /* $CONFIG_FILES: paths of the copied --config files, one per line. */
     char config_files[CONFIG_FILES_BYTES];
+    const char *home; /* replaces a tilde in their original paths; may be NULL */
     const struct program_config *programs; /* borrowed by adapter_file_load(); NULL before that */
     uint8_t first_node; /* the system's first node; earlier nodes are service instances */
     const struct builtin *builtin; /* NULL for a user's adapter */

@@ -2,6 +2,7 @@
 #include "systems/subject/session/config_files.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,11 +10,13 @@
 #include <sys/stat.h>
 
 #include "core/base/error.h"
+#include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
+#include "runtime/program/redact.h"
 #include "runtime/session/programs.h"
 #include "systems/subject/session/text_cache.h"
 #include "systems/subject/trace/configuration.h"
@@ -85,24 +88,31 @@ static enum err copy_file(const char *path, int number, struct text *out, struct
     return err;
 }
 
+/* Copies the path in the first line of *paths, and advances *paths to the next line. */
+static enum err next_path(const char **paths, const char *home, char out[PATH_MAX],
+                          struct err_info *info) {
+    size_t length = 0;
+    const bool has_scope = !set_is_empty(config_parse_scope(paths));
+    const char *line =
+        **paths != '\0' ? text_next_line(paths, *paths + strlen(*paths), &length) : "";
+
+    /* A shell does not expand the tilde after a scope. */
+    const bool is_in_home = has_scope && home != NULL && text_starts_with(line, "~/");
+    if (!text_format_exact(out, PATH_MAX, "%s%.*s", is_in_home ? home : "",
+                           (int)length - is_in_home, line + is_in_home))
+        return err_describe(info, ERR_USAGE, "--config: the path is too long after expanding ~");
+    return ERR_NONE;
+}
+
 enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_FILES_BYTES],
                            struct err_info *info) {
     struct text copies = text_init_exact(out, CONFIG_FILES_BYTES);
-    const char *end = paths + strlen(paths);
     enum err err = ERR_NONE;
-    for (int number = 1; err == ERR_NONE && paths < end; number++) {
+    for (int number = 1; err == ERR_NONE && *paths != '\0'; number++) {
         char path[PATH_MAX];
-        size_t length;
-        const bool has_scope = !set_is_empty(config_parse_scope(&paths));
-        const char *line = text_next_line(&paths, end, &length);
-
-        /* A shell does not expand the tilde after a scope. */
-        const bool is_in_home = has_scope && home != NULL && text_starts_with(line, "~/");
-        if (!text_format_exact(path, sizeof path, "%s%.*s", is_in_home ? home : "",
-                               (int)length - is_in_home, line + is_in_home))
-            return err_describe(info, ERR_USAGE,
-                                "--config: the path is too long after expanding ~");
-        err = copy_file(path, number, &copies, info);
+        err = next_path(&paths, home, path, info);
+        if (err == ERR_NONE)
+            err = copy_file(path, number, &copies, info);
     }
 
     if (err == ERR_NONE && copies.truncated)
@@ -111,4 +121,30 @@ enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_
             "--config: too many files: the paths of their copies in $TMPDIR exceed %d bytes",
             CONFIG_FILES_BYTES - 1);
     return err;
+}
+
+enum err config_files_hash(const char *paths, const char *home, struct buffer *out,
+                           struct err_info *info) {
+    while (*paths != '\0') {
+        char path[PATH_MAX];
+        const char *argument = paths, *contents = "";
+        enum err err = next_path(&paths, home, path, info);
+        if (err == ERR_NONE)
+            err = read_once(path, &contents, info);
+        if (err != ERR_NONE)
+            return err;
+
+        char *masked = strdup(contents);
+        if (masked == NULL)
+            return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+        redact_in_place(masked, strlen(masked));
+        const struct short_text hash = short_format("\t%016" PRIx64, hash_string(masked));
+        free(masked);
+        if (!buffer_add(out, argument, strcspn(argument, "\n")) ||
+            !buffer_add_line(out, hash.data, strlen(hash.data)))
+            return err_describe(info, ERR_NO_MEMORY, "out of memory");
+    }
+
+    return ERR_NONE;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "runtime/threads/buffer.h"
 #include "systems/node/config.h"
 
 /* Copies the files into the directory of programs_launcher, which must be open, and stores the
@@ -13,4 +14,9 @@
  * there are too many.  Other errors are ERR_WRITE and ERR_NO_MEMORY.
  */
 enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_FILES_BYTES],
+                           struct err_info *info);
+
+/* Appends a line "ARGUMENT\tHASH" to *out for each line of `paths`.  The hash is of the contents
+ * that the nodes get, with the known secrets masked.  Errors: ERR_USAGE, ERR_NO_MEMORY. */
+enum err config_files_hash(const char *paths, const char *home, struct buffer *out,
                            struct err_info *info);

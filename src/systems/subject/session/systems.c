@@ -32,6 +32,7 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/session/system_access.h"
 #include "systems/subject/session/adapter_file.h"
+#include "systems/subject/session/config_files.h"
 #include "systems/subject/session/adapter_verbs.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/action.h"
@@ -591,6 +592,30 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
      * them. */
     *are_checked = err != ERR_UNSUPPORTED;
     return *are_checked ? err : ERR_NONE;
+}
+
+enum err systems_list_config(const struct trace_header *header, struct config_listing *out,
+                             struct err_info *info) {
+    struct adapter_file file;
+    enum err err =
+        load_adapter(&header->programs, set_first(header_system_nodes(header)), &file, info);
+    if (err == ERR_NONE)
+        err = config_files_hash(system_setup(header)->config_paths, file.home, &out->hashes, info);
+    if (err != ERR_NONE)
+        return err;
+
+    bool has_memory = true;
+    const char *at = file.metadata;
+    for (const char *line; (line = adapter_file_next_value(&at, "file-setting")) != NULL;)
+        has_memory &= buffer_add_line(&out->settings, line, strlen(line));
+    return has_memory && buffer_add(&out->settings, "", 1) && buffer_add(&out->hashes, "", 1)
+               ? ERR_NONE
+               : err_describe(info, ERR_NO_MEMORY, "out of memory");
+}
+
+void config_listing_free(struct config_listing *self) {
+    free(self->settings.data);
+    free(self->hashes.data);
 }
 
 /* ---- startup ---- */
