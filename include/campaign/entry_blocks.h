@@ -17,8 +17,9 @@ void entry_blocks_add_quotes(struct document *document, const struct entry *entr
 void entry_blocks_add_setup(struct document *document, const struct results *results);
 
 /* These add `entry` as one section of a multi-run report, and as a complete single-run report.  If
- * entry->record is NULL, they omit the timeline and the settings. */
+ * entry->record is NULL, they omit the timeline and the settings.  A brief section is for a run
+ * whose settings another section shows; if it passed, its history is omitted too. */
 void entry_blocks_add_section(struct document *document, const struct results *results,
-                              const struct entry *entry);
+                              const struct entry *entry, bool is_brief);
 void entry_blocks_add_report(struct document *document, const struct results *results,
                              const struct entry *entry);

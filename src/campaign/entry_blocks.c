@@ -113,8 +113,18 @@ static void add_repeat_instructions(struct document *document, const struct resu
     reproduce_add_note(document, header);
 }
 
+static void add_reproduction(struct document *document, const struct results *results,
+                             const struct entry *entry) {
+    document_add(document, BLOCK_FOLD, "Reproduction steps and settings");
+    document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&entry->record->header).description);
+    add_repeat_instructions(document, results, entry);
+    sections_add_settings_table(document, entry->record);
+    sections_add_unchecked(document, &entry->unchecked);
+    document_add(document, BLOCK_FOLD_END, "%s", "");
+}
+
 void entry_blocks_add_section(struct document *document, const struct results *results,
-                              const struct entry *entry) {
+                              const struct entry *entry, bool is_brief) {
     const struct run_record *record = entry->record;
     if (record == NULL) {
         entry_blocks_add(document, entry, FOR_REPORT);
@@ -129,14 +139,13 @@ void entry_blocks_add_section(struct document *document, const struct results *r
     add_store_metrics(document, BLOCK_PARAGRAPH, entry);
     sections_add_timeline(document, record,
                           time_max(record->timeline.end_us, entry->min_timeline_us));
-    sections_add_collapsed_history(document, record);
+    if (!is_brief || entry->exit_code != EXIT_PASS)
+        sections_add_collapsed_history(document, record);
 
-    document_add(document, BLOCK_FOLD, "Reproduction steps and settings");
-    document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).description);
-    add_repeat_instructions(document, results, entry);
-    sections_add_settings_table(document, record);
-    sections_add_unchecked(document, &entry->unchecked);
-    document_add(document, BLOCK_FOLD_END, "%s", "");
+    if (!is_brief)
+        add_reproduction(document, results, entry);
+    else if (entry->exit_code != EXIT_PASS && entry->repeat_command[0] != '\0')
+        reproduce_add_command(document, entry->repeat_command, NULL);
     document->marks_new_blocks_minor = false;
 }
 

@@ -184,7 +184,7 @@ static void add_overview(const struct results *results, struct document *out) {
     }
 
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
-        entry_blocks_add_section(out, results, group.worst);
+        entry_blocks_add_section(out, results, group.worst, false);
 }
 
 static void describe(const struct results *results, enum audience audience, struct document *out) {

@@ -322,16 +322,23 @@ static void describe_setup(const struct results *results, struct text *out) {
                      short_seconds(results->totals[SURVEY_FAULT_US]).data);
 }
 
+/* Adds a section for each row that tested something.  The rows share their settings, so only one
+ * section has them: that of the first problem, if there is one. */
 static void add_runs(const struct results *results, struct document *out) {
+    const struct entry *full = survey_first_problem(results);
+    if (full != NULL && full->record == NULL)
+        full = NULL;
+
     bool has_definitions = false;
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        if (group.worst->record == NULL)
+        if (group.worst->record == NULL || group.worst->is_skipped)
             continue;
 
         if (!has_definitions)
             sections_add_metric_definitions(out, &group.worst->record->header);
         has_definitions = true;
-        entry_blocks_add_section(out, results, group.worst);
+        full = full != NULL ? full : group.worst;
+        entry_blocks_add_section(out, results, group.worst, group.worst != full);
     }
 }
 
