@@ -217,8 +217,10 @@ static void describe_notes(const struct campaign_run *run, struct text *out) {
 void run_describe_advice(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
     const struct finished_run finished = finished_run_of(run);
-    if (report->append_advice != NULL && run->result.cause == CAUSE_VIOLATION)
-        report->append_advice(&finished, run->result.property, out);
+    if (report->append_advice != NULL && run->spec.collects_details)
+        report->append_advice(
+            &finished, run->result.cause == CAUSE_VIOLATION ? run->result.property : PROPERTY_COUNT,
+            out);
 }
 
 void run_describe_explanation(const struct campaign_run *run, struct text *out,

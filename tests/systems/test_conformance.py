@@ -7,6 +7,7 @@ pytest tests/systems/test_conformance.py --systems 'patroni galera'
 # quiet: a healthy cluster must meet its own short timeouts.
 # no sanitizer: it tests the adapters, and test_misconfigured.py runs the same C code.
 
+import json
 import re
 import shutil
 from dataclasses import dataclass, replace
@@ -53,6 +54,9 @@ class Adapter:
     wipe: Wipe = Wipe()
     known_defect: str | None = None  # a pattern for a true failure that only some runs show
 
+
+# The problems that the servers of a busy machine rightly log.
+OF_LOAD = {"late-heartbeats", "overload", "pause", "slow-check", "slow-disk", "slow-store", "tilt"}
 
 TWO_NODES = Cluster("-n 2")  # the survivor is not a majority
 
@@ -261,6 +265,16 @@ def killed_node(row):
     return row.events("stop")[0]["node"]
 
 
+def quotes_if_failed(cli, row):
+    """Returns the log lines that a passing row would quote if each phase after its fault failed."""
+    baseline, met, rest = row.trace.read_text().partition('"met":true')
+    cli.write("failed.jsonl", baseline + met + rest.replace(met, '"met":false'))
+    (run,) = json.loads(cli.explain("failed.jsonl", "--format json"))["runs"]
+
+    assert run["exit"] == FAIL
+    return [quote for quote in run.get("log_lines", ()) if quote.get("problem") not in OF_LOAD]
+
+
 def test_every_adapter_is_in_the_table():
     files = ADAPTERS.glob("ringleader/systems/[a-z]*.py")
     assert set(TABLE) == {file.stem.replace("_", "-") for file in files}
@@ -276,6 +290,8 @@ def test_a_healthy_cluster_passes(cli, system):
     members = row["phases"]["recovery"]["members"]
     assert members[killed_node(row)]["check"] == TABLE[system].comparison
     assert {member["check"] for member in members.values()} <= {TABLE[system].comparison, ROLE_ONLY}
+
+    assert not quotes_if_failed(cli, row)  # mark the rule of such a line as `routine`
 
     # `system` comes from the programs before the start, and `versions` from the running servers.
     assert len(row["versions"]) == row["nodes"]
@@ -321,6 +337,10 @@ def test_a_cluster_that_cannot_fail_over_fails(cli, system):
     assert row["exit"] == FAIL, row["reason"]
     assert row.phases()["baseline"] == row.phases()["fault"] == "passed"
     assert row.phases()["failover"] == "failed"
+
+    # The other clusters have a majority left, or need none.
+    lacks_majority = TABLE[system].cannot_fail_over == TWO_NODES or system == "pacemaker"
+    assert ("only 1 of 2 voters was left" in json.dumps(row.result)) == lacks_majority
 
     if reason := TABLE[system].logged_reason:
         assert any(re.search(reason, quote["line"]) for quote in row["log_lines"])

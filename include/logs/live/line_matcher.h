@@ -10,16 +10,19 @@
 
 enum { MATCHED_TEXT_BYTES = 200, PROBLEM_NAME_BYTES = 40 };
 
-/* The classification of a line.  MATCH_UNREACHABLE and above indicate a problem.  A higher class is
- * more likely to be relevant to a failure.  The last three correspond to the `symptom`, `cause` and
- * `obstacle` blocks of a rule file. */
+/* The classification of a line.  MATCH_ROUTINE and above indicate a problem.  A higher class is
+ * more likely to be relevant to a failure.  A line that is not marked `routine` or `means
+ * unreachable` has the class of its `symptom`, `cause` or `obstacle` block. */
 enum match_class {
     MATCH_NONE,
     MATCH_EVENT,       /* a role change, a start, a stop, or a requested action */
+    MATCH_ROUTINE,     /* a healthy failover produces it, too */
     MATCH_UNREACHABLE, /* only shows that a peer does not respond */
     MATCH_SYMPTOM,
+    MATCH_ROUTINE_IF_FAULTY, /* routine only on a node that a fault has hit */
     MATCH_CAUSE,
     MATCH_OBSTACLE,
+    MATCH_DATA_DROPPED, /* routine unless too many acknowledged writes are lost */
     MATCH_CLASS_COUNT
 };
 
@@ -51,7 +54,14 @@ void line_matcher_close(struct line_matcher *self);
 bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out);
 
-/* Returns the advice for `problem` in `rule_file`, or "" if there is no such problem.  The string
- * lives as long as the matcher. */
-const char *line_matcher_advice(const struct line_matcher *self, const char *rule_file,
-                                const char *problem);
+/* The strings live as long as the matcher. */
+struct line_advice {
+    const char *text;
+    /* A setting NAME=VALUE, or "".  If it is in effect, only the first general_bytes apply. */
+    const char *unless;
+    size_t general_bytes;
+};
+
+/* Returns the advice for `problem` in `rule_file`, which is empty if there is no such problem. */
+struct line_advice line_matcher_advice(const struct line_matcher *self, const char *rule_file,
+                                       const char *problem);

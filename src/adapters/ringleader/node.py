@@ -68,6 +68,13 @@ def log(text: str) -> None:
     attempt(sys.stderr.write, f"{text}\n")
 
 
+def log_path(name: str) -> str:
+    """Returns the file for the log of one more process of this node, or "" if logs are not saved.
+    It is saved and searched like the node's own log."""
+    directory = os.getenv("RINGLEADER_LOGS")
+    return f"{directory}/{NODE}.{name}.log" if directory else ""
+
+
 def write_lines(path: Path, lines: Iterable[object]) -> None:
     """Replaces a file atomically, so a full disk or power loss leaves the old content."""
     staging = path.with_name(f"{path.name}.new")

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from ringleader.errors import Failed
-from ringleader.node import RUN_DIR, write_lines
+from ringleader.node import RUN_DIR, log_path, write_lines
 
 Command = Sequence[str | Path]
 Process = subprocess.Popen[str]
@@ -36,6 +36,17 @@ def run_program(*command: str | Path, reason: str = "", **keywords: Any) -> str:
 
     lines = done.stdout.strip().splitlines() or [f"{command[0]} exits with {done.returncode}"]
     raise Failed(next((line for line in lines if reason and reason in line), lines[-1]))
+
+
+def spawn_logged(command: Command, log_name: str) -> Process:
+    """Starts a helper that a shutdown's SIGTERM does not reach. Its output goes to
+    log_path(log_name), or to the node's own log if there is no such file or name."""
+    if not (path := log_name and log_path(log_name)):
+        return subprocess.Popen(command, start_new_session=True, text=True)
+    with open(path, "ab") as file:
+        return subprocess.Popen(
+            command, start_new_session=True, text=True, stdout=file, stderr=file
+        )
 
 
 def require_program(program: str) -> Path:

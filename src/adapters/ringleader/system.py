@@ -76,8 +76,12 @@ class Advice:
 
     lost_writes: str = ""
     lost_on_restart: str = ""  # writes were lost without a failover
+    lost_on_wipe: str = ""  # writes were lost after a node had led with a wiped disk
     split_brain: str = ""
     downtime: str = ""  # the dashboard shows each `setting` in it during a failover
+    # How to get one more vote, if a majority of the voters is needed. With it, a failure without
+    # such a majority is reported as that.
+    no_majority: str = ""
     app_blocked: str = ""  # a connection got no response for most of the outage
     # The next two apply only if no pooler or proxy is between the application and the nodes.
     app_old_primary: str = ""  # the application kept using a former leader; "" if any node serves

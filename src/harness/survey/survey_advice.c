@@ -305,13 +305,18 @@ static void describe_store(const struct survey_row *row, const struct system_sta
     else if (row->service.has_store_failed_over)
         text_append(&out->notes, "the store changed its leader\n");
 
+    if (row->service.has_split_brain && row->service.has_store_failed_over && has_lost_writes &&
+        !row->service.is_store_wiped) {
+        out->recommendations = text_init(
+            out->recommendations.data,
+            out->recommendations.capacity); /* no change to the service alone would help */
+        add_recommendation(out,
+                           "keep the lock in a store whose failover loses no writes, such as etcd");
+    }
+
     if (final_state->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
         add_recommendation(
             out, "take the tokens from a counter that survives a loss of the store's data");
-    if (row->service.has_split_brain && row->service.has_store_failed_over && has_lost_writes &&
-        !row->service.is_store_wiped)
-        add_recommendation(out,
-                           "keep the lock in a store whose failover loses no writes, such as etcd");
 }
 
 /* Returns true if the row failed because of a job that was running when its instance got

@@ -192,7 +192,6 @@ static bool describe_system(const struct campaign_run *run, const struct entry *
     else if (summary->split_brain_us <= 0 && summary_has_excess_claims(summary) && !has_app_finding)
         summary_describe_claims(summary, &advice->notes);
     text_appendf(&advice->notes, "\n%s\n", run->result.details.hint);
-    run_describe_advice(run, &advice->recommendations);
     text_append_char(&advice->recommendations, '\n');
     return has_app_finding;
 }
@@ -357,6 +356,16 @@ static bool describe_run(const struct campaign_run *run, struct entry *entry,
 
     if (entry->cause == CAUSE_GAVE_UP && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
         text_append(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
+
+    /* What the subject knows about the failure, such as a lost majority, replaces other advice. */
+    struct text of_subject = text_local(DESCRIPTION_BYTES);
+    run_describe_advice(run, &of_subject);
+    if (of_subject.length > 0) {
+        advice->recommendations =
+            text_init(advice->recommendations.data, advice->recommendations.capacity);
+        text_appendf(&advice->recommendations, "%s\n", of_subject.data);
+    }
+
     return entry->exit_code != EXIT_PASS || (has_app_finding && !entry->is_skipped);
 }
 

@@ -19,6 +19,7 @@
 enum {
     NAMES_BYTES_MAX = 1 << 16, /* the pool of interned names is emptied beyond this size */
     CONTEXT_BYTES_MAX = 48,    /* bytes of a message quoted before the match */
+    REPEATED_MIN = 8,          /* of `routine unless repeated` */
 };
 
 /* How the rules of one file are used. */
@@ -105,19 +106,20 @@ void line_matcher_close(struct line_matcher *self) {
     free(self);
 }
 
-const char *line_matcher_advice(const struct line_matcher *self, const char *rule_file,
-                                const char *problem) {
+struct line_advice line_matcher_advice(const struct line_matcher *self, const char *rule_file,
+                                       const char *problem) {
     LIST_EACH (const struct rule_use, use, &self->uses) {
         if (!text_equal(use->file->system.name, rule_file))
             continue;
 
         LIST_EACH (const struct log_rule, rule, &use->file->rules) {
             if (rule->cause != NULL && text_equal(rule->cause->name, problem))
-                return rule->cause->advice;
+                return (struct line_advice){ rule->cause->advice, rule->cause->unless,
+                                             rule->cause->general_bytes };
         }
     }
 
-    return "";
+    return (struct line_advice){ "", "", 0 };
 }
 
 /* ---- choosing a match ---- */
@@ -127,6 +129,10 @@ static enum match_class class_of(const struct log_rule *rule) {
         return (rule->meanings & MEANS_CHANGE) != 0 ? MATCH_EVENT : MATCH_NONE;
     if (rule->means_unreachable)
         return MATCH_UNREACHABLE;
+    if (rule->routine != ROUTINE_NEVER && rule->cause->kind != CAUSE_REQUEST)
+        return rule->routine == ROUTINE_ALWAYS        ? MATCH_ROUTINE
+               : rule->routine == ROUTINE_UNLESS_LOST ? MATCH_DATA_DROPPED
+                                                      : MATCH_ROUTINE_IF_FAULTY;
 
     const enum cause_kind kind = rule->cause->kind;
     return kind == CAUSE_OBSTACLE  ? MATCH_OBSTACLE
@@ -153,8 +159,8 @@ static bool outranks(const struct candidate *a, const struct candidate *b) {
     if (b->class == MATCH_NONE)
         return a->class != MATCH_NONE;
 
-    const bool is_problem = a->class >= MATCH_UNREACHABLE;
-    if (is_problem != (b->class >= MATCH_UNREACHABLE))
+    const bool is_problem = a->class >= MATCH_ROUTINE;
+    if (is_problem != (b->class >= MATCH_ROUTINE))
         return is_problem;
     if (a->class == MATCH_NONE || a->use->scope != b->use->scope)
         return a->class != MATCH_NONE && a->use->scope > b->use->scope;
@@ -269,9 +275,11 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
     out->dedup_key = dedup_key_of(&best);
     out->peer = best.fact.names.who;
     out->rule_file = rule->system->name;
-    if (best.class >= MATCH_UNREACHABLE) {
+    if (best.class >= MATCH_ROUTINE) {
         out->problem = rule->cause->name;
         out->min_count = rule->min_count;
+        if (rule->routine == ROUTINE_UNLESS_REPEATED && out->min_count < REPEATED_MIN)
+            out->min_count = REPEATED_MIN;
     }
 
     return true;

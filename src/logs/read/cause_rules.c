@@ -44,8 +44,8 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
     if (cause == NULL)
         return ERR_NO_MEMORY;
 
-    *cause = (struct log_cause){ self->value, kind, .line_no = self->line_no, .advice = "",
-                                 .repro_command = "" };
+    *cause = (struct log_cause){ self->value,  kind,         .line_no = self->line_no,
+                                 .advice = "", .unless = "", .repro_command = "" };
     file->causes.data[file->causes.count++] = cause;
     file->rule_template =
         (struct log_rule){ MEANS(CAUSE), .system = &file->system, .cause = cause };
@@ -93,6 +93,7 @@ static enum err parse_description(const struct block_line *self) {
     self->file->rule_template.min_count = 0;
     self->file->rule_template.min_term = 0;
     self->file->rule_template.means_unreachable = self->cause->means_unreachable;
+    self->file->rule_template.routine = self->cause->routine;
     return ERR_NONE;
 }
 
@@ -171,6 +172,35 @@ static enum err parse_meaning(const struct block_line *self) {
     return ERR_NONE;
 }
 
+/* `routine` has the same scope as `means`. */
+static enum err parse_routine(const struct block_line *self) {
+    static const char *const values[ROUTINE_COUNT] = { "never", "on a faulty node",
+                                                       "unless repeated", "unless writes are lost",
+                                                       "always" };
+    enum routine routine = 0;
+    while (routine < ROUTINE_COUNT && !text_equal(self->value, values[routine]))
+        routine++;
+    if (routine == ROUTINE_COUNT)
+        return reject(self, "expected `always`, `on a faulty node`, `unless repeated`, "
+                            "`unless writes are lost` or `never`");
+
+    self->file->rule_template.routine = routine;
+    if (self->file->rule_template.description == NULL)
+        self->cause->routine = routine;
+    return ERR_NONE;
+}
+
+static enum err parse_unless(const struct block_line *self) {
+    if (self->cause->unless[0] != '\0')
+        return reject(self, "this block already has an `unless`");
+    if (self->value[0] == '=' || strchr(self->value, '=') == NULL)
+        return reject(self, "expected a setting such as `appendonly=yes`");
+
+    self->cause->unless = self->value;
+    self->cause->general_bytes = strlen(self->cause->advice);
+    return ERR_NONE;
+}
+
 static enum err parse_repro_command(const struct block_line *self) {
     self->cause->repro_command = self->value;
     return ERR_NONE;
@@ -183,7 +213,8 @@ static const struct keyword {
     { "line", parse_unique_line },        { "message", parse_description },
     { "advice", parse_advice },           { "shared-line", parse_shared_line },
     { "reproduce", parse_repro_command }, { "min", parse_min_threshold },
-    { "means", parse_meaning },
+    { "means", parse_meaning },           { "routine", parse_routine },
+    { "unless", parse_unless },
 };
 
 static struct slice first_word(struct slice line) {

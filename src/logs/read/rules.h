@@ -81,13 +81,26 @@ enum cause_kind {
 /* The keyword that starts a block of each kind. */
 extern const char *const cause_kind_keywords[CAUSE_KIND_COUNT];
 
+/* `routine ...`: when a healthy failover also produces a line, so that a run does not quote it. */
+enum routine {
+    ROUTINE_NEVER,
+    ROUTINE_ON_FAULTY_NODE,  /* on a node that was down, paused or cut off */
+    ROUTINE_UNLESS_REPEATED, /* on such a node, and a few times on any other */
+    ROUTINE_UNLESS_LOST,     /* a node drops data, which need not have been acknowledged */
+    ROUTINE_ALWAYS,
+    ROUTINE_COUNT
+};
+
 /* A rule block that describes one known problem (see cause_rules.h).  Omitted strings are "". */
 struct log_cause {
     const char *name;
     enum cause_kind kind;
-    int line_no;               /* in its file, from 1 */
-    bool means_unreachable;    /* default for all rules of the block */
-    const char *advice;        /* what to check or configure */
+    int line_no;            /* in its file, from 1 */
+    bool means_unreachable; /* default for all rules of the block */
+    enum routine routine;   /* likewise */
+    const char *advice;     /* what to check or configure */
+    const char *unless;   /* `unless NAME=VALUE`: the setting that the advice below it recommends */
+    size_t general_bytes; /* length of the advice above `unless` */
     const char *repro_command; /* `reproduce`: the command that reproduces the problem */
 };
 
@@ -109,8 +122,9 @@ struct log_rule {
     const char *description; /* `message`: a template with placeholders such as {who} */
     int64_t min_duration_us; /* a line with a shorter duration does not match */
     bool means_unreachable;  /* only shows that a peer does not respond */
-    uint32_t min_count;      /* the problem is reported only if at least this many lines match */
-    uint32_t min_term; /* a line with a lower {term} does not match, but may match a later rule */
+    enum routine routine;
+    uint32_t min_count; /* the problem is reported only if at least this many lines match */
+    uint32_t min_term;  /* a line with a lower {term} does not match, but may match a later rule */
 };
 
 /* `= leads WORD`: what a node needs to act as the leader. */

@@ -33,9 +33,9 @@ TEST(a_problem_has_its_message_its_peer_and_advice) {
     assert_int_equal(found.class, MATCH_OBSTACLE);
     assert_string_equal(found.text, "-failover-abort-no-good-slave master shop 192.0.2.11 6379");
     assert_string_equal(found.peer, "192.0.2.11:6379");
-    assert_non_null(
-        strstr(line_matcher_advice(matcher, found.rule_file, found.problem), "replica-priority"));
-    assert_string_equal(line_matcher_advice(matcher, found.rule_file, "no-such-problem"), "");
+    assert_non_null(strstr(line_matcher_advice(matcher, found.rule_file, found.problem).text,
+                           "replica-priority"));
+    assert_string_equal(line_matcher_advice(matcher, found.rule_file, "no-such-problem").text, "");
 }
 
 TEST(roles_and_lost_peers_have_classes_of_their_own) {
@@ -45,6 +45,24 @@ TEST(roles_and_lost_peers_have_classes_of_their_own) {
                      MATCH_EVENT);
     assert_int_equal(match(SENTINEL "nothing of interest").class, MATCH_NONE);
     assert_string_equal(match(SENTINEL "nothing of interest").text, "nothing of interest");
+}
+
+TEST(the_lines_of_a_healthy_failover_are_routine) {
+    use("redis");
+    assert_int_equal(match(SENTINEL "+selected-slave slave b:1 b 1 @ shop 192.0.2.11 6379").class,
+                     MATCH_ROUTINE);
+    assert_int_equal(match(SENTINEL "+tilt #tilt mode entered").class, MATCH_ROUTINE_IF_FAULTY);
+
+    /* The two messages of this block differ. */
+    use("patroni");
+    const struct line_match lost_race = match("2025-03-03 01:00:00,100 INFO: following a different "
+                                              "leader because i am not the healthiest node");
+    assert_int_equal(lost_race.class, MATCH_ROUTINE_IF_FAULTY);
+    assert_true(lost_race.min_count > 1);
+    assert_int_equal(match("2025-03-03 01:00:00,100 INFO: following a different leader because I "
+                           "am not allowed to promote")
+                         .class,
+                     MATCH_OBSTACLE);
 }
 
 TEST(only_the_rules_of_the_system_and_of_its_parts_apply) {

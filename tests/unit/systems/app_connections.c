@@ -299,6 +299,26 @@ TEST(where_any_node_serves_only_a_silent_one_is_wrong) {
     }
 }
 
+TEST(a_driver_that_backs_off_from_a_dead_host_is_not_taken_for_one_that_gave_up) {
+    for (int gives_up = 0; gives_up <= 1; gives_up++) {
+        begin(false);
+        dial(APP, B, PORT);
+        now_us += MS(5000);
+        for (int t_ms = 0, next_ms = 0; t_ms < 60000; t_ms += STEP_MS, snapshot()) {
+            if (t_ms == next_ms && (!gives_up || t_ms < 4000)) {
+                dial(APP, A, PORT);
+                next_ms = 2 * t_ms + 1000;
+            }
+        }
+
+        EXPECT_TEXT(
+            report(now_us),
+            gives_up
+                ? "It kept reconnecting to A, the old primary, but only for 4.0 s."
+                : "It kept reconnecting to A, the old primary, and tried no other node. HOSTS.");
+    }
+}
+
 TEST(a_silent_proxy_is_not_the_fault_of_the_driver) {
     begin(true);
     DURING_OUTAGE dial(APP, D, PROXY_PORT);

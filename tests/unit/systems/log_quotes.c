@@ -7,6 +7,8 @@
 #include "core/scenario/statement.h"
 #include "core/trace/state_fold.h"
 #include "report/subject_report.h"
+#include "systems/subject/checker/properties.h"
+#include "systems/subject/report/failure_report.h"
 #include "systems/subject/report/quote_report.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/events.h"
@@ -14,7 +16,9 @@
 
 #include "unit/notation.h"
 
+static struct trace_header header;
 static struct state run;
+static enum property violated;
 static int64_t now_us;
 
 static void fold(struct event *event) {
@@ -87,9 +91,10 @@ static void exits(uint8_t node, const char *error) {
 
 /* The startup ends at 0 s. */
 static void start(void) {
-    const struct trace_header header = { .subject = &subject_system,
-                                         .engine = ENGINE_THREADS,
-                                         .elect = { .nodes = 3, .policy = QUORUM_NONE } };
+    violated = PROPERTY_COUNT;
+    header = (struct trace_header){ .subject = &subject_system,
+                                    .engine = ENGINE_THREADS,
+                                    .elect = { .nodes = 3, .policy = QUORUM_NONE } };
     state_init(&run, &header);
     for (uint8_t node = A; node <= C; node++) {
         now_us = -US_PER_S;
@@ -104,15 +109,48 @@ static void start_and_be_ready(void) {
     put(EVENT_READY, NODE_NONE);
 }
 
+static void set_role(uint8_t node, enum role role) {
+    struct event event;
+    make_event(&event, 0, EVENT_ROLE, node);
+    event.role = role;
+    fold(&event);
+    make_event(&event, 0, EVENT_LEASE, node);
+    event.lease_until_us = role == ROLE_LEADER ? TIME_NEVER : 0;
+    fold(&event);
+}
+
+static void reports(uint8_t node, const char *setting) {
+    struct event event;
+    system_event_init(&event, 0, SYSTEM_EVENT_SETTING, node);
+    text_copy(event.custom_text, sizeof event.custom_text, setting);
+    fold(&event);
+}
+
+static struct finished_run finished(int exit) {
+    return (struct finished_run){ .header = &header,
+                                  .private_state = run.private_data,
+                                  .exit_code = exit,
+                                  .violated = violated };
+}
+
+/* Returns what the topology and the roles say about a failed run. */
+static const char *facts(void) {
+    static char buffer[400];
+    struct text out = text_init(buffer, sizeof buffer);
+    const struct finished_run failed = finished(EXIT_VIOLATED);
+    failure_report_advise(&failed, violated, &out);
+    failure_report_describe_return(&failed, &out);
+    return buffer;
+}
+
 static char quoted_advice[4000]; /* of the last call of quoted_with() */
 
 static const char *quoted_with(int exit) {
     static char buffer[4000];
     struct text out = text_init(buffer, sizeof buffer);
     struct text advice = text_init(quoted_advice, sizeof quoted_advice);
-    quote_report_describe(
-        &(struct finished_run){ .private_state = run.private_data, .exit_code = exit }, &out,
-        &advice);
+    const struct finished_run ended = finished(exit);
+    quote_report_describe(&ended, &out, &advice);
     return buffer;
 }
 
@@ -289,4 +327,110 @@ TEST(an_exit_gets_the_advice_for_its_error_and_is_not_quoted_twice) {
     assert_null(strstr(quoted(), "redis-check-rdb"));
     assert_non_null(strstr(quoted_advice, "redis-check-rdb"));
     assert_null(strstr(quoted(), "C 1.0 s"));
+}
+
+TEST(a_routine_line_is_quoted_only_if_there_was_no_fault) {
+    start_and_be_ready();
+    logs(B, MATCH_ROUTINE, "chosen");
+    check(false);
+    assert_string_equal(quoted(), "B 1.0 s: chosen\n");
+
+    start_and_be_ready();
+    submit("kill A");
+    logs(B, MATCH_ROUTINE, "chosen");
+    check(false);
+    assert_string_equal(quoted(), "");
+}
+
+TEST(the_complaint_of_an_isolated_node_is_quoted_only_from_another_node) {
+    start_and_be_ready();
+    submit("isolate A");
+    submit("heal");
+    logs(A, MATCH_ROUTINE_IF_FAULTY, "alone");
+    logs(B, MATCH_ROUTINE_IF_FAULTY, "alone");
+    check(false);
+    assert_string_equal(quoted(), "B 4.0 s: alone\n");
+}
+
+TEST(a_rollback_is_quoted_only_if_acknowledged_writes_were_lost) {
+    start_and_be_ready();
+    logs(A, MATCH_DATA_DROPPED, "rollback");
+    check(false);
+    assert_string_equal(quoted(), "");
+
+    system_state(&run)->writes.lost = 1;
+    assert_string_equal(quoted(), "A 1.0 s: rollback\n");
+}
+
+TEST(a_cluster_with_a_leader_is_not_quoted_for_a_failure_of_the_application) {
+    for (int has_leader = 0; has_leader <= 1; has_leader++) {
+        start_and_be_ready();
+        system_state(&run)->app.is_present = true;
+        set_role(B, has_leader ? ROLE_LEADER : ROLE_FOLLOWER);
+        logs(B, MATCH_CAUSE, "slow");
+        check(false);
+        assert_string_equal(quoted(), "B 3.0 s: slow\n");
+
+        violated = PROPERTY_APPLICATION;
+        assert_string_equal(quoted(), has_leader ? "" : "B 3.0 s: slow\n");
+    }
+}
+
+TEST(a_setting_is_advised_unless_all_nodes_have_it) {
+    struct event event = line_of(C, MATCH_SYMPTOM, "empty-data");
+    text_copy(event.custom_name, sizeof event.custom_name, "redis");
+    start_and_be_ready();
+    reports(A, "appendonly=yes");
+    fold(&event);
+    check(false);
+    quoted();
+    assert_non_null(strstr(quoted_advice, "taken over.\n"));
+    assert_null(strstr(quoted_advice, "appendonly"));
+
+    reports(B, "appendonly=no");
+    quoted();
+    assert_non_null(strstr(quoted_advice, "Set appendonly"));
+}
+
+static void fail_after(const char *fault, const char *another, const char *remedy) {
+    start_and_be_ready();
+    text_copy(system_setup(&header)->advice[ADVICE_NO_MAJORITY], ADAPTER_ADVICE_BYTES, remedy);
+    reports(A, "quorum=on");
+    submit(fault);
+    submit(another);
+    check(false);
+}
+
+TEST(a_lost_majority_is_reported_if_the_system_needs_one) {
+    const char *lost = "only 1 of 3 voters was left, which is no majority";
+    fail_after("kill A", "kill B", "add one");
+    assert_string_equal(facts(), lost); /* a fourth voter would not have helped */
+    violated = PROPERTY_DURABILITY;
+    assert_string_equal(facts(), "");
+
+    fail_after("kill A", "isolate B", "add one [quorum=on]");
+    assert_string_equal(facts(), lost);
+    fail_after("kill A", "isolate A", "add one");
+    assert_string_equal(facts(), "");
+    fail_after("kill A", "kill B", "");
+    assert_string_equal(facts(), "");
+    fail_after("kill A", "kill B", "add one [quorum!=on]");
+    assert_string_equal(facts(), "");
+}
+
+TEST(an_old_leader_that_replaces_a_healthy_successor_is_named) {
+    for (int is_healthy = 0; is_healthy <= 1; is_healthy++) {
+        start_and_be_ready();
+        set_role(A, ROLE_LEADER);
+        submit("isolate A");
+        set_role(A, ROLE_FOLLOWER);
+        set_role(B, ROLE_LEADER);
+        submit("heal");
+        submit(is_healthy ? "heal" : "isolate B");
+        set_role(B, ROLE_FOLLOWER);
+        set_role(A, ROLE_LEADER);
+        check(false);
+        assert_int_equal(strstr(facts(), "the old leader A took over again from B") != NULL,
+                         is_healthy);
+    }
 }

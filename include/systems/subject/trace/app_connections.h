@@ -51,6 +51,12 @@ struct app_connection_history {
     int64_t available_us; /* time between first_us and last_us in which the cluster was available */
     int64_t wrong_node_us; /* part of available_us with IN_USE, RETRIES or ALSO_RETRIES */
     struct app_finding finding[CONNECTION_NONE];
+    struct node_set contacted; /* nodes that it used or tried while the cluster was available */
+    /* A driver that backs off has no traffic between its attempts.  These are the length of the
+     * current such pause after CONNECTION_RETRIES, and of the longest that another attempt ended.
+     */
+    int64_t pause_us, longest_pause_us;
+    bool is_retrying;         /* the last snapshot with any traffic showed CONNECTION_RETRIES */
     uint8_t current_symptoms; /* a bit for each symptom of the last snapshot */
     int64_t idle_closed_us;   /* when the idle connection was first seen to be gone, or 0 */
     bool has_one_address;
@@ -75,7 +81,7 @@ void app_connections_note_close(struct app_connection_history *self,
 
 /* Returns true if the symptom lasted for at least half of the outage, which justifies advice.  The
  * durations of IN_USE and RETRIES are added up, because an old primary is first silent and then
- * returns as a replica. */
+ * returns as a replica.  The pauses between retries count, too. */
 bool app_connections_symptom_dominates(const struct app_connection_history *self,
                                        enum connection_symptom symptom);
 /* Returns the most specific symptom that dominates.  If none does, returns the longest symptom.

@@ -113,6 +113,9 @@ bool versions_differ(const char versions[NODES_MAX][NAME_BYTES]);
 /* Appends "Redis 7.0.15 on A and C; Redis 8.8.0 on B". */
 void versions_describe(const char versions[NODES_MAX][NAME_BYTES], struct text *out);
 
+/* Returns true if `setting`, such as "fsync=on|true", is reported and has such a value on all nodes
+ * that report it. */
+bool server_settings_have(const struct server_settings *self, const char *setting);
 /* Appends the clauses of `advice` whose conditions hold, without the conditions.  Clauses are
  * separated by "; " and may end in conditions such as ` [fsync=off|no]` or ` [fsync!=on]`.  A
  * condition holds if any node meets it.  An unreported setting has the empty value. */

@@ -3,6 +3,7 @@
  * A run is divided into phases.  The first is startup, and the second (the baseline) lasts until
  * the first fault.  After each check, such as an `expect`, the next fault or repair begins a new
  * phase.  Quotes come from the phases in which a check failed or was undecided, up to that check.
+ * Once there has been a fault, lines that a healthy failover also produces are left out.
  *
  * Everything is computed from events, so a trace yields the same quotes as its run.  Quotes never
  * affect the verdict.  See assets/manual/results.md.
@@ -60,11 +61,7 @@ struct log_quotes {
     enum { QUOTES_STARTUP, QUOTES_BASELINE, QUOTES_FAULTS } phase;
     bool has_checked; /* a check has run in this phase */
     bool has_failed;  /* some check failed or was undecided */
-    /* A service's lock store had no leader at a failed or undecided check. */
-    bool was_store_unavailable;
     bool had_link_fault;
-    /* Nodes that were down or paused, wholly or partly, since the first fault. */
-    struct node_set ever_stopped;
     struct quote_keys startup_keys, baseline_keys;
 
     int count;
@@ -76,7 +73,8 @@ struct log_quotes {
     bool are_last_lines_final;
 };
 
-/* Applies an event.  Call before the other parts of struct system_state are updated. */
+/* Applies an event, also to struct failure_context.  Call before the other parts of struct
+ * system_state are updated. */
 void log_quotes_handle_event(struct state *state, const struct event *event);
 
 /* Marks the current phase as failed, so that its lines are kept. */
@@ -85,7 +83,7 @@ void log_quotes_mark_failed(struct log_quotes *self);
 /* Stores the `limit` most relevant lines in `out`, in time order, and returns their number.
  * Selects at most one line per problem.  The pointers refer into *self.  Requires limit <=
  * QUOTES_SHOWN_MAX. */
-int log_quotes_select(const struct log_quotes *self, int limit,
+int log_quotes_select(const struct log_quotes *self, int limit, bool has_lost_writes,
                       const struct log_quote *out[QUOTES_SHOWN_MAX]);
 
 void log_quotes_describe_event(const struct event *event, struct text *out);

@@ -28,8 +28,11 @@ enum { PATTERNS_MAX = 8 };      /* for each of --works, --begins and --ends */
 enum advice_topic {
     ADVICE_LOST_WRITES,
     ADVICE_LOST_ON_RESTART, /* writes were lost although no other node took over */
+    ADVICE_LOST_ON_WIPE,    /* writes were lost after a node had led with a wiped disk */
     ADVICE_SPLIT_BRAIN,
     ADVICE_DOWNTIME,
+    /* How to get one more vote.  Without this advice, the system may not need a majority. */
+    ADVICE_NO_MAJORITY,
 
     /* These are full sentences.  report/app_advice.c selects the ones that apply. */
     ADVICE_APP_BLOCKED,     /* a connection of the application got no reply */

@@ -12,6 +12,7 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
+#include "systems/subject/trace/failure_context.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/lag.h"
@@ -58,6 +59,7 @@ struct system_state {
     struct stale_reads stale;
     struct log_search log_search;
     struct log_quotes quotes;
+    struct failure_context failure;
     struct server_settings settings;
     struct last_call last_call;
     struct procedures procedures;

@@ -218,6 +218,7 @@ class PostgresBase(System):
         "timeouts for queries and for connecting.",
         app_old_primary="Name all hosts, with target_session_attrs=read-write, and connect again "
         "after each failure, also after a read-only error.",
+        app_silent_node="Check that the driver goes on to the next host when one does not respond.",
     )
     superuser = "postgres"
     password = ""

@@ -190,6 +190,7 @@ class Etcd(System):
     advice = Advice(
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",
+        no_majority="add a member",
         app_blocked="Give each request a deadline, and turn on gRPC's keepalive. A watch should "
         "require a leader.",
         app_silent_node="Give the client all endpoints, and repeat a failed request at the next "

@@ -153,6 +153,7 @@ class Galera(MysqlCluster):
     cost = Cost(millicores=60, memory_mib=160, disk_mib=60)
     advice = Advice(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
+        no_majority="add a member or an arbiter",
         app_blocked="Set timeouts for connecting and for reading.",
         app_silent_node="Connect to another member after a failure.",
     )

@@ -4,7 +4,6 @@ import json
 import os
 import re
 import ssl
-import subprocess
 import warnings
 from collections.abc import Mapping, Sequence
 from functools import cached_property
@@ -35,7 +34,7 @@ from ringleader.node import (
     Marker,
     write_lines,
 )
-from ringleader.process import require_program, run_program
+from ringleader.process import require_program, run_program, spawn_logged
 from ringleader.programs import require_next_minor
 from ringleader.server import Server
 from ringleader.settings import Tree, merge, seconds
@@ -99,8 +98,8 @@ def run_api_server(overrides: Mapping[str, str]) -> int:
     write_lines(Path("tokens"), [f"{TOKEN},ring,ring,system:masters"])
 
     # SIGTERM must not reach etcd: the API server needs it for a graceful shutdown.
-    etcd = ["etcd", "--data-dir=etcd", "--logger=zap", "--log-level=error"]
-    subprocess.Popen(etcd, start_new_session=True)
+    etcd = ["etcd", "--data-dir=etcd", "--logger=zap"]
+    spawn_logged(etcd, "etcd")
 
     flags = {
         "etcd-servers": "http://127.0.0.1:2379",

@@ -162,7 +162,9 @@ class Mongodb(System):
         lost_writes="use the write concern `w=majority` [w!=majority|]; "
         "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "
         "see `journal=true` [journal!=true]",
+        lost_on_restart="see `journal=true` [journal!=true]",
         downtime="for a quicker failover, see `electionTimeoutMillis`",
+        no_majority="add a member or an arbiter",
         app_blocked="Set timeoutMS or socketTimeoutMS.",
         app_old_primary="Name all members and the replicaSet in the connection string, without "
         "directConnection.",

@@ -246,6 +246,7 @@ class Mysql(MysqlCluster):
     cost = Cost(millicores=115, memory_mib=675, disk_mib=150)
     advice = Advice(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
+        no_majority="add a member",
         app_blocked="Set timeouts for connecting and for reading.",
         app_old_primary="Look for the primary after a failure, also after error 1290 (read-only).",
     )

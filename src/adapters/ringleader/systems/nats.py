@@ -193,6 +193,9 @@ class Nats(System):
     advice = Advice(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",
+        lost_on_restart="see the stream's `storage` [stream.storage!=file]",
+        lost_on_wipe="see the stream's `num_replicas` [stream.num_replicas=1|2]",
+        no_majority="add a server, and give the stream an odd `num_replicas`",
         app_blocked="Shorten the client's ping interval, which detects a failed server. It is "
         "usually two minutes.",
         app_silent_node="Give the client all servers.",

@@ -37,6 +37,7 @@ from ringleader.node import (
     USE_SHORT_TIMEOUTS,
     WAS_READY,
     Marker,
+    log_path,
     write_lines,
 )
 from ringleader.options import parse_words
@@ -250,6 +251,8 @@ class Pacemaker(VirtualIpSystem):
     advice = Advice(
         split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",
+        no_majority="add a member, or a witness as the quorum device [quorum.two_node!=1] "
+        "[no-quorum-policy!=ignore]",
         app_blocked=APP_BLOCKED,
         app_old_primary=APP_OLD_PRIMARY,
     )
@@ -462,9 +465,8 @@ class Pacemaker(VirtualIpSystem):
         if corosync.returncode is not None and not WAS_READY:
             return corosync.returncode
 
-        logs = os.getenv("RINGLEADER_LOGS")
         our_stderr = f"/proc/{os.getpid()}/fd/2"  # Pacemaker's children have no stderr
-        os.environ.update(PCMK_logfile=f"{logs}/{NODE}.pacemaker.log" if logs else our_stderr)
+        os.environ.update(PCMK_logfile=log_path("pacemaker") or our_stderr)
         status = Server(
             ["pacemakerd"],
             "on-failure",

@@ -7,7 +7,6 @@ import select
 import shlex
 import shutil
 import signal
-import subprocess
 import threading
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -59,7 +58,13 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.process import Process, require_program, run_program, unprivileged_prefix
+from ringleader.process import (
+    Process,
+    require_program,
+    run_program,
+    spawn_logged,
+    unprivileged_prefix,
+)
 from ringleader.proxy import Proxy, http_check
 from ringleader.server import Server, run_manager
 from ringleader.settings import Tree, merge, pick, seconds, with_prefix
@@ -123,13 +128,12 @@ def spawn_etcd(initial_members: Sequence[str], *flags: str) -> Process:
         "advertise-client-urls": f"http://{IP}:{etcd.CLIENT_PORT}",
         "data-dir": "etcd",
         "logger": "zap",
-        "log-level": "info" if KIND == "witness" else "error",
         "pre-vote": "true",
         "election-timeout": 500 if USE_SHORT_TIMEOUTS else 1000,
     }
     has_data = os.path.exists("etcd")
     command = ["etcd", *etcd.as_flags(settings), *flags]
-    process = subprocess.Popen(command, start_new_session=True, text=True)
+    process = spawn_logged(command, "" if KIND == "witness" else "etcd")
     wait_until(lambda: process.poll() is not None or has_data or etcd_serves(NODE))
     return process
 
@@ -237,6 +241,7 @@ class Patroni(PostgresCluster):
         split_brain="see `synchronous_mode` [synchronous_mode=false|off|]; "
         "see `watchdog` [watchdog.mode=off]",
         downtime="for a quicker failover, see `ttl` and `loop_wait`",
+        no_majority="add a witness that runs only etcd",
     )
 
     etcd_place = Option(

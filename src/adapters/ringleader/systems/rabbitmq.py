@@ -189,6 +189,7 @@ class RabbitMQ(System):
     cost = Cost(millicores=180, memory_mib=195, disk_mib=1)
     advice = Advice(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
+        no_majority="add a member",
         app_blocked="Set a shorter heartbeat and a timeout for connecting.",
         app_silent_node="Give the client all nodes, and connect to another one after a failure.",
     )

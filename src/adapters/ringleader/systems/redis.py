@@ -49,6 +49,7 @@ from ringleader.node import (
     WAS_READY,
     Marker,
     address_of,
+    log_path,
     write_lines,
 )
 from ringleader.peers import host_key
@@ -182,6 +183,7 @@ class Redis(RedisBase):
     advice = replace(
         RedisBase.advice,
         downtime="for a quicker failover, see `down-after-milliseconds`",
+        no_majority="add a Sentinel on another machine, as a node of the kind `monitor`",
         app_blocked="Set timeouts for connecting and for each response, also for the Sentinels.",
         app_old_primary="Ask the Sentinels for the master after each failure, also after READONLY.",
     )
@@ -423,8 +425,7 @@ class Redis(RedisBase):
 
     def _sentinel_command(self) -> list[str]:
         """Returns Sentinel's command. It logs separately, so that a silent Redis is noticeable."""
-        logs = os.getenv("RINGLEADER_LOGS")
-        log_file = ["--logfile", f"{logs}/{NODE}.sentinel.log"] if logs else []
+        log_file = ["--logfile", path] if (path := log_path("sentinel")) else []
         return [self.program, "sentinel.conf", "--sentinel", *log_file]
 
     def _add_sentinel(self, server: Process) -> None:

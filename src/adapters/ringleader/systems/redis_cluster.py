@@ -112,6 +112,7 @@ class RedisCluster(RedisBase):
         RedisBase.advice,
         lost_writes=f"see `cluster-node-timeout`; {RedisBase.advice.lost_writes}",
         downtime="for a quicker failover, see `cluster-node-timeout`",
+        no_majority="add a shard, because only masters vote",
         app_blocked="Set timeouts for connecting and for each response.",
         app_silent_node="Use the driver's cluster client with the addresses of several nodes, and "
         "let it refresh its map of slots after each failure.",

@@ -5,7 +5,6 @@ import math
 import os
 import shutil
 import signal
-import subprocess
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from threading import Thread
@@ -62,7 +61,7 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.process import Process, run_program
+from ringleader.process import Process, run_program, spawn_logged
 from ringleader.programs import find_dirs
 from ringleader.proxy import Proxy, http_check, port_of, proxies
 from ringleader.server import RESTART_RULES, Server, start_server, stop_server
@@ -214,7 +213,7 @@ def keep_storage_running(storage: str) -> None:
             joining = flags.split()
             ETCD_JOIN_FLAGS.unlink()
             shutil.rmtree("etcd", ignore_errors=True)
-        status = subprocess.call([*storage_command(storage), *joining], start_new_session=True)
+        status = spawn_logged([*storage_command(storage), *joining], storage).wait()
         log(f"{storage} has exited with {status}, and starts again.")
         time.sleep(1)
 
@@ -300,6 +299,7 @@ class Vault(System):
     advice = Advice(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
         "`session_ttl` or `lock_timeout`",
+        no_majority="add a node that votes in the storage",
         app_blocked="Set a timeout for each request.",
         app_silent_node="Repeat a failed request at another server: VAULT_ADDR names only one.",
     )

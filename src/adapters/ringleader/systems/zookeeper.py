@@ -237,6 +237,7 @@ class ZooKeeper(System):
     cost = Cost(millicores=110, memory_mib=115, disk_mib=1)
     advice = Advice(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
+        no_majority="add a member",
         app_blocked="Give the client a shorter session timeout.",
         app_silent_node="Give the client all servers.",
     )

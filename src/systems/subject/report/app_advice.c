@@ -47,6 +47,10 @@ void app_advice_append_observation(const struct app_connection_history *history,
     else if (symptom != CONNECTION_BLOCKED)
         text_append(out, is_ongoing ? ", which does not respond" : ", which did not respond");
 
+    if (dominates && symptom == CONNECTION_RETRIES && finding->is_silent &&
+        !history->has_one_address && set_equal(history->contacted, set_of(finding->node)))
+        text_append(out,
+                    is_ongoing ? ", and has tried no other node" : ", and tried no other node");
     if (!dominates)
         text_appendf(out, ", but only for %s", summary_time(finding->duration_us).data);
     if (symptom == CONNECTION_IDLE && history->idle_closed_us > 0 && resumed_us != TIME_NEVER &&
@@ -70,8 +74,11 @@ static void append_for_wrong_node(const struct app_connection_history *history,
                                   struct text *out) {
     const struct app_finding *finding = &history->finding[symptom];
     const char *advice = finding->is_old_primary ? setup->advice[ADVICE_APP_OLD_PRIMARY] : "";
-    if (advice[0] == '\0' && finding->is_silent)
-        advice = setup->advice[ADVICE_APP_SILENT_NODE];
+    const char *if_silent = finding->is_silent ? setup->advice[ADVICE_APP_SILENT_NODE] : "";
+
+    /* An application that has contacted other addresses knows them, but does not move on. */
+    if (advice[0] == '\0' || (if_silent[0] != '\0' && !history->has_one_address))
+        advice = if_silent;
 
     append_advice(advice, out);
     if (history->has_one_address && (advice[0] != '\0' || finding->is_silent))

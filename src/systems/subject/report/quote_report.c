@@ -7,7 +7,11 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "logs/live/line_matcher.h"
+#include "systems/subject/checker/properties.h"
+#include "systems/subject/report/failure_report.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/log_quotes.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
 /* Errors are compared by suffix, because the two lines may have been truncated differently. */
@@ -20,6 +24,7 @@ struct shown_line {
     uint32_t count;
     const struct quoted_exit *exit; /* NULL unless the line reports an exit */
     const char *text, *problem, *advice;
+    int advice_bytes; /* the part of `advice` that applies to this run */
 };
 
 struct shown_lines {
@@ -52,38 +57,61 @@ static struct shown_line *find_or_add_line(struct shown_lines *self,
                                                    .others = quote->others,
                                                    .at_us = quote->first_us,
                                                    .count = quote->count,
-                                                   .text = quote->text };
+                                                   .text = quote->text,
+                                                   .advice = "" };
     return &self->line[self->count++];
 }
 
+/* Returns true if only the user's service or application has failed, on a cluster with a leader. */
+static bool is_cluster_fine(const struct finished_run *run) {
+    const struct system_state *state = run->private_state;
+    const bool is_by_app =
+        run->violated == PROPERTY_APPLICATION || run->violated == PROPERTY_AT_MOST_ONCE ||
+        run->violated == PROPERTY_AT_LEAST_ONCE ||
+        (run->violated == PROPERTY_COUNT && state->app.condition == APP_NO_BASELINE);
+    return !state->failure.was_leaderless &&
+           (state->has_store || (state->app.is_present && is_by_app));
+}
+
+static void set_advice(const struct system_state *state, struct line_advice advice,
+                       struct shown_line *line) {
+    line->advice = advice.text;
+    line->advice_bytes =
+        (int)(server_settings_have(&state->settings, advice.unless) ? advice.general_bytes
+                                                                    : strlen(advice.text));
+}
+
 /* Collects all exits, then fills the remaining slots with log lines. */
-static void collect_problems(const struct system_state *state, struct shown_lines *self) {
+static void collect_problems(const struct finished_run *run, struct shown_lines *self) {
+    const struct system_state *state = run->private_state;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct quoted_exit *exit = &self->quotes.exit[node];
         if (exit->count > 0)
-            self->line[self->count++] =
-                (struct shown_line){ node, SET_EMPTY,   exit->at_us, exit->count,
-                                     exit, exit->error, "",          "" };
+            self->line[self->count++] = (struct shown_line){ node,        SET_EMPTY, exit->at_us,
+                                                             exit->count, exit,      exit->error,
+                                                             "",          "",        0 };
     }
 
-    /* A failed startup produces no event.  The store's logs are irrelevant to a service's failure
-     * as long as the store has a leader. */
+    /* A failed startup produces no event. */
     if (self->quotes.phase == QUOTES_STARTUP)
         log_quotes_mark_failed(&self->quotes);
-    else if (state->has_store && !self->quotes.was_store_unavailable)
+    else if (is_cluster_fine(run))
         return;
 
     const struct log_quote *quotes[QUOTES_SHOWN_MAX];
-    const int count = log_quotes_select(&self->quotes, QUOTES_SHOWN_MAX - self->count, quotes);
-    if (count > 0)
+    const int count = log_quotes_select(
+        &self->quotes, QUOTES_SHOWN_MAX - self->count,
+        state->writes.lost > (uint64_t)system_setup(run->header)->max_lost.count, quotes);
+    if (count > 0 && !failure_report_lacks_majority(run))
         self->matcher = line_matcher_open("");
 
     for (int i = 0; i < count; i++) {
         struct shown_line *line = find_or_add_line(self, quotes[i]);
         line->problem = quotes[i]->problem;
-        line->advice = self->matcher != NULL ? line_matcher_advice(self->matcher, quotes[i]->rules,
-                                                                   quotes[i]->problem)
-                                             : "";
+        if (self->matcher != NULL)
+            set_advice(state,
+                       line_matcher_advice(self->matcher, quotes[i]->rules, quotes[i]->problem),
+                       line);
     }
 }
 
@@ -97,7 +125,7 @@ static void add_last_line(struct shown_lines *self, uint8_t node, const struct l
     }
 
     self->line[self->count++] =
-        (struct shown_line){ node, SET_EMPTY, last->at_us, 1, NULL, last->text, "", "" };
+        (struct shown_line){ node, SET_EMPTY, last->at_us, 1, NULL, last->text, "", "", 0 };
 }
 
 /* The caller must close self->matcher. */
@@ -105,7 +133,7 @@ static void collect_lines(const struct finished_run *run, struct shown_lines *se
     const struct system_state *state = run->private_state;
     *self = (struct shown_lines){ .quotes = state->quotes };
     if (run->exit_code == EXIT_VIOLATED || run->exit_code == EXIT_INCONCLUSIVE)
-        collect_problems(state, self);
+        collect_problems(run, self);
 
     const bool has_failed = run->exit_code == EXIT_VIOLATED ||
                             (run->exit_code == EXIT_INCONCLUSIVE && state->quotes.has_failed);
@@ -138,7 +166,7 @@ void quote_report_describe(const struct finished_run *run, struct text *quotes,
     collect_lines(run, &shown);
     for (int i = 0; i < shown.count; i++) {
         describe_line(&shown.line[i], quotes);
-        text_appendf(advice, "%s\n", shown.line[i].advice);
+        text_appendf(advice, "%.*s\n", shown.line[i].advice_bytes, shown.line[i].advice);
     }
     line_matcher_close(shown.matcher);
 }
@@ -155,7 +183,7 @@ static void write_line(const struct shown_line *line, struct writer *out) {
         writer_put(out, "exit_status", line->exit->status);
     if (line->problem[0] != '\0') {
         writer_put(out, "problem", line->problem);
-        writer_put(out, "advice", line->advice);
+        writer_put(out, "advice", text_temp("%.*s", line->advice_bytes, line->advice));
     }
     writer_end(out);
 }

@@ -23,6 +23,7 @@
 #include "report/timeline.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/checker/properties.h"
+#include "systems/subject/report/failure_report.h"
 #include "systems/subject/report/quote_report.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
@@ -369,6 +370,7 @@ const struct subject_report service_report = {
     .describe_result = describe_result,
     .explain = describe_caveats,
     .quote_logs = quote_report_describe,
+    .append_advice = failure_report_advise,
     .write_result = write_result,
     .omits_role_outages = true,
 };

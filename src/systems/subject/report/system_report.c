@@ -24,6 +24,7 @@
 #include "runtime/io/writer.h"
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/report/app_report.h"
+#include "systems/subject/report/failure_report.h"
 #include "systems/subject/report/quote_report.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/report/service_report.h"
@@ -336,6 +337,7 @@ static void describe_findings(const struct finished_run *run, struct text *out,
                               struct text *advice) {
     const struct system_state *state = run->private_state;
     app_report_describe(run, out, advice);
+    failure_report_describe_return(run, out);
 
     const struct work_overlap worst = work_metrics(&state->work, run->end_us).longest_overlap;
     if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {
@@ -371,26 +373,34 @@ static const char *advice_for_overlap(const struct work_overlap *overlap) {
 
 static const char *choose_advice(const struct finished_run *run, enum property violated) {
     const struct system_setup *setup = system_setup(run->header);
+    const struct system_state *state = run->private_state;
+    if (violated == PROPERTY_DURABILITY && state->failure.had_empty_leader)
+        return setup->advice[ADVICE_LOST_ON_WIPE];
+    if (violated == PROPERTY_DURABILITY && !set_is_empty(state->failure.returned_leader))
+        return ""; /* the loss need not be that of an ordinary failover */
+    if (violated == PROPERTY_DURABILITY && run->summary->failover_count == 0)
+        return setup->advice[ADVICE_LOST_ON_RESTART];
     if (violated == PROPERTY_DURABILITY)
         return setup->advice[ADVICE_LOST_WRITES];
 
-    const struct system_state *state = run->private_state;
     const struct work_overlap worst = work_metrics(&state->work, run->end_us).longest_overlap;
     if (violated == PROPERTY_SINGLE_LEADER)
         return worst.number > 0 ? advice_for_overlap(&worst) : setup->advice[ADVICE_SPLIT_BRAIN];
 
-    return violated == PROPERTY_DOWNTIME_LIMIT ? setup->advice[ADVICE_DOWNTIME] : "";
+    /* The advice on downtime names the timeouts of a failover. */
+    const bool was_failing_over = run->summary->failover_count > 0 ||
+                                  run->summary->is_multi_primary ||
+                                  run->summary->leadership == LEADERSHIP_VACANT;
+    return violated == PROPERTY_DOWNTIME_LIMIT && was_failing_over ? setup->advice[ADVICE_DOWNTIME]
+                                                                   : "";
 }
 
 static void describe_advice(const struct finished_run *run, enum property violated,
                             struct text *out) {
     const struct system_state *state = run->private_state;
-    const char *on_restart = system_setup(run->header)->advice[ADVICE_LOST_ON_RESTART];
-    const size_t old_length = out->length;
-
-    if (violated == PROPERTY_DURABILITY && run->summary->failover_count == 0)
-        server_settings_filter_advice(&state->settings, on_restart, out);
-    if (out->length == old_length)
+    if (failure_report_lacks_majority(run))
+        failure_report_advise(run, violated, out);
+    else
         server_settings_filter_advice(&state->settings, choose_advice(run, violated), out);
 }
 

@@ -521,13 +521,16 @@ static bool is_python_exception(const char *line) {
     return false;
 }
 
-static enum err read_advice(const struct adapter_file *file, struct system_setup *setup,
-                            struct err_info *info) {
+/* Only the advice on a lost majority applies to the lock store of a service. */
+static enum err read_advice(const struct adapter_file *file, bool is_store,
+                            struct system_setup *setup, struct err_info *info) {
     static const char *const keys[ADVICE_TOPIC_COUNT] = {
         [ADVICE_LOST_WRITES] = "advice lost-writes",
         [ADVICE_LOST_ON_RESTART] = "advice lost-on-restart",
+        [ADVICE_LOST_ON_WIPE] = "advice lost-on-wipe",
         [ADVICE_SPLIT_BRAIN] = "advice split-brain",
         [ADVICE_DOWNTIME] = "advice downtime",
+        [ADVICE_NO_MAJORITY] = "advice no-majority",
         [ADVICE_APP_BLOCKED] = "advice app-blocked",
         [ADVICE_APP_OLD_PRIMARY] = "advice app-old-primary",
         [ADVICE_APP_SILENT_NODE] = "advice app-silent-node",
@@ -536,9 +539,12 @@ static enum err read_advice(const struct adapter_file *file, struct system_setup
     };
 
     enum err err = ERR_NONE;
-    for (enum advice_topic i = 0; err == ERR_NONE && i < ADVICE_TOPIC_COUNT; i++)
-        err =
-            adapter_file_copy_value(file, keys[i], setup->advice[i], sizeof setup->advice[i], info);
+    for (enum advice_topic i = 0; err == ERR_NONE && i < ADVICE_TOPIC_COUNT; i++) {
+        if (!is_store || i == ADVICE_NO_MAJORITY)
+            err = adapter_file_copy_value(file, keys[i], setup->advice[i], sizeof setup->advice[i],
+                                          info);
+    }
+
     return err;
 }
 
@@ -622,7 +628,7 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
 
     text_copy(setup->title, sizeof setup->title, adapter_file_value(file, "system"));
     read_configuration(file, setup);
-    return programs_are_service(programs) ? ERR_NONE : read_advice(file, setup, info);
+    return read_advice(file, programs_are_service(programs), setup, info);
 }
 
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install) {

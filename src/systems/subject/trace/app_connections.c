@@ -34,6 +34,30 @@ static struct node_set nodes_with(enum connection_symptom symptom,
     return SET_EMPTY;
 }
 
+/* Counts a pause as part of CONNECTION_RETRIES once the same node is tried again. */
+static void track_back_off(struct app_connection_history *self,
+                           const struct app_connections *snapshot, struct app_cluster_view cluster,
+                           int64_t step_us) {
+    struct app_finding *finding = &self->finding[CONNECTION_RETRIES];
+    const struct node_set active = set_union(snapshot->connecting, snapshot->responding);
+    if (set_is_empty(active)) {
+        self->pause_us += self->is_retrying ? step_us : 0;
+        return;
+    }
+
+    const struct node_set retried = nodes_with(CONNECTION_RETRIES, snapshot, cluster.old_primaries);
+    if (self->is_retrying && finding->duration_us > 0 && set_has(retried, finding->node)) {
+        finding->duration_us += self->pause_us;
+        self->wrong_node_us += self->pause_us;
+        self->longest_pause_us = time_max(self->longest_pause_us, self->pause_us);
+    }
+
+    self->pause_us = 0;
+    self->is_retrying = !set_is_empty(retried);
+    if (cluster.is_available)
+        self->contacted = set_union(self->contacted, active);
+}
+
 void app_connections_add_snapshot(struct app_connection_history *self,
                                   const struct app_connections *snapshot,
                                   struct app_cluster_view cluster, int64_t now_us) {
@@ -46,6 +70,7 @@ void app_connections_add_snapshot(struct app_connection_history *self,
     self->available_us += step_us;
     self->current_symptoms = 0;
     self->has_one_address = snapshot->has_one_address;
+    track_back_off(self, snapshot, cluster, step_us);
 
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
         struct app_finding *finding = &self->finding[symptom];
@@ -84,8 +109,11 @@ void app_connections_note_close(struct app_connection_history *self,
 bool app_connections_symptom_dominates(const struct app_connection_history *self,
                                        enum connection_symptom symptom) {
     const int64_t duration_us = self->finding[symptom].duration_us;
-    const int64_t total_us =
-        symptom == CONNECTION_BLOCKED ? self->last_us - self->first_us : self->available_us;
+    /* A last pause that fits an exponential back-off is no evidence against the retries. */
+    const int64_t back_off_us =
+        symptom == CONNECTION_RETRIES ? time_min(self->pause_us, 2 * self->longest_pause_us) : 0;
+    const int64_t total_us = symptom == CONNECTION_BLOCKED ? self->last_us - self->first_us
+                                                           : self->available_us - back_off_us;
     const bool shares = (symptom == CONNECTION_IN_USE || symptom == CONNECTION_RETRIES) &&
                         duration_us >= self->wrong_node_us / 5;
     return duration_us >= NOTABLE_US &&

@@ -309,6 +309,13 @@ static bool setting_matches(const struct server_settings *self, const char *name
     return !is_reported && (strstr(list, "||") != NULL) != is_negated;
 }
 
+bool server_settings_have(const struct server_settings *self, const char *setting) {
+    const size_t name_bytes = strcspn(setting, "=");
+    return setting[name_bytes] == '=' &&
+           !setting_matches(self, text_temp("%.*s", (int)name_bytes, setting),
+                            setting + name_bytes + 1, true);
+}
+
 /* Removes the trailing conditions from a clause, and returns true if all hold. */
 static bool strip_conditions(const struct server_settings *self, char *clause) {
     for (char *open; (open = strrchr(clause, '[')) != NULL;) {

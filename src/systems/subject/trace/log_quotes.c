@@ -8,11 +8,14 @@
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/failure_context.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/state.h"
 
-const char *const match_class_names[MATCH_CLASS_COUNT] = { "none",    "event", "unreachable",
-                                                           "symptom", "cause", "obstacle" };
+const char *const match_class_names[MATCH_CLASS_COUNT] = {
+    "none",  "event",    "routine",     "unreachable", "symptom", "routine-if-faulty",
+    "cause", "obstacle", "data-dropped"
+};
 
 static bool keys_have(const struct quote_keys *self, uint32_t key) {
     for (int i = 0; i < self->count; i++) {
@@ -47,13 +50,20 @@ static bool is_same_problem(const struct log_quote *a, const struct log_quote *b
 
 /* ---- events ---- */
 
-/* Returns true if an injected fault explains why the line's peer is unreachable. */
-static bool is_expected(const struct log_quotes *self, const struct system_event *line) {
+/* Returns true if the injected faults explain the line even in a healthy cluster. */
+static bool is_expected(const struct system_state *system, const struct event *event) {
+    const struct log_quotes *self = &system->quotes;
+    const struct node_set faulty = system->failure.faulty;
+    const struct system_event *line = system_event(event);
+    if (line->match_class == MATCH_ROUTINE)
+        return self->phase == QUOTES_FAULTS;
+    if (line->match_class == MATCH_ROUTINE_IF_FAULTY)
+        return set_has(faulty, event->node);
     if (line->match_class != MATCH_UNREACHABLE)
         return false;
-    if (line->peer >= NODES_MAX)
-        return self->had_link_fault || !set_is_empty(self->ever_stopped);
-    return self->had_link_fault || set_has(self->ever_stopped, line->peer);
+    if (self->had_link_fault || set_has(faulty, event->node))
+        return true;
+    return line->peer < NODES_MAX ? set_has(faulty, line->peer) : !set_is_empty(faulty);
 }
 
 /* Inserts a quote.  If the table is full, replaces the least relevant quote whose problem appears
@@ -108,9 +118,10 @@ static void add_line(struct log_quotes *self, const struct event *event) {
     insert(self, &quote);
 }
 
-static void on_line(struct log_quotes *self, const struct event *event) {
+static void on_line(struct system_state *system, const struct event *event) {
+    struct log_quotes *self = &system->quotes;
     const struct system_event *line = system_event(event);
-    if (line->match_class < MATCH_UNREACHABLE || is_expected(self, line) ||
+    if (line->match_class < MATCH_ROUTINE || is_expected(system, event) ||
         (self->phase == QUOTES_FAULTS && keys_have(&self->baseline_keys, line->line_key)))
         return;
 
@@ -182,34 +193,23 @@ static bool is_failure(const struct log_quotes *self, const struct event *event)
            (event->kind == EVENT_VIOLATION && !event->expected);
 }
 
-static void track_faults(struct log_quotes *self, const struct state *state) {
-    if (self->phase != QUOTES_FAULTS)
-        return;
-
-    const struct node_set not_running =
-        set_minus(set_all(state->elect.nodes), state_running(state));
-    self->ever_stopped = set_union(
-        set_union(self->ever_stopped, set_union(not_running, state_nodes_with_action(state))),
-        set_union(state->partly_down, state->partly_paused));
-    self->had_link_fault |=
-        cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed);
-}
-
 void log_quotes_handle_event(struct state *state, const struct event *event) {
     struct log_quotes *self = &system_state(state)->quotes;
     const enum system_event_kind kind = system_event_kind(event);
     const bool is_of_node = event->node < state->elect.nodes;
-    track_faults(self, state);
+    self->had_link_fault |=
+        self->phase == QUOTES_FAULTS &&
+        (cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed));
+    failure_context_handle_event(state, event, is_failure(self, event));
 
     if (kind == SYSTEM_EVENT_LOG && is_of_node) {
-        on_line(self, event);
+        on_line(system_state(state), event);
         if (system_state(state)->has_roles_by_work && !self->are_last_lines_final &&
             set_has(state_instances(state), event->node))
             add_last_line(self->last_line[event->node], event);
     } else if (kind == SYSTEM_EVENT_SERVER_EXIT && is_of_node) {
         on_server_exit(state, event);
     } else if (is_failure(self, event)) {
-        self->was_store_unavailable |= state_store_is_unavailable(state);
         log_quotes_mark_failed(self);
     } else if (event->kind == EVENT_EXPECT) {
         self->has_checked = true;
@@ -223,13 +223,14 @@ void log_quotes_handle_event(struct state *state, const struct event *event) {
 
 /* ---- queries ---- */
 
-int log_quotes_select(const struct log_quotes *self, int limit,
+int log_quotes_select(const struct log_quotes *self, int limit, bool has_lost_writes,
                       const struct log_quote *out[QUOTES_SHOWN_MAX]) {
     int count = 0;
     for (; count < limit; count++) {
         const struct log_quote *best = NULL;
         for (const struct log_quote *next = self->quote; next < self->quote + self->count; next++) {
-            bool is_new = next->count > 0 && next->count >= next->min_count;
+            bool is_new = next->count > 0 && next->count >= next->min_count &&
+                          (has_lost_writes || next->class != MATCH_DATA_DROPPED);
             for (int i = 0; i < count; i++)
                 is_new &= !is_same_problem(out[i], next);
             if (is_new && (best == NULL || outranks(next, best)))

@@ -1,0 +1,35 @@
+/* Facts about the topology and the roles that help to explain a failed run without any log.
+ *
+ * They are computed from events, and never affect the verdict.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+
+/* Part of struct system_state.  Zero-initialize before use.  For a service, leaders and voters are
+ * those of its lock store. */
+struct failure_context {
+    /* Nodes that were ever down, paused or cut off from a majority, or had a faulty disk. */
+    struct node_set faulty;
+    bool had_empty_leader; /* before any failure, a node led after starting with a wiped disk */
+    bool was_leaderless;   /* at some failed or undecided check */
+
+    /* At the first such check, if no majority of the voters was running and connected: the voters,
+     * and the largest group of them that was.  Otherwise both are empty. */
+    struct node_set voters, voters_left;
+    bool has_failed;
+
+    struct node_set past_leaders;
+    struct node_set successor; /* the last sole leader that was not faulty, if any */
+    /* A faulty past leader that has replaced the successor, although that was still not faulty. */
+    struct node_set returned_leader;
+    int64_t returned_us;
+};
+
+/* Applies an event.  `is_failure` is true if it is a failed or undecided check. */
+void failure_context_handle_event(struct state *state, const struct event *event, bool is_failure);

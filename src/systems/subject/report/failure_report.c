@@ -1,0 +1,62 @@
+/* Explains a failure from the topology and the roles. */
+#include "systems/subject/report/failure_report.h"
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/trace/property.h"
+#include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+
+static bool has_failed(const struct finished_run *run) {
+    return run->exit_code == EXIT_VIOLATED || run->exit_code == EXIT_INCONCLUSIVE;
+}
+
+/* Appends nothing if the system, as configured, may not need a majority. */
+static void append_remedy(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
+    server_settings_filter_advice(&state->settings,
+                                  system_setup(run->header)->advice[ADVICE_NO_MAJORITY], out);
+}
+
+bool failure_report_lacks_majority(const struct finished_run *run) {
+    const struct system_state *state = run->private_state;
+    /* A lost majority stops a system, but does not explain why it did something unsafe. */
+    if (!has_failed(run) || set_is_empty(state->failure.voters_left) ||
+        (run->violated != PROPERTY_COUNT && property_is_safety(run->violated)))
+        return false;
+
+    struct text remedy = text_local(ADAPTER_ADVICE_BYTES);
+    append_remedy(run, &remedy);
+    return remedy.length > 0;
+}
+
+void failure_report_advise(const struct finished_run *run, enum property violated,
+                           struct text *out) {
+    const struct system_state *state = run->private_state;
+    const int left = set_count(state->failure.voters_left),
+              voters = set_count(state->failure.voters);
+    (void)violated;
+    if (!failure_report_lacks_majority(run))
+        return;
+
+    text_appendf(out, "only %d of %s%d voters %s left, which is no majority", left,
+                 state->has_store ? "the store's " : "", voters, left == 1 ? "was" : "were");
+    if (2 * left == voters) {
+        text_append(out, "; ");
+        append_remedy(run, out);
+    }
+}
+
+void failure_report_describe_return(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
+    const struct failure_context *context = &state->failure;
+    if (has_failed(run) && !set_is_empty(context->returned_leader) &&
+        !system_setup(run->header)->preempts)
+        text_appendf(out,
+                     "At %s the old leader %s took over again from %s, which was running and "
+                     "connected.\n",
+                     short_seconds(context->returned_us).data,
+                     short_names(context->returned_leader).data,
+                     short_names(context->successor).data);
+}

@@ -1,0 +1,17 @@
+/* Formats the facts of systems/subject/trace/failure_context.h for a run that did not pass. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/base/text.h"
+#include "report/subject_report.h"
+
+/* Returns true if the system needs a majority of its voters, and the run failed while too few were
+ * left.  No other advice applies then. */
+bool failure_report_lacks_majority(const struct finished_run *run);
+/* Says so, if it is true; implements append_advice of struct subject_report. */
+void failure_report_advise(const struct finished_run *run, enum property violated,
+                           struct text *out);
+
+/* Appends a line if an old leader has replaced a successor that no fault had hit. */
+void failure_report_describe_return(const struct finished_run *run, struct text *out);
