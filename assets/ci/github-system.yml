@@ -1,5 +1,8 @@
-# ringleader partitions the leader of a real system at every push. Copy this file to
-# .github/workflows/failover.yml, fill in REPOSITORY, and change the lines marked "yours".
+# ringleader surveys a real system at every push, and fails if it does worse than failover.expected
+# allows. Copy this file to .github/workflows/failover.yml, fill in REPOSITORY, and change the lines
+# marked "yours". Then create the file of expected failures, review it, and commit it:
+#
+#     ringleader survey --expected failover.expected --update --repeat 3 -- etcd
 name: failover
 on: [push, pull_request]
 permissions:
@@ -25,7 +28,7 @@ jobs:
       - name: Failover
         run: |
           mkdir -p report
-          ringleader run leader-in-minority -q \
+          ringleader survey --expected failover.expected -q \
             --report "$GITHUB_STEP_SUMMARY" --report report/failover.html \
             -- etcd # yours
       - uses: actions/upload-artifact@v6

@@ -1,6 +1,11 @@
-# ringleader partitions the leader of a real system at every push. Copy this job into .gitlab-ci.yml,
-# fill in REPOSITORY, and change the lines marked "yours". GitLab's hosted Linux runners are
-# privileged; a Docker runner of your own needs `privileged = true` in its config.toml.
+# ringleader surveys a real system at every push, and fails if it does worse than failover.expected
+# allows. Copy this job into .gitlab-ci.yml, fill in REPOSITORY, and change the lines marked "yours".
+# Then create the file of expected failures, review it, and commit it:
+#
+#     ringleader survey --expected failover.expected --update --repeat 3 -- etcd
+#
+# GitLab's hosted Linux runners are privileged; a Docker runner of your own needs
+# `privileged = true` in its config.toml.
 failover:
   image: debian:stable
   timeout: 30 minutes
@@ -13,7 +18,7 @@ failover:
     - git clone "$RINGLEADER_FROM" .ringleader
     - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && make install)
   script:
-    - ringleader run leader-in-minority --format junit
+    - ringleader survey --expected failover.expected --format junit
       --report failover.html --report failover.md
       -- etcd > failover.xml # yours
   artifacts:

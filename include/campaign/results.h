@@ -28,6 +28,14 @@
 
 enum { ENTRY_METRICS_MAX = 24, ENTRY_QUOTES_BYTES = 16000, RESULTS_TOTALS_MAX = 64 };
 
+/* How a run compares with the failures that its user accepts (`survey --expected`).  An XFAIL or
+ * XPASS has the exit code EXIT_PASS. */
+enum expectation {
+    EXPECTATION_NONE,
+    EXPECTATION_XPASS, /* none of the accepted failures occurred */
+    EXPECTATION_XFAIL, /* it failed, but only as accepted */
+};
+
 /* The result of one run, or of one search over many runs or states (such as a model check). */
 struct entry {
     const char *name;
@@ -38,6 +46,7 @@ struct entry {
 
     int exit_code;
     enum run_cause cause;
+    enum expectation expectation;
     bool is_skipped;  /* nothing was tested, and the exit code is ignored */
     bool is_measured; /* the run reached a verdict, so its metrics are shown */
     int64_t duration_us;
@@ -57,9 +66,10 @@ struct entry {
     const char *repeat_command;
 
     /* Machine-readable output. */
-    const char *failure_kinds; /* lines: a name for each way in which the run failed */
-    const char *extra_json;    /* additional members of the entry's JSON object */
-    const char *loaded_json;   /* the whole JSON object, if the entry was loaded */
+    const char *failure_kinds;  /* lines: a name for each way in which the run failed */
+    const char *expected_kinds; /* lines: the names of the accepted ones */
+    const char *extra_json;     /* additional members of the entry's JSON object */
+    const char *loaded_json;    /* the whole JSON object, if the entry was loaded */
 
     /* For reports and saved runs; not written to JSON.  The pointers may be NULL. */
     struct run_record *record;       /* owned */
@@ -70,8 +80,10 @@ struct entry {
     struct unchecked unchecked;
 };
 
-/* Returns PASS, FAIL, INCONCLUSIVE, ERROR or SKIP, or CUT for an incomplete trace. */
+/* Returns PASS, FAIL, XFAIL, XPASS, INCONCLUSIVE, ERROR or SKIP, or CUT for an incomplete trace. */
 const char *entry_verdict_word(const struct entry *self);
+/* Returns true if `self` has a worse verdict than `other`. */
+bool entry_is_worse(const struct entry *self, const struct entry *other);
 
 /* Appends the entry's log excerpts as lines, each followed by its advice, if it has any. */
 void entry_describe_quotes(const struct entry *self, struct text *out);

@@ -83,6 +83,8 @@ bool results_next_line(const char **lines, struct text *line) {
 const char *entry_verdict_word(const struct entry *self) {
     if (self->is_skipped)
         return "SKIP";
+    if (self->expectation != EXPECTATION_NONE)
+        return self->expectation == EXPECTATION_XFAIL ? "XFAIL" : "XPASS";
 
     return self->cause == CAUSE_TRUNCATED_TRACE ? "CUT" : verdict_label(self->exit_code);
 }
@@ -95,6 +97,12 @@ void entry_describe_quotes(const struct entry *self, struct text *out) {
         if (results_next_line(&advice, &line) && line.length > 0)
             text_appendf(out, "  %s\n", line.data);
     }
+}
+
+bool entry_is_worse(const struct entry *self, const struct entry *other) {
+    if (self->exit_code == other->exit_code)
+        return self->expectation > other->expectation;
+    return exit_code_most_severe(other->exit_code, self->exit_code) != other->exit_code;
 }
 
 /* ---- adding ---- */
@@ -121,7 +129,7 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
                              .summary = summary_unmeasured() };
     entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
     entry->log_excerpts = entry->log_advice = entry->setup = entry->altered_settings = "";
-    entry->label = entry->repeat_command = entry->failure_kinds = "";
+    entry->label = entry->repeat_command = entry->failure_kinds = entry->expected_kinds = "";
     entry->extra_json = entry->loaded_json = "";
     return append(self, entry) ? entry : NULL;
 }
@@ -253,8 +261,7 @@ bool results_is_worst_so_far(const struct results *self, const struct entry *ent
 
     while (i-- > 0) {
         const struct entry *other = self->entries[i];
-        if (exit_code_most_severe(other->exit_code, entry->exit_code) == other->exit_code &&
-            text_equal(other->group, entry->group))
+        if (!entry_is_worse(entry, other) && text_equal(other->group, entry->group))
             return false;
     }
 

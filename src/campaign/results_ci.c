@@ -21,6 +21,13 @@ static bool needs_conclusion(const struct results *results) {
            results->exit_code != results_worst_exit(results);
 }
 
+/* Appends the reason, after XFAIL or XPASS, which these formats have no word for. */
+static void describe_reason(const struct entry *entry, struct text *out) {
+    if (entry->expectation != EXPECTATION_NONE)
+        text_appendf(out, "%s: ", entry_verdict_word(entry));
+    text_append(out, entry->reason);
+}
+
 /* ---- JUnit ---- */
 
 enum junit_result { JUNIT_PASSED, JUNIT_FAILED, JUNIT_ERROR, JUNIT_SKIPPED, JUNIT_RESULTS };
@@ -34,8 +41,11 @@ static enum junit_result result_of_exit(int exit) {
     return exit == EXIT_VIOLATED ? JUNIT_FAILED : JUNIT_ERROR;
 }
 
+/* JUnit has no expected failures.  Like pytest, we report them as skipped. */
 static enum junit_result result_of_entry(const struct entry *entry) {
-    return entry->is_skipped ? JUNIT_SKIPPED : result_of_exit(entry->exit_code);
+    return entry->is_skipped || entry->expectation == EXPECTATION_XFAIL
+               ? JUNIT_SKIPPED
+               : result_of_exit(entry->exit_code);
 }
 
 /* Prints `text` with XML's special characters escaped, between two pieces of markup. */
@@ -97,7 +107,7 @@ static void put_problem(FILE *out, enum junit_result result, const char *reason,
     print(out, "</%s>\n", junit_elements[result]);
 }
 
-static void put_output(FILE *out, const struct entry *entry) {
+static void put_output(FILE *out, const struct entry *entry, const char *reason) {
     struct text metrics = text_local(LINE_BYTES);
     struct text busy = text_local(RUN_LINE_BYTES);
 
@@ -110,8 +120,13 @@ static void put_output(FILE *out, const struct entry *entry) {
     summary_describe_busy(&entry->summary, &busy);
 
     const char *incident = result_of_entry(entry) == JUNIT_PASSED ? entry->incident : "";
-    const char *const parts[] = { incident,  metrics.data,   entry->notes,
-                                  busy.data, entry->details, entry->advice };
+    const char *const parts[] = { entry->expectation == EXPECTATION_XPASS ? reason : "",
+                                  incident,
+                                  metrics.data,
+                                  entry->notes,
+                                  busy.data,
+                                  entry->details,
+                                  entry->advice };
     size_t first = 0;
     while (first < COUNT_OF(parts) && parts[first][0] == '\0')
         first++;
@@ -125,14 +140,17 @@ static void put_output(FILE *out, const struct entry *entry) {
 }
 
 static void put_case(FILE *out, const struct entry *entry) {
+    struct text reason = text_local(LINE_BYTES);
+    describe_reason(entry, &reason);
+
     put_xml(out, "  <testcase classname=\"ringleader\" name=\"", entry->name, "\"");
     end_tag_with_time(out, time_max(entry->duration_us, 0));
 
     struct text quotes = text_local(ENTRY_QUOTES_BYTES);
     entry_describe_quotes(entry, &quotes);
-    put_problem(out, result_of_entry(entry), entry->reason, entry->incident, quotes.data,
+    put_problem(out, result_of_entry(entry), reason.data, entry->incident, quotes.data,
                 entry->exit_code != EXIT_PASS ? entry->repeat_command : "");
-    put_output(out, entry);
+    put_output(out, entry, reason.data);
     fputs("  </testcase>\n", out);
 }
 
@@ -210,11 +228,14 @@ static void put_comments(FILE *out, const char *indent, const char *lines) {
 
 static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
     const bool is_ok = entry->exit_code == EXIT_PASS || entry->is_skipped;
+    struct text reason = text_local(LINE_BYTES);
+    describe_reason(entry, &reason);
 
-    print(out, "%s %" PRIu64 " - ", is_ok ? "ok" : "not ok", number);
+    print(out, "%s %" PRIu64 " - ",
+          is_ok && entry->expectation != EXPECTATION_XFAIL ? "ok" : "not ok", number);
     print_escaped(out, entry->name, "#\\"); /* "x # TODO" would be a directive */
-    if (entry->is_skipped)
-        print(out, " # SKIP %s", entry->reason);
+    if (entry->is_skipped || entry->expectation != EXPECTATION_NONE)
+        print(out, " # %s %s", entry->is_skipped ? "SKIP" : "TODO", reason.data);
 
     fputs("\n  ---\n", out);
     if (!is_ok)

@@ -52,6 +52,7 @@ struct saved_field {
 static const char *const cause_names[] = { RUN_CAUSES(X) NULL };
 #undef X
 
+static const char *const expectation_names[] = { "none", "xpass", "xfail", NULL };
 static const char *const ending_names[] = { "complete", "time-up", "interrupted",
                                             "no-start", "error",   NULL };
 static const char *const leadership_names[] = { "unknown", "never",  "stayed", "vacant",
@@ -88,12 +89,14 @@ static const struct saved_field entry_fields[] = {
     { "seed", SAVED_SEED, ALWAYS(entry, seed) },
     { "exit", SAVED_EXIT, ALWAYS(entry, exit_code) },
     { "cause", SAVED_ENUM, ALWAYS(entry, cause), .names = cause_names },
+    { "expectation", SAVED_ENUM, IF_SET(entry, expectation), .names = expectation_names },
     { "skipped", SAVED_FLAG, IF_SET(entry, is_skipped) },
     { "t_us", SAVED_COUNT, ALWAYS(entry, duration_us) },
     { "fault_us", SAVED_COUNT, IF_SET(entry, fault_duration_us) },
     { "repeat", SAVED_STRING, IF_SET(entry, repeat_command) },
     { "reason", SAVED_STRING, ALWAYS(entry, reason) },
     { "failure_kinds", SAVED_LINES, IF_SET(entry, failure_kinds) },
+    { "expected_kinds", SAVED_LINES, IF_SET(entry, expected_kinds) },
     { "altered_settings", SAVED_LINES, IF_SET(entry, altered_settings) },
     { 0 },
 };
@@ -164,6 +167,8 @@ static const struct saved_field display_fields[] = {
 static bool is_set(enum saved_type type, const void *member) {
     if (type == SAVED_FLAG)
         return *(const bool *)member;
+    if (type == SAVED_ENUM)
+        return *(const unsigned *)member != 0;
     if (type == SAVED_SEED)
         return *(const uint64_t *)member != 0;
     if (type == SAVED_NODES)
@@ -321,6 +326,20 @@ static void write_totals(struct writer *out, const struct results *results) {
     writer_end(out);
 }
 
+static void write_counts(struct writer *out, const struct results *results) {
+    size_t counts[EXPECTATION_XFAIL + 1] = { 0 };
+    for (size_t i = 0; i < results->count; i++)
+        counts[results->entries[i]->expectation]++;
+
+    const size_t xfailed = counts[EXPECTATION_XFAIL], xpassed = counts[EXPECTATION_XPASS];
+    writer_put(out, "passed", results_count_exit(results, EXIT_PASS) - xfailed - xpassed);
+    writer_put(out, "failed", results_count_exit(results, EXIT_VIOLATED));
+    if (xfailed + xpassed > 0) {
+        writer_put(out, "xfailed", xfailed);
+        writer_put(out, "xpassed", xpassed);
+    }
+}
+
 void results_json_write(const struct results *results, FILE *file) {
     struct writer out = { .out = file };
 
@@ -331,8 +350,7 @@ void results_json_write(const struct results *results, FILE *file) {
     writer_put(&out, "verdict", verdict_label(results->exit_code));
     writer_put(&out, "exit", results->exit_code);
     writer_put(&out, "conclusion", results->reason);
-    writer_put(&out, "passed", results_count_exit(results, EXIT_PASS));
-    writer_put(&out, "failed", results_count_exit(results, EXIT_VIOLATED));
+    write_counts(&out, results);
     write_totals(&out, results);
     write_verbatim(&out, "inputs", results->inputs_json);
 
@@ -521,6 +539,9 @@ static void read_entry(struct results_reader *self, const char *object) {
         return;
 
     read_fields(self, object, entry_fields, entry);
+    check_key(self, "expectation",
+              entry->expectation == EXPECTATION_NONE ||
+                  (entry->exit_code == EXIT_PASS && !entry->is_skipped));
     read_fields(self, member_of(object, "display"), display_flags, entry);
     read_fields(self, member_of(object, "display"), display_fields, entry);
     read_summary(self, object, &entry->summary);

@@ -373,6 +373,7 @@ static void recheck_recording(struct run *self) {
     memset(&self->session, 0, sizeof self->session);
     monitor_init(monitor, &spec->header, &self->before_sink);
     monitor->strict_liveness = requires_liveness(spec->required_properties);
+    monitor->expected_violations = spec->allowed_violations;
     self->recheck = (struct recheck){ .source = spec->recording, .monitor = monitor };
 
     const enum err err = recheck_all(&self->recheck, &info);

@@ -175,9 +175,10 @@ void save_create_dir(struct save_dir *self, struct results *results) {
 }
 
 static void record_saved_run(const struct save_dir *self, struct results *results,
-                             const struct run_result *result, const char *trace) {
+                             const struct entry *entry, const struct run_result *result,
+                             const char *trace) {
     record_saved_dir(self, results);
-    if (results->show_command[0] != '\0' || result->verdict.exit != EXIT_VIOLATED)
+    if (results->show_command[0] != '\0' || entry->exit_code != EXIT_VIOLATED)
         return;
 
     struct text command = text_local(COMMAND_LINE_BYTES);
@@ -222,7 +223,7 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
     if (self->err != ERR_NONE)
         return;
 
-    record_saved_run(self, results, &run->result, path);
+    record_saved_run(self, results, entry, &run->result, path);
     if (access(run->scratch.log_dir, F_OK) == 0)
         self->err = copy_logs(run, join_path(path, self->path, name.data, "-logs"), &self->info);
     if (self->err == ERR_NONE)

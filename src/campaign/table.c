@@ -21,11 +21,10 @@ enum { ROW_BYTES = 2000, GAP_COLS = 2 };
 static bool is_better_representative(const struct entry *entry, const struct entry *worst_entry) {
     if (entry->is_skipped != worst_entry->is_skipped)
         return worst_entry->is_skipped;
-    if (entry->exit_code == worst_entry->exit_code)
-        return entry->record != NULL && worst_entry->record == NULL;
 
-    return exit_code_most_severe(worst_entry->exit_code, entry->exit_code) !=
-           worst_entry->exit_code;
+    return entry_is_worse(entry, worst_entry) ||
+           (!entry_is_worse(worst_entry, entry) && entry->record != NULL &&
+            worst_entry->record == NULL);
 }
 
 bool table_next_group(const struct results *results, struct entry_group *group) {

@@ -6,8 +6,8 @@
 #include "core/scenario/setting.h"
 
 bool command_line_always_omits(const char *name) {
-    static const char *const always[] = { "report", "trace",   "keep", "format", "force",
-                                          "quiet",  "verbose", "jobs", "shard",  "headless" };
+    static const char *const always[] = { "report",  "trace", "keep",  "format",   "force", "quiet",
+                                          "verbose", "jobs",  "shard", "headless", "update" };
 
     for (size_t i = 0; i < COUNT_OF(always); i++) {
         if (text_equal(name, always[i]))

@@ -12,6 +12,7 @@
 
 static struct results results;
 static struct survey_row row;
+static struct campaign_run row_run; /* of the latest entry */
 static struct monitor monitor;
 static int printed_exit;
 
@@ -24,15 +25,15 @@ static inline void begin_results(void) {
 }
 
 static inline struct entry *add_entry(const char *name) {
-    static struct campaign_run run;
-    run = (struct campaign_run){ .order.position = results.count, .private_data = &row };
-    run.spec = (struct run_spec){ .header = monitor.header, .collects_details = true };
-    text_copy(run.name, sizeof run.name, name);
-    text_copy(run.spec.header.scenario, sizeof run.spec.header.scenario, name);
+    struct campaign_run *run = &row_run;
+    *run = (struct campaign_run){ .order.position = results.count, .private_data = &row };
+    run->spec = (struct run_spec){ .header = monitor.header, .collects_details = true };
+    text_copy(run->name, sizeof run->name, name);
+    text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, name);
 
-    run_result_from_monitor(&monitor, monitor.state.now_us, &run.result);
+    run_result_from_monitor(&monitor, monitor.state.now_us, &run->result);
     survey_entry_widen_table(&results, &monitor.header, row.plan.fault);
-    return survey_entry_add(&results, &run);
+    return survey_entry_add(&results, run);
 }
 
 /* Returns the whole output, valid until the next call, and clears the results. */

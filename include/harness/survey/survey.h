@@ -25,6 +25,9 @@ struct survey_request {
     /* Intercept the nodes' clocks in all rows, not only in those that step a clock. */
     bool virtualizes_clocks;
 
+    const char *expected_path; /* --expected, or NULL; borrowed */
+    bool updates_expected;
+
     struct campaign_limits limits;
     struct reporter_request output;
 };

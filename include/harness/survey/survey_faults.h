@@ -34,6 +34,11 @@ const char *survey_fault_procedure_key(const struct fault_template *self,
 /* Returns the named fault, or NULL if it does not apply to header->subject (the system under
  * test). */
 const struct fault_template *survey_fault_find(const char *name, const struct trace_header *header);
+/* Returns the name of a fault's row.  `part` counts from 0; only `link-cut` has several. */
+struct short_text survey_row_name(const struct fault_template *self, int part);
+/* Returns true if a survey of header->subject can have a row of this name, such as `link-cut-2`,
+ * though perhaps only with other options. */
+bool survey_row_name_is_valid(const char *name, const struct trace_header *header);
 /* Returns why the named fault does not apply.  The text is static, and continues a sentence that
  * begins with `name`. */
 const char *survey_fault_unsupported_reason(const char *name, const struct trace_header *header);

@@ -28,6 +28,9 @@ static const struct option_row survey_options[] = {
       TAKES_CHOICES, .choice_at = survey_fault_name_at, .list_name = "faults" },
     { "links", "N", "maximum number of link-cut rows (default: one per distinct link)",
       TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
+    { "expected", "FILE", .help = "accept the failures and apply the limits that FILE lists" },
+    { "update", "", "write the measured results to the file of --expected",
+      .requires_one_of = WORD_LIST("expected") },
     { "dry-run", "", "show the rows and the longest time, and run nothing", .needs = NEEDS(TEXT) },
     REPEAT_OPTION,
     CLUSTER_JOBS_OPTION,
@@ -113,6 +116,8 @@ static int survey_main(const struct options *options) {
         .link_rows_max = (int)options_number(options, "links", LINKS_MAX),
         .fault_us = options_duration_us(options, "fault-time", 0),
         .virtualizes_clocks = system_setup(settings)->movable_clocks,
+        .expected_path = options_text(options, "expected"),
+        .updates_expected = options_has(options, "update"),
         .limits = options_limits(options),
         .output = options_reporter(options),
     };

@@ -7,6 +7,9 @@
 #include <string.h>
 #include <sys/mman.h>
 
+#include "harness/survey/expected_file.h"
+#include "harness/survey/expected_update.h"
+#include "harness/survey/expected_verdict.h"
 #include "harness/survey/survey_entry.h"
 #include "harness/survey/survey_inputs.h"
 #include "harness/survey/survey_preview.h"
@@ -15,12 +18,14 @@
 #include "harness/survey/survey_run.h"
 #include "harness/survey/survey_selection.h"
 #include "campaign/results.h"
+#include "core/base/error.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/scenario/scenario.h"
 #include "report/command_line.h"
 #include "report/option_needs.h"
 #include "report/phrases.h"
+#include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/setup.h"
@@ -28,6 +33,7 @@
 struct survey {
     const struct survey_request *request;
     struct survey_selection selection;
+    struct expected_file expected; /* empty without --expected */
     struct reporter reporter;
     struct survey_shared *shared;
     struct run_order next_link; /* its part is 0 until `link-cut` has begun */
@@ -41,13 +47,10 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     REQUIRE(fault != NULL);
 
     const struct survey_request *request = self->request;
-    survey_row_init(run->private_data, (struct survey_plan){ fault, request->fault_us });
+    survey_row_init(run->private_data,
+                    (struct survey_plan){ .fault = fault, .fault_time_us = request->fault_us });
 
-    struct text name = text_init(run->name, sizeof run->name);
-    text_append(&name, fault->name);
-    if (run->order.part > 0)
-        text_appendf(&name, "-%d", (int)run->order.part + 1);
-
+    text_copy(run->name, sizeof run->name, survey_row_name(fault, (int)run->order.part).data);
     run->spec = request->spec;
     text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, run->name);
 
@@ -63,6 +66,24 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
         setup->switches_over_first = true;
         run->priority = PRIORITY_LONG;
     }
+
+    const struct expected_row expected = expected_file_find(&self->expected, run->name);
+    expected_prepare_run(&expected, request->updates_expected, run);
+}
+
+/* If the --expected file skips the row at `order`, reports that and returns true. */
+static bool skip_row(struct survey *self, struct run_order order) {
+    struct results *results = &self->reporter.results;
+    const struct short_text name =
+        survey_row_name(self->request->faults[order.position], (int)order.part);
+    if (!expected_file_find(&self->expected, name.data).is_skipped)
+        return false;
+
+    struct entry *entry = survey_entry_add_skipped(results, name.data, self->expected.path);
+    if (entry != NULL)
+        entry->order = order;
+    reporter_add(&self->reporter, entry, NULL);
+    return true;
 }
 
 /* ---- the campaign ---- */
@@ -75,7 +96,8 @@ static bool has_next_link(const struct survey *self) {
 
 static enum campaign_next next_fault(struct survey *self, struct campaign_run *run) {
     const struct fault_template *fault = self->request->faults[run->order.position];
-    if (!survey_selection_runs(&self->selection, (int)run->order.position))
+    if (!survey_selection_runs(&self->selection, (int)run->order.position) ||
+        skip_row(self, run->order))
         return NEXT_SKIP;
 
     if (fault->survey->sequence == SEQUENCE_EACH_LINK)
@@ -87,6 +109,8 @@ static enum campaign_next next_fault(struct survey *self, struct campaign_run *r
 
 static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     struct survey *self = campaign->context;
+    while (has_next_link(self) && skip_row(self, self->next_link))
+        self->next_link.part++;
     if (has_next_link(self)) {
         run->order = self->next_link;
         self->next_link.part++;
@@ -131,6 +155,15 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     if (entry == NULL)
         return;
 
+    const struct survey_request *request = self->request;
+    if (request->expected_path != NULL) {
+        const struct expected_row expected = expected_file_find(&self->expected, entry->group);
+        expected_check_run(&expected, request->updates_expected,
+                           request->spec.header.max_downtime_us, run, &self->reporter.results,
+                           entry);
+        campaign->runs_failed = results_count_exit(&self->reporter.results, EXIT_VIOLATED);
+    }
+
     /* The recording of a link row names the link's ends by role, but has no expectations. */
     const bool prefers_record = row->plan.fault->survey->sequence == SEQUENCE_EACH_LINK &&
                                 survey_row_failed_phase(row) == SURVEY_PHASE_COUNT;
@@ -142,9 +175,32 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     entry->scenario = NULL;
 }
 
+/* The file is read again, since it may have been edited, or updated by another shard. */
+static int update_and_close(struct survey *self) {
+    const struct survey_request *request = self->request;
+    struct text changes = text_local(EXPECTED_FILE_BYTES);
+    results_conclude(&self->reporter.results, 0);
+
+    const int read_exit =
+        expected_file_read(&self->expected, request->expected_path, &request->spec.header, true);
+    const int write_exit =
+        expected_update_file(&self->expected, read_exit == EXIT_PASS, &self->reporter.results,
+                             request->limits.repeats, &changes);
+    const int exit_code = reporter_close(&self->reporter);
+
+    print_lines(request->output.format == RESULTS_TEXT ? request->output.out : stderr,
+                changes.data);
+    return exit_code_most_severe(exit_code, exit_code_most_severe(read_exit, write_exit));
+}
+
 static int execute_all(struct survey *self) {
     const struct survey_request *request = self->request;
-    int exit_code = survey_select(&self->selection, request);
+    int exit_code = request->expected_path != NULL
+                        ? expected_file_read(&self->expected, request->expected_path,
+                                             &request->spec.header, request->updates_expected)
+                        : EXIT_PASS;
+    if (exit_code == EXIT_PASS)
+        exit_code = survey_select(&self->selection, request);
     if (exit_code == EXIT_PASS)
         exit_code = reporter_open(&self->reporter, &survey_results, &request->output);
     if (exit_code != EXIT_PASS)
@@ -187,7 +243,7 @@ static int execute_all(struct survey *self) {
     campaign_execute(&campaign, &request->limits);
     results_add_campaign(results, &campaign);
 
-    return reporter_close(&self->reporter);
+    return request->updates_expected ? update_and_close(self) : reporter_close(&self->reporter);
 }
 
 int survey_execute(const struct survey_request *request) {

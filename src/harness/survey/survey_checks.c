@@ -4,7 +4,7 @@
 #include "core/base/time.h"
 #include "core/trace/summary.h"
 
-enum { MARGIN_FACTOR = 2, MARGIN_S = 3, MARGIN_COUNT = 10 };
+enum { MARGIN_S = 3, MARGIN_COUNT = 10 };
 
 _Static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
 
@@ -23,7 +23,7 @@ const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
     [CHECK_REPEATED_JOBS] = { "repeated-jobs", CHECK_IS_COUNT, "at-most-once" },
     [CHECK_SKIPPED_JOBS] = { "skipped-jobs", CHECK_IS_COUNT, "at-least-once" },
     [CHECK_STORE_LOST_WRITES] = { "store-lost-writes", CHECK_IS_COUNT, "store-durability" },
-    [CHECK_APP_NO_FAILOVER] = { "app-no-failover", CHECK_HAS_NO_VALUE, "application" },
+    [CHECK_APP_OUTAGE] = { "app-outage", CHECK_HAS_NO_VALUE, "application" },
     [CHECK_APP_NO_RECOVERY] = { "app-no-recovery", CHECK_HAS_NO_VALUE, NULL },
     [CHECK_DUPLICATE_JOBS] = { "duplicate-jobs", CHECK_IS_COUNT, "at-most-once" },
     [CHECK_LOST_JOBS] = { "lost-jobs", CHECK_IS_COUNT, "at-least-once" },
@@ -46,10 +46,10 @@ void survey_checks_append_lines(uint32_t checks, struct text *out) {
     }
 }
 
-uint32_t survey_checks_failed_in(const struct entry *entry) {
+uint32_t survey_checks_parse(const char *lines) {
     struct text name = text_local(NAME_BYTES);
     uint32_t checks = 0;
-    for (const char *at = entry->failure_kinds; results_next_line(&at, &name);)
+    while (results_next_line(&lines, &name))
         checks |= CHECK_BIT(survey_check_find(name.data));
     return checks & ~CHECK_BIT(SURVEY_CHECK_COUNT);
 }
@@ -86,8 +86,7 @@ int64_t survey_check_value(enum survey_check check, const struct entry *entry) {
     case CHECK_DOWNTIME:
         return value_if((failed & endless) == 0, summary->downtime_us);
     case CHECK_APP_DOWNTIME:
-        return value_if(app->is_measured &&
-                            (failed & (endless | CHECK_BIT(CHECK_APP_NO_FAILOVER))) == 0,
+        return value_if(app->is_measured && (failed & (endless | CHECK_BIT(CHECK_APP_OUTAGE))) == 0,
                         app->downtime_us);
     default:
         return SUMMARY_UNMEASURED;
@@ -95,9 +94,10 @@ int64_t survey_check_value(enum survey_check check, const struct entry *entry) {
 }
 
 int64_t survey_check_add_margin(enum survey_check check, int64_t value) {
+    const int64_t larger = value + (value + 1) / 2;
     if (survey_checks[check].type == CHECK_IS_COUNT)
-        return MARGIN_FACTOR * value + MARGIN_COUNT;
-    return ((MARGIN_FACTOR * value + US_PER_S - 1) / US_PER_S + MARGIN_S) * US_PER_S;
+        return larger + MARGIN_COUNT;
+    return ((larger + US_PER_S - 1) / US_PER_S + MARGIN_S) * US_PER_S;
 }
 
 struct short_text survey_check_format(enum survey_check check, int64_t value) {

@@ -24,7 +24,7 @@ enum survey_check {
     CHECK_REPEATED_JOBS,
     CHECK_SKIPPED_JOBS,
     CHECK_STORE_LOST_WRITES,
-    CHECK_APP_NO_FAILOVER,
+    CHECK_APP_OUTAGE,
     CHECK_APP_NO_RECOVERY,
     CHECK_DUPLICATE_JOBS,
     CHECK_LOST_JOBS,
@@ -52,15 +52,19 @@ extern const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT];
 enum survey_check survey_check_find(const char *name);
 /* Appends the names of a set, each followed by a newline. */
 void survey_checks_append_lines(uint32_t checks, struct text *out);
-/* Returns the set that entry->failure_kinds names. */
-uint32_t survey_checks_failed_in(const struct entry *entry);
+/* The inverse of survey_checks_append_lines().  Ignores unknown names. */
+uint32_t survey_checks_parse(const char *lines);
+
+static inline uint32_t survey_checks_failed_in(const struct entry *entry) {
+    return survey_checks_parse(entry->failure_kinds);
+}
 
 /* Returns the value in the table, in microseconds or as a count.  Returns SUMMARY_UNMEASURED if
  * there is none, and for a downtime that a failure such as `no-recovery` left without an end,
  * because that only shows how long the row waited. */
 int64_t survey_check_value(enum survey_check check, const struct entry *entry);
-/* Returns the largest value that differs from `value` only by noise: twice as much, plus 3 s or 10,
- * rounded up to whole seconds. */
+/* Returns the largest value that differs from `value` only by noise: 50% more, rounded up to a
+ * whole second or count, plus 3 s or 10. */
 int64_t survey_check_add_margin(enum survey_check check, int64_t value);
 /* Formats a value: "4.8 s" or "1,024". */
 struct short_text survey_check_format(enum survey_check check, int64_t value);

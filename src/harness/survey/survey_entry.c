@@ -229,7 +229,7 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
         *summary = row->summary;
         summary->lost_writes = full_run.lost_writes;
         summary->machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
-        if (entry->exit_code != EXIT_PASS)
+        if (entry->exit_code != EXIT_PASS || entry->failure_kinds[0] != '\0')
             summary->jobs = full_run.jobs;
         entry->metrics[SURVEY_LAST_STEP_US] = survey_row_final_takeover_us(row);
     }
@@ -250,7 +250,7 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
     summary->app.is_lower_bound = (row->was_down_at_repair || row->was_app_down_at_repair) &&
                                   summary_app_observed_us(&summary->app) > 0 &&
                                   !summary->app.is_ongoing;
-    if (!has_failover_phase ||
+    if (!has_failover_phase || (row->failed_checks & CHECK_BIT(CHECK_NO_FAILOVER)) != 0 ||
         (failover->problem != PROBLEM_NONE && failover->problem != PROBLEM_APP))
         discard_failover(summary, pending_us);
 
@@ -269,11 +269,12 @@ static void describe_failed_phases(const struct campaign_run *run, struct advice
     const struct survey_row *row = run->private_data;
     for (enum survey_phase phase = 0; phase < SURVEY_PHASE_COUNT; phase++) {
         const enum phase_problem problem = row->phase[phase].problem;
-        if (problem == PROBLEM_NONE || problem == PROBLEM_VIOLATION || problem == PROBLEM_APP)
+        if (problem == PROBLEM_NONE || survey_row_is_violation(row, phase))
             continue;
 
         const bool is_reason =
-            run->result.property == PROPERTY_COUNT && phase == survey_row_failed_phase(row);
+            (run->result.property == PROPERTY_COUNT || run->result.cause == CAUSE_GAVE_UP) &&
+            phase == survey_row_failed_phase(row);
         evidence_describe(row, phase, is_reason ? &advice->reason : &advice->notes);
         text_append_char(&advice->notes, '\n');
         if (is_reason)
@@ -338,7 +339,8 @@ static bool describe_run(const struct campaign_run *run, struct entry *entry,
         entry->exit_code == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
     if (entry->is_skipped)
         evidence_describe(row, PHASE_FAULT, &advice->reason);
-    else if (entry->exit_code == EXIT_PASS && !has_failed_over(row, &entry->summary))
+    else if (entry->exit_code == EXIT_PASS && entry->failure_kinds[0] == '\0' &&
+             !has_failed_over(row, &entry->summary))
         entry->is_skipped = evidence_describe_bypass(row, &advice->reason);
     if (row->round_count > 0 && row->round_count < SURVEY_ROUNDS &&
         survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
@@ -479,11 +481,9 @@ static uint32_t find_failed_checks(const struct campaign_run *run) {
     /* These checks share their properties. */
     checks &= app->has_jobs ? ~(CHECK_BIT(CHECK_REPEATED_JOBS) | CHECK_BIT(CHECK_SKIPPED_JOBS))
                             : ~(CHECK_BIT(CHECK_DUPLICATE_JOBS) | CHECK_BIT(CHECK_LOST_JOBS));
-    if ((checks & CHECK_BIT(CHECK_APP_NO_FAILOVER)) == 0)
-        return checks;
-    if (app->missed_limit_us == 0)
-        return (checks & ~CHECK_BIT(CHECK_APP_NO_FAILOVER)) | CHECK_BIT(CHECK_APP_DOWNTIME);
-    return app->is_ongoing ? checks | CHECK_BIT(CHECK_APP_NO_RECOVERY) : checks;
+    if ((checks & CHECK_BIT(CHECK_APP_OUTAGE)) != 0 && app->missed_limit_us == 0)
+        checks ^= CHECK_BIT(CHECK_APP_OUTAGE) | CHECK_BIT(CHECK_APP_DOWNTIME);
+    return checks;
 }
 
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
@@ -507,6 +507,19 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
         results_json_add_members(results, entry, write_json_members, run->private_data);
     }
 
+    return entry;
+}
+
+struct entry *survey_entry_add_skipped(struct results *results, const char *name,
+                                       const char *path) {
+    struct entry *entry = results_add(results, name, name);
+    if (entry == NULL)
+        return NULL;
+
+    for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
+        entry->metrics[i] = SUMMARY_UNMEASURED;
+    entry->is_skipped = true;
+    entry->reason = results_copy_string(results, text_temp("%s skips it", path));
     return entry;
 }
 

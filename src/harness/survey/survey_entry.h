@@ -10,6 +10,10 @@
  * run->spec.header.scenario.  Returns NULL if out of memory. */
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run);
 
+/* Adds the entry for a row that the file `path` of --expected skips.  Returns NULL if out of
+ * memory. */
+struct entry *survey_entry_add_skipped(struct results *results, const char *name, const char *path);
+
 /* Widens the table layout in results->total to fit the rows of this fault. */
 void survey_entry_widen_table(struct results *results, const struct trace_header *header,
                               const struct fault_template *fault);

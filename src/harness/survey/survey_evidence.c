@@ -11,8 +11,12 @@
 const char *const survey_phase_names[SURVEY_PHASE_COUNT] = { "baseline", "fault", "failover",
                                                              "recovery", "last step" };
 static const char *const result_names[] = {
-    [PHASE_NOT_REACHED] = "not-reached",   [PHASE_SKIPPED] = "skipped", [PHASE_PASSED] = "passed",
-    [PHASE_INCONCLUSIVE] = "inconclusive", [PHASE_FAILED] = "failed",
+    [PHASE_NOT_REACHED] = "not-reached",
+    [PHASE_SKIPPED] = "skipped",
+    [PHASE_PASSED] = "passed",
+    [PHASE_ACCEPTED] = "xfailed",
+    [PHASE_INCONCLUSIVE] = "inconclusive",
+    [PHASE_FAILED] = "failed",
 };
 
 static bool checks_health(enum survey_phase phase) {
@@ -110,7 +114,8 @@ static void describe_round(const struct survey_row *row, enum survey_phase which
         return;
 
     if (row->round_count > 0)
-        text_appendf(out, "in round %d, after the fault of %s, ", row->round_count + 1,
+        text_appendf(out, "in round %d, after the fault of %s, ",
+                     row->round_count + (row->round_count < SURVEY_ROUNDS),
                      short_names(row->targets).data);
     else if (row->is_rolling && which == PHASE_FAILOVER &&
              row->repair_us >= row->phase[which].until_us)
@@ -178,6 +183,7 @@ void evidence_describe(const struct survey_row *row, enum survey_phase phase, st
     case PHASE_PASSED:
         describe_passed(row, phase, out);
         break;
+    case PHASE_ACCEPTED:
     case PHASE_INCONCLUSIVE:
     case PHASE_FAILED:
         describe_not_passed(row, phase, out);
@@ -196,7 +202,8 @@ void evidence_describe_labelled(const struct survey_row *row, enum survey_phase 
 void evidence_describe_rounds(const struct survey_row *row, struct text *out) {
     for (int i = 0; i < row->round_count; i++) {
         const struct survey_round *round = &row->rounds[i];
-        text_appendf(out, "round %d passed", i + 1);
+        text_appendf(out, "round %d %s", i + 1,
+                     result_names[round->has_passed ? PHASE_PASSED : PHASE_ACCEPTED]);
         if (round->leader != NODE_NONE && round->successor != NODE_NONE)
             text_appendf(out, ": %s took over from %s", node_name(round->successor),
                          node_name(round->leader));
@@ -329,6 +336,9 @@ static void write_phases_of_fault(struct writer *out, const struct survey_row *r
 static void write_rounds(struct writer *out, const struct survey_row *row) {
     writer_begin(out, "passed_rounds", '[');
     for (int i = 0; i < row->round_count; i++) {
+        if (!row->rounds[i].has_passed)
+            continue;
+
         writer_begin(out, NULL, '{');
         writer_put(out, "old_leader", name_or_null(row->rounds[i].leader));
         writer_put(out, "new_leader", name_or_null(row->rounds[i].successor));

@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "harness/survey/survey_links.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
@@ -104,6 +105,31 @@ const struct fault_template *survey_fault_find(const char *name,
     }
 
     return NULL;
+}
+
+static bool is_row_of(const struct fault_template *fault, const char *name) {
+    const int count = fault->survey->sequence == SEQUENCE_EACH_LINK ? SURVEY_LINKS_MAX + 1 : 1;
+    for (int part = 0; part < count; part++) {
+        if (text_equal(survey_row_name(fault, part).data, name))
+            return true;
+    }
+
+    return false;
+}
+
+bool survey_row_name_is_valid(const char *name, const struct trace_header *header) {
+    const struct fault_template *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if ((fault->survey->scope != SCOPE_SYSTEM) == (header->subject == &subject_service) &&
+            is_row_of(fault, name))
+            return true;
+    }
+
+    return false;
+}
+
+struct short_text survey_row_name(const struct fault_template *self, int part) {
+    return part > 0 ? short_format("%s-%d", self->name, part + 1) : short_format("%s", self->name);
 }
 
 const char *survey_fault_unsupported_reason(const char *name, const struct trace_header *header) {

@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <limits.h>
 
+#include "harness/survey/survey_checks.h"
 #include "campaign/entry_blocks.h"
 #include "campaign/table.h"
 #include "core/base/error.h"
@@ -125,9 +126,11 @@ static void describe_rows(const struct results *results, int exit_code, const ch
 }
 
 static int conclude(const struct results *results, struct text *reason) {
-    size_t tested = 0;
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+    size_t tested = 0, xfailed = 0;
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         tested += !group.worst->is_skipped && !table_group_is_interrupted(&group);
+        xfailed += group.worst->expectation == EXPECTATION_XFAIL;
+    }
     if (tested == 0) {
         text_append(reason, "nothing was tested");
         return EXIT_INCONCLUSIVE;
@@ -139,10 +142,12 @@ static int conclude(const struct results *results, struct text *reason) {
     describe_rows(results, EXIT_USAGE, "ended with an error", tested, &problems);
     describe_rows(results, EXIT_INCONCLUSIVE, "remained inconclusive", tested, &problems);
     text_append(reason, problems.data);
-    if (problems.length == 0) {
-        text_appendf(reason, "%zu row%s passed", tested, plural(tested));
+    if (problems.length == 0)
+        text_appendf(reason, "%zu row%s passed", tested - xfailed, plural(tested - xfailed));
+    if (xfailed > 0)
+        text_appendf(reason, "; %zu failed as expected", xfailed);
+    else if (problems.length == 0)
         describe_longest_outage(results, reason);
-    }
 
     return EXIT_PASS;
 }
@@ -252,7 +257,8 @@ static void add_details(const struct results *results, enum audience audience,
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         const struct entry *entry = group.worst;
         struct text text = text_local(ROW_BYTES);
-        append_sentences(entry->is_skipped ? entry->reason : "", &text);
+        if (entry->is_skipped || entry->expectation != EXPECTATION_NONE)
+            append_sentences(entry->reason, &text);
         if (!needs_explanation(entry) || audience == FOR_REPORT) {
             append_sentences(entry->notes, &text);
             append_sentences(entry->advice, &text);
@@ -274,11 +280,12 @@ static bool has_several_outages(const struct entry *entry) {
 }
 
 static void add_legend(const struct results *results, struct document *out) {
-    bool has_sum = false, has_skip = false;
+    bool has_sum = false, has_skip = false, has_unexecuted = false;
     struct text interrupted = text_local(ROW_BYTES);
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         has_sum |= has_several_outages(group.worst);
-        has_skip |= group.worst->is_skipped;
+        has_skip |= group.worst->is_skipped && group.worst->is_measured;
+        has_unexecuted |= group.worst->is_skipped && !group.worst->is_measured;
         if (table_group_is_interrupted(&group))
             text_appendf(&interrupted, "%s%s", interrupted.length > 0 ? ", " : "",
                          group.worst->group);
@@ -288,9 +295,33 @@ static void add_legend(const struct results *results, struct document *out) {
     if (has_sum && survey_first_problem(results) == NULL)
         document_add(out, BLOCK_NOTE, "downtime: The sum of all outages of a run.");
     if (has_skip)
-        document_add(out, BLOCK_NOTE, "SKIP: The fault had no effect, or could be evaded.");
+        document_add(out, BLOCK_NOTE, "SKIP: The fault had no effect, or could be evaded%s.",
+                     has_unexecuted ? ", or --expected skips it" : "");
+    else if (has_unexecuted)
+        document_add(out, BLOCK_NOTE, "SKIP: The file of --expected skips this row.");
     if (interrupted.length > 0)
         document_add(out, BLOCK_ITEM, "Interrupted before their verdict: %s.", interrupted.data);
+}
+
+/* Names the accepted failures that no run of their row has had. */
+static void add_unexpected_passes(const struct results *results, struct document *out) {
+    struct text rows = text_local(ROW_BYTES);
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        uint32_t absent = group.worst->exit_code == EXIT_PASS
+                              ? survey_checks_parse(group.worst->expected_kinds)
+                              : 0;
+        for (size_t i = 0; i < group.count; i++)
+            absent &= ~survey_checks_failed_in(group.entries[i]);
+
+        for (enum survey_check check = 0; check < SURVEY_CHECK_COUNT; check++) {
+            if ((absent & CHECK_BIT(check)) != 0)
+                text_appendf(&rows, "%s%s in %s", rows.length > 0 ? ", " : "",
+                             survey_checks[check].name, group.worst->group);
+        }
+    }
+
+    if (rows.length > 0)
+        document_add(out, BLOCK_RESULT, "XPASS\taccepted, but did not occur: %s", rows.data);
 }
 
 /* All rows start the same cluster, so one describes it.  Their union would repeat a line for each
@@ -307,6 +338,7 @@ static const char *setup_lines(const struct results *results) {
 static void add_notes(const struct results *results, enum audience audience, struct document *out) {
     add_legend(results, out);
     add_explanations(results, audience, fitting_quote_count(results), out);
+    add_unexpected_passes(results, out);
     if (audience >= FOR_VERBOSE)
         add_details(results, audience, out);
     add_each(out, BLOCK_ITEM, "", results->notes, INT_MAX);

@@ -131,7 +131,7 @@ static bool run_statements(const struct row_step *self, const char *statements,
 /* ---- phases ---- */
 
 static bool has_failed(const struct row_step *self) {
-    return self->monitor->verdict.violations > 0 ||
+    return (self->monitor->verdict.violations > 0 && !self->row->plan.ignores_violations) ||
            survey_row_failed_phase(self->row) != SURVEY_PHASE_COUNT;
 }
 
@@ -155,6 +155,16 @@ static bool end_phase(const struct row_step *self, struct phase_evidence *phase,
     self->out->kind = SURVEY_REPORT;
     self->out->phase = (enum survey_phase)(phase - self->row->phase);
     return true;
+}
+
+static bool accepts(const struct row_step *self, uint32_t checks) {
+    return checks != 0 && (checks & ~self->row->plan.accepted_checks) == 0;
+}
+
+/* Ends a phase that has failed in the ways that `checks` names. */
+static bool fail_phase(const struct row_step *self, struct phase_evidence *phase, uint32_t checks) {
+    self->row->failed_checks |= checks;
+    return end_phase(self, phase, accepts(self, checks) ? PHASE_ACCEPTED : PHASE_FAILED);
 }
 
 /* Returns how long the nodes have waited for a CPU, if that can explain the delay. */
@@ -211,11 +221,9 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
         cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us &&
         ((problem == PROBLEM_UNHEALTHY && !self->system->has_store) ||
          !health_is_any_client_served(self->state, HEALTH_PERSISTENT_US, self->now_us));
-    if (!is_deadline_configured || awaits_store || phase->was_overloaded)
-        return end_phase(self, phase, PHASE_INCONCLUSIVE);
-
-    self->row->failed_checks |= missed_checks(self, phase);
-    return end_phase(self, phase, PHASE_FAILED);
+    return is_deadline_configured && !awaits_store && !phase->was_overloaded
+               ? fail_phase(self, phase, missed_checks(self, phase))
+               : end_phase(self, phase, PHASE_INCONCLUSIVE);
 }
 
 /* ---- waiting for evidence ---- */
@@ -347,14 +355,20 @@ static const char *describe_wait(const struct row_step *self, const struct phase
  * meanwhile, since a repair would reset the connections on which an application hangs. */
 static bool await_app(const struct row_step *self, struct phase_evidence *phase) {
     const struct app *app = &self->system->app;
-    const int64_t last_us = app_deadline_us(app, phase->cluster_recovered_us);
+    /* After an accepted outage, each phase gives the application its full time again. */
+    const bool is_accepted = accepts(self, CHECK_BIT(CHECK_APP_OUTAGE));
+    const int64_t last_us =
+        time_max(app_deadline_us(app, phase->cluster_recovered_us),
+                 is_accepted && app_is_checked(app)
+                     ? time_plus(phase->cluster_recovered_us, app->recovery_limit_us)
+                     : TIME_DISTANT_PAST);
     if (!app->is_present || app->condition == APP_RECOVERED)
         return end_phase(self, phase, PHASE_PASSED);
     if (self->now_us < last_us)
         return wait_for(self, "your application to recover", TIME_NEVER);
 
     const bool has_failed = app_has_failed(app);
-    if (has_failed && !app_outage_fails(app, &app->last))
+    if (has_failed && !is_accepted && !app_outage_fails(app, &app->last))
         return end_phase(self, phase,
                          PHASE_NOT_REACHED); /* an earlier outage has decided the row */
 
@@ -364,9 +378,14 @@ static bool await_app(const struct row_step *self, struct phase_evidence *phase)
     text_copy(phase->problem_text, sizeof phase->problem_text,
               inconclusive != NULL ? inconclusive->inconclusive_text
                                    : "your application did not recover");
-    return end_phase(self, phase,
-                     has_failed && !self->monitor->is_failure_uncertain ? PHASE_FAILED
-                                                                        : PHASE_INCONCLUSIVE);
+    if (!has_failed || self->monitor->is_failure_uncertain)
+        return end_phase(self, phase, PHASE_INCONCLUSIVE);
+    if (!is_accepted)
+        return end_phase(self, phase, PHASE_FAILED);
+
+    const bool is_repaired = self->row->current_phase >= PHASE_RECOVERY;
+    return fail_phase(self, phase,
+                      CHECK_BIT(is_repaired ? CHECK_APP_NO_RECOVERY : CHECK_APP_OUTAGE));
 }
 
 /* Waits until the goal is met or the deadline has passed, and then ends the phase. */
@@ -610,7 +629,7 @@ static bool check_failover(const struct row_step *self) {
             row->phase[PHASE_FAULT].leader;
 
     const bool is_repaired = row->repair_us != TIME_NEVER;
-    if (row->phase[PHASE_FAULT].result != PHASE_PASSED ||
+    if (row->phase[PHASE_FAULT].result < PHASE_PASSED ||
         (self->fault->is_total_outage && is_repaired))
         return end_phase(self, phase, PHASE_SKIPPED);
 
@@ -646,7 +665,7 @@ static bool hold_fault(const struct row_step *self) {
     if (self->now_us < until_us)
         return wait_for(self, "the end of the fault", until_us);
 
-    row->was_down_at_repair = survey_fault_repair(row->plan.fault)[0] != '\0' && is_down(self);
+    row->was_down_at_repair |= survey_fault_repair(row->plan.fault)[0] != '\0' && is_down(self);
     return true;
 }
 
@@ -671,7 +690,7 @@ static bool repair_fault(const struct row_step *self) {
 static bool run_procedure(const struct row_step *self) {
     const struct survey_row *row = self->row;
     const char *action = row->procedure.action.data;
-    if (action[0] == '\0' || row->phase[PHASE_FAULT].result != PHASE_PASSED)
+    if (action[0] == '\0' || row->phase[PHASE_FAULT].result < PHASE_PASSED)
         return true;
 
     const struct short_text target = target_selector(self);
@@ -708,7 +727,7 @@ static bool check_recovery(const struct row_step *self) {
         return true;
 
     /* Without writes to read back, waiting for the deadline cannot change a failed row. */
-    const bool is_decided = self->monitor->verdict.exit == EXIT_VIOLATED &&
+    const bool is_decided = self->monitor->verdict.exit == EXIT_VIOLATED && has_failed(self) &&
                             state_is_measured_by_work(self->state) &&
                             phase->served_streak.first_us == TIME_NEVER;
     if (!is_decided || self->now_us < back_us + row->observation_us)
@@ -800,9 +819,9 @@ static bool check_last_step(const struct row_step *self) {
 /* ---- rounds ---- */
 
 /* Jumps back to the step after the baseline if there is another round.  Ends the row instead if
- * this round's failover did not pass. */
+ * this round's failover failed or was inconclusive. */
 static bool repeat_if(const struct row_step *self, bool has_next_round) {
-    self->row->is_abandoned = self->row->phase[PHASE_FAILOVER].problem != PROBLEM_NONE;
+    self->row->is_abandoned = self->row->phase[PHASE_FAILOVER].result > PHASE_ACCEPTED;
     if (has_next_round)
         self->row->step = 0;
     return true;
@@ -820,10 +839,13 @@ static void clear_evidence(struct survey_row *row) {
 static bool repeat_failover(const struct row_step *self) {
     struct survey_row *row = self->row;
     const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
-    if (phase->result != PHASE_PASSED || has_failed(self))
+    if (phase->result < PHASE_PASSED || has_failed(self))
         return true;
 
-    row->rounds[row->round_count++] = (struct survey_round){ phase->leader, phase->successor };
+    row->rounds[row->round_count++] =
+        (struct survey_round){ phase->leader, phase->successor,
+                               phase->result == PHASE_PASSED &&
+                                   row->phase[PHASE_RECOVERY].result == PHASE_PASSED };
     if (row->round_count < SURVEY_ROUNDS)
         clear_evidence(row);
     return repeat_if(self, row->round_count < SURVEY_ROUNDS);
@@ -876,7 +898,7 @@ static bool hold_for_app(const struct row_step *self) {
     if (!check_failover(self))
         return false;
 
-    row->was_down_at_repair = is_down(self);
+    row->was_down_at_repair |= is_down(self);
     return true;
 }
 
@@ -957,13 +979,21 @@ static step_function *const *const sequences[] = {
     [SEQUENCE_UPGRADE] = rolling_steps,    [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
 };
 
-/* Returns the current step, or NULL at the end.  A phase that does not pass ends the row.  The
- * failover phase is an exception, so that lost writes are still counted. */
+/* A phase that does not pass ends the row.  The failover phase is an exception, so that lost writes
+ * are still counted.  So is an accepted failure, unless the cluster has not recovered. */
+static bool ends_row(const struct phase_evidence *phase, enum survey_phase which) {
+    if (which == PHASE_FAILOVER)
+        return false;
+    if (phase->result == PHASE_ACCEPTED)
+        return which == PHASE_RECOVERY && phase->problem != PROBLEM_APP;
+    return phase->problem != PROBLEM_NONE ||
+           (phase->until_us > 0 && phase->result == PHASE_NOT_REACHED);
+}
+
+/* Returns the current step, or NULL at the end. */
 static step_function *current_step(const struct survey_row *self) {
     for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++) {
-        const struct phase_evidence *phase = &self->phase[i];
-        const bool is_cut_short = phase->until_us > 0 && phase->result == PHASE_NOT_REACHED;
-        if (i != PHASE_FAILOVER && (phase->problem != PROBLEM_NONE || is_cut_short))
+        if (ends_row(&self->phase[i], i))
             return NULL;
     }
 
@@ -1181,7 +1211,7 @@ enum survey_phase survey_row_failed_phase(const struct survey_row *self) {
             worst = i;
     }
 
-    return self->phase[worst].result > PHASE_PASSED ? worst : SURVEY_PHASE_COUNT;
+    return self->phase[worst].result > PHASE_ACCEPTED ? worst : SURVEY_PHASE_COUNT;
 }
 
 int64_t survey_row_final_takeover_us(const struct survey_row *self) {

@@ -49,6 +49,7 @@ enum phase_result {
     PHASE_NOT_REACHED, /* or not completed */
     PHASE_SKIPPED,     /* the fault had no effect, or the phase does not apply */
     PHASE_PASSED,
+    PHASE_ACCEPTED, /* it failed, as survey_plan.accepted_checks allows */
     PHASE_INCONCLUSIVE,
     PHASE_FAILED,
 };
@@ -98,11 +99,15 @@ struct operator_procedure {
 /* One failover of SEQUENCE_REPEATED. */
 struct survey_round {
     uint8_t leader, successor; /* as in struct phase_evidence */
+    bool has_passed;           /* otherwise its failure was accepted */
 };
 
 struct survey_plan {
     const struct fault_template *fault;
     int64_t fault_time_us; /* --set fault-time, or 0 */
+    /* A phase that fails only in these ways does not fail the row, which goes on where it can. */
+    uint32_t accepted_checks;
+    bool ignores_violations; /* the row also goes on after a violation that fails its run */
 };
 
 struct survey_row {
@@ -185,8 +190,16 @@ static inline bool survey_row_has_fault(const struct survey_row *self) {
     return self->plan.fault->survey->sequence != SEQUENCE_NO_FAULT;
 }
 
-/* Returns the first phase that failed.  If none failed, returns the first inconclusive phase, or
- * SURVEY_PHASE_COUNT if there is none. */
+/* Returns true if the monitor has already reported the problem of the phase. */
+static inline bool survey_row_is_violation(const struct survey_row *self, enum survey_phase phase) {
+    const enum phase_problem problem = self->phase[phase].problem;
+    const bool is_app_still_down =
+        phase >= PHASE_RECOVERY && (self->failed_checks & CHECK_BIT(CHECK_APP_NO_RECOVERY)) != 0;
+    return problem == PROBLEM_VIOLATION || (problem == PROBLEM_APP && !is_app_still_down);
+}
+
+/* Returns the first phase that failed, other than as accepted.  If none failed, returns the first
+ * inconclusive phase, or SURVEY_PHASE_COUNT if there is none. */
 enum survey_phase survey_row_failed_phase(const struct survey_row *self);
 /* Returns how long the takeover of the last step took, or SUMMARY_UNMEASURED. */
 int64_t survey_row_final_takeover_us(const struct survey_row *self);

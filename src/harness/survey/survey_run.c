@@ -71,10 +71,11 @@ static void report_phase(const struct survey_row *row, enum survey_phase which, 
 
     struct text evidence = text_local(EVENT_TEXT_BYTES);
     evidence_describe_labelled(row, which, &evidence);
-    if (phase->result == PHASE_INCONCLUSIVE) {
-        const struct command note = command_note(NOTE_UNDECIDED, evidence.data);
+    if (phase->result == PHASE_INCONCLUSIVE || phase->result == PHASE_ACCEPTED) {
+        const struct command note = command_note(
+            phase->result == PHASE_ACCEPTED ? NOTE_PLAIN : NOTE_UNDECIDED, evidence.data);
         run_submit(run, &note);
-    } else if (phase->problem != PROBLEM_VIOLATION && phase->problem != PROBLEM_APP) {
+    } else if (!survey_row_is_violation(row, which)) {
         run_add_expectation(run, evidence.data, phase->result == PHASE_PASSED);
     }
 }

@@ -117,6 +117,63 @@ enum err output_check_dir_writable(const char *path, struct err_info *info) {
     return error == 0 ? ERR_NONE : output_error(path, ERR_WRITE, strerror(error), info);
 }
 
+/* A file that is being replaced by renaming another one from the same directory. */
+struct replacement {
+    char path[PATH_MAX], temp_path[PATH_MAX];
+    FILE *temp;
+};
+
+/* Creates self->temp.  Returns NULL, or the reason for an error. */
+static const char *begin_replacement(struct replacement *self, const char *path) {
+    struct stat status;
+    const bool exists = stat(path, &status) == 0;
+    if (exists && !S_ISREG(status.st_mode))
+        return "it is not a regular file";
+    if (exists ? access(path, W_OK) != 0 || realpath(path, self->path) == NULL
+               : errno != ENOENT || !text_copy_exact(self->path, sizeof self->path, path))
+        return strerror(errno);
+    if (!text_format_exact(self->temp_path, sizeof self->temp_path, "%s.%ld.new", self->path,
+                           (long)getpid()))
+        return strerror(errno);
+
+    self->temp = fopen(self->temp_path, "wxe");
+    if (self->temp == NULL)
+        return strerror(errno);
+    if (exists)
+        (void)fchmod(fileno(self->temp), status.st_mode & 0777);
+    return NULL;
+}
+
+enum err output_check_replaceable(const char *path, struct err_info *info) {
+    struct replacement file;
+    const char *reason = begin_replacement(&file, path);
+    if (reason != NULL)
+        return output_error(path, ERR_WRITE, reason, info);
+
+    (void)fclose(file.temp);
+    (void)unlink(file.temp_path);
+    return ERR_NONE;
+}
+
+enum err output_replace(const char *path, const char *content, struct err_info *info) {
+    struct replacement file;
+    const char *reason = begin_replacement(&file, path);
+    if (reason != NULL)
+        return output_error(path, ERR_WRITE, reason, info);
+
+    const size_t bytes = strlen(content);
+    if (fwrite(content, 1, bytes, file.temp) != bytes || fflush(file.temp) != 0 ||
+        fsync(fileno(file.temp)) != 0)
+        reason = strerror(errno);
+    if (fclose(file.temp) != 0 || (reason == NULL && rename(file.temp_path, file.path) != 0))
+        reason = strerror(errno);
+    if (reason == NULL)
+        return ERR_NONE;
+
+    (void)unlink(file.temp_path);
+    return output_error(path, ERR_WRITE, reason, info);
+}
+
 void output_make_parents(const char *path, mode_t mode) {
     for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
         struct text parent = text_local(PATH_MAX);

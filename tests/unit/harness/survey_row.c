@@ -19,13 +19,19 @@
  *     starts, leads  for the store
  * A word without a node sets an option: `for 8`, `lease 5`.
  *
+ * The row's line in the file of --expected goes before the colon, in brackets; `[update]` stands
+ * for --update.
+ *
  * In a database, A leads before the fault.  A node `leads`, `syncs`, `differs` from the leader or
  * `died`, and otherwise follows.  Its client `writes` or `limps`; K is the external client.  A node
  * `acts` until it has `resigned`.  It `maps` a file while its disk has a fault.
  */
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
+#include "harness/survey/expected_file.h"
+#include "harness/survey/expected_verdict.h"
 #include "harness/survey/survey_faults.h"
 #include "harness/survey/survey_row.h"
 #include "core/base/error.h"
@@ -449,14 +455,32 @@ static void end_run(void) {
     survey_statements_parse(row.script, &script);
 }
 
+static struct expected_row read_expected(const char *name, const char *terms) {
+    static struct expected_file file;
+    FILE *temp = tmpfile();
+    fprintf(temp, "%s %.*s\n", name, (int)strcspn(terms, "]"), terms);
+    rewind(temp);
+
+    assert_int_equal(
+        expected_file_read(&file, text_temp("/dev/fd/%d", fileno(temp)), &header, false),
+        EXIT_PASS);
+    fclose(temp);
+    return expected_file_find(&file, name);
+}
+
 /* Adds a row to the survey, and runs it. */
 static void run_row(const char *line) {
-    const int length = (int)strcspn(line, ":");
+    const int length = (int)strcspn(line, " :");
     const struct fault_template *fault =
         survey_fault_find(text_temp("%.*s", length, line), &header);
+    const char *terms = text_starts_with(line + length, " [") ? line + length + 2 : NULL;
+    const bool is_update = terms != NULL && text_starts_with(terms, "update]");
     assert_non_null(fault);
-    read_facts(line + length);
-    survey_row_init(&row, (struct survey_plan){ fault, row.plan.fault_time_us });
+    const struct expected_row expected =
+        read_expected(fault->name, terms != NULL && !is_update ? terms : "");
+    read_facts(line + strcspn(line, ":"));
+    survey_row_init(
+        &row, (struct survey_plan){ .fault = fault, .fault_time_us = row.plan.fault_time_us });
     row.link.end[1].node = 1;
 
     struct system_setup *setup = system_setup(&header);
@@ -468,7 +492,10 @@ static void run_row(const char *line) {
     }
 
     header.elect.timers.vote_timeout_us = setup->failover_us;
-    monitor_init(&monitor, &header, NULL);
+    row_run = (struct campaign_run){ .private_data = &row, .spec.header = header };
+    expected_prepare_run(&expected, is_update, &row_run);
+    monitor_init(&monitor, &row_run.spec.header, NULL);
+    monitor.expected_violations = row_run.spec.allowed_violations;
     system_state(&monitor.state)->health.compares_data = setup->has_clients;
     now_us = script.count = script_line = 0;
     for (uint8_t i = 0; i < header.elect.nodes; i++)
@@ -481,7 +508,10 @@ static void run_row(const char *line) {
 
     end_run();
     system_state(&monitor.state)->writes.lost = loses_writes;
-    entry = add_entry(fault->name);
+    struct entry *added = add_entry(fault->name);
+    if (terms != NULL)
+        expected_check_run(&expected, is_update, header.max_downtime_us, &row_run, &results, added);
+    entry = added;
 }
 
 /* A line that begins with "db " is about a database. */
@@ -951,6 +981,84 @@ TEST(the_first_holder_leads_again_and_suffers_the_fault_again) {
 
     /* The standbys have waited for a long time before the first failover. */
     assert_int_equal(row.fault_us, READY_US + SURVEY_SOAK_US);
+}
+
+/* ---- expected failures ---- */
+
+static void describe_verdict(const char *line, struct text *out) {
+    run_alone(line);
+    text_append(out, entry_verdict_word(entry));
+    if (entry->exit_code != EXIT_PASS || entry->expectation != EXPECTATION_NONE)
+        text_appendf(out, ": %s", entry->reason);
+}
+
+TEST(only_the_listed_kinds_of_failure_are_accepted) {
+    SCRIPT(describe_verdict,
+           "db kill [no-failover]: A leads 47, K writes 47 => XFAIL: no-failover, as expected\n"
+           "db kill [lost-writes]: A leads 47, K writes 47 => FAIL: no node took over [...]; "
+           "no-failover was not expected\n"
+           "db kill []: A leads 47, K writes 47 => FAIL: [...]\n"
+           "db kill [no-failover]: B leads 2, K writes 2 => XPASS: no expected failure occurred\n"
+           "db kill []: B leads 2, K writes 2 => PASS\n");
+}
+
+TEST(a_limit_applies_to_failing_and_passing_rows_and_gives_both_values) {
+    SCRIPT(describe_verdict,
+           "db kill [downtime<=5s failover<=5s]: B leads 4, K writes 4 => PASS\n"
+           "db kill [downtime<=3s]: B leads 4, K writes 4 => FAIL: downtime 4.[...] s, expected at "
+           "most 3.0 s\n"
+           "db kill [failover<=3s]: B leads 4, K writes 4 => FAIL: failover [...]\n"
+           "db kill [lost-writes<=1]: loses, B leads 4, K writes 4 => XFAIL: lost-writes 1, "
+           "expected at most 1\n"
+           "db kill [lost-writes<=0]: loses, B leads 4, K writes 4 => FAIL: lost-writes 1, "
+           "expected at most 0\n"
+           "db kill [lost-writes<=0]: B leads 4, K writes 4 => PASS\n"
+           "partition [split-brain<=1m]: lease 5, A works 0..9, B works 5, A succeeds 5 => XFAIL: "
+           "split-brain [...]\n"
+           "partition [split-brain<=1s]: lease 5, A works 0..9, B works 5, A succeeds 5 => FAIL: "
+           "split-brain [...] s, expected at most 1.0 s\n");
+}
+
+TEST(a_line_replaces_max_downtime_only_for_what_it_names) {
+    SCRIPT(describe_verdict,
+           "db kill [lost-writes]: max-downtime 3, B leads 4, K writes 4 => FAIL: an outage [...]\n"
+           "db kill [downtime<=5s]: max-downtime 3, B leads 4, K writes 4 => PASS\n"
+           "db kill [downtime]: max-downtime 3, B leads 4, K writes 4 => PASS\n"
+           "db kill [no-failover]: max-downtime 3, B leads 4, K writes 4 => FAIL: downtime [...], "
+           "expected at most 3.0 s\n"
+           "db kill [no-failover downtime<=5s]: max-downtime 3, A leads 47, K writes 47 => XFAIL: "
+           "[...]\n");
+}
+
+TEST(an_accepted_failure_does_not_hide_a_later_one) {
+    SCRIPT(
+        describe_verdict,
+        "db kill [no-failover]: => FAIL: the steady state did not return [...]; no-recovery was "
+        "not expected[...]\n"
+        "partition [split-brain]: lease 5, A works 0..9, B works 5 => FAIL: A did not take the "
+        "lock again [...]; no-standby was not expected\n"
+        "repeated-failover [split-brain]: lease 5, A works 0..7, B works 5..14 => FAIL: in round "
+        "2, [...]\n"
+        "db repeated-failover [no-failover]: A leads 47..57, K writes 47..57 => FAIL: in round "
+        "2, after the fault of A, the steady state did not return [...]\n");
+    EXPECT_TEXT(entry->details, "[...]\nround 1 xfailed\n[...]");
+}
+
+TEST(an_inconclusive_row_is_never_accepted) {
+    SCRIPT(describe_verdict,
+           "db kill [no-failover]: assumed, A leads 47, K writes 47 => INCONCLUSIVE: [...]\n"
+           "db kill [update]: assumed, A leads 47, K writes 47 => INCONCLUSIVE: [...]\n"
+           "db kill [downtime<=3s]: busy 0.5, B leads 4, K writes 4 => INCONCLUSIVE: downtime [...]"
+           ", but CPU contention may be the cause\n"
+           "db kill [no-failover no-recovery unhealthy-member]: B differs -9 => FAIL: [...]\n"
+           "db kill [update]: B differs -9 => FAIL: [...]\n");
+}
+
+TEST(an_update_finds_every_failure_of_a_row) {
+    SCRIPT(describe_verdict,
+           "partition [update]: lease 5, A works 0..9, B works 5 => XFAIL: no-standby, as "
+           "expected; split-brain [...]\n"
+           "db kill [update]: max-downtime 3, B leads 4, K writes 4 => PASS\n");
 }
 
 /* ---- the standbys' restart ---- */
