@@ -405,8 +405,8 @@ TEST(a_lost_majority_is_reported_if_the_system_needs_one) {
     const char *lost = "only 1 of 3 voters was left, which is no majority";
     fail_after("kill A", "kill B", "add one");
     assert_string_equal(facts(), lost); /* a fourth voter would not have helped */
-    violated = PROPERTY_DURABILITY;
-    assert_string_equal(facts(), "");
+    violated = PROPERTY_DURABILITY;     /* found later */
+    assert_string_equal(facts(), lost);
 
     fail_after("kill A", "isolate B", "add one [quorum=on]");
     assert_string_equal(facts(), lost);
@@ -415,6 +415,20 @@ TEST(a_lost_majority_is_reported_if_the_system_needs_one) {
     fail_after("kill A", "kill B", "");
     assert_string_equal(facts(), "");
     fail_after("kill A", "kill B", "add one [quorum!=on]");
+    assert_string_equal(facts(), "");
+}
+
+TEST(a_lost_majority_is_not_blamed_for_a_split_brain) {
+    start_and_be_ready();
+    text_copy(system_setup(&header)->advice[ADVICE_NO_MAJORITY], ADAPTER_ADVICE_BYTES, "add one");
+    submit("isolate A");
+    submit("isolate B");
+
+    struct event event;
+    make_event(&event, 0, EVENT_VIOLATION, NODE_NONE);
+    event.property = PROPERTY_SINGLE_LEADER;
+    fold(&event);
+    check(false);
     assert_string_equal(facts(), "");
 }
 

@@ -3,7 +3,6 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
-#include "core/trace/property.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -21,9 +20,7 @@ static void append_remedy(const struct finished_run *run, struct text *out) {
 
 bool failure_report_lacks_majority(const struct finished_run *run) {
     const struct system_state *state = run->private_state;
-    /* A lost majority stops a system, but does not explain why it did something unsafe. */
-    if (!has_failed(run) || set_is_empty(state->failure.voters_left) ||
-        (run->violated != PROPERTY_COUNT && property_is_safety(run->violated)))
+    if (!has_failed(run) || set_is_empty(state->failure.voters_left))
         return false;
 
     struct text remedy = text_local(ADAPTER_ADVICE_BYTES);

@@ -2,6 +2,7 @@
 #include "systems/subject/trace/failure_context.h"
 
 #include "core/trace/cuts.h"
+#include "core/trace/property.h"
 #include "systems/subject/trace/state.h"
 
 static void track_faults(struct failure_context *self, const struct state *state) {
@@ -67,7 +68,9 @@ void failure_context_handle_event(struct state *state, const struct event *event
     if (!is_failure)
         return;
 
-    if (!self->has_failed)
+    /* A lost majority stops a system, but does not explain why it did something unsafe. */
+    if (!self->has_failed &&
+        !(event->kind == EVENT_VIOLATION && property_is_safety(event->property)))
         count_voters(self, state, !set_is_empty(leaders));
     self->has_failed = true;
     self->was_leaderless |= set_is_empty(leaders) || state_store_is_unavailable(state);
