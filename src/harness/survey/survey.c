@@ -205,17 +205,15 @@ static int execute_all(struct survey *self) {
         exit_code = reporter_open(&self->reporter, &survey_results, &request->output);
     if (exit_code != EXIT_PASS)
         return exit_code;
-    if (request->is_dry_run) {
-        results_free(&self->reporter.results);
-        return survey_preview(&self->selection, request->output.out);
-    }
 
     struct results *results = &self->reporter.results;
     struct err_info info;
     const enum err err = survey_inputs_record(results, &request->spec.header, &info);
-    if (err != ERR_NONE) {
+    if (err != ERR_NONE || request->is_dry_run) {
         results_free(results);
-        return diagnostics_report(err, &info);
+        return err != ERR_NONE
+                   ? diagnostics_report(err, &info)
+                   : survey_preview(&self->selection, &self->expected, request->output.out);
     }
 
     results->subject = results_copy_string(results, phrases_of(&request->spec.header).name);

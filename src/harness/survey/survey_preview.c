@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "harness/survey/survey_faults.h"
 #include "harness/survey/survey_links.h"
 #include "harness/survey/survey_results.h"
 #include "harness/survey/survey_row.h"
@@ -30,7 +31,11 @@ struct preview {
     const struct survey_request *request;
     const struct trace_header *header;
     const struct executor *executor;
+    const struct expected_file *expected;
     struct document document;
+
+    struct short_text skipped_names[EXPECTED_ROWS_MAX]; /* by the --expected file */
+    int skipped_count;
 
     int row_count;
     bool may_have_fewer_rows;
@@ -101,12 +106,27 @@ static void add_time(struct preview *self) {
 
 /* ---- rows ---- */
 
+/* Returns true, and adds the row to the note, if the --expected file skips it. */
+static bool skip_row(struct preview *self, const struct fault_template *fault, int part) {
+    const struct expected_row row =
+        expected_file_find(self->expected, survey_row_name(fault, part).data);
+    if (row.is_skipped)
+        self->skipped_names[self->skipped_count++] = row.name;
+    return row.is_skipped;
+}
+
 static void add_row(struct preview *self, const struct fault_template *fault) {
     const struct survey_request *request = self->request;
-    int rows =
+    const int parts =
         fault->survey->sequence == SEQUENCE_EACH_LINK ? survey_links_max_rows(self->header) : 1;
-    if (rows > request->link_rows_max)
-        rows = request->link_rows_max;
+    if (skip_row(self, fault, 0))
+        return; /* the other links are added only by the first */
+
+    int rows = 1;
+    for (int part = 1; part < parts && part < request->link_rows_max; part++)
+        rows += !skip_row(self, fault, part);
+    if (self->row_count == 0)
+        document_add(&self->document, BLOCK_TABLE, SURVEY_HEADING "\twhat happens");
 
     const int64_t run_s = max_run_us(self, fault) / US_PER_S + 1;
     self->row_count += rows;
@@ -126,20 +146,26 @@ static void add_items(struct preview *self, const char *lines) {
 
 static void add_rows(struct preview *self, const struct survey_selection *selection) {
     for (int i = 0; i < self->request->fault_count; i++) {
-        if (!survey_selection_runs(selection, i))
-            continue;
-
-        if (self->row_count == 0)
-            document_add(&self->document, BLOCK_TABLE, SURVEY_HEADING "\twhat happens");
-        add_row(self, self->request->faults[i]);
+        if (survey_selection_runs(selection, i))
+            add_row(self, self->request->faults[i]);
     }
 
     struct text skipped = text_local(SURVEY_SKIPPED_BYTES);
+    for (int i = 0; i < self->skipped_count; i++) {
+        text_append_separator(&skipped, i, self->skipped_count, " and ");
+        text_append(&skipped, self->skipped_names[i].data);
+    }
+    if (self->skipped_count > 0)
+        document_add(&self->document, BLOCK_ITEM, "%s skips %s.", self->expected->path,
+                     skipped.data);
+
+    skipped = text_local(SURVEY_SKIPPED_BYTES);
     survey_selection_describe_skipped(selection, &skipped);
     add_items(self, skipped.data);
 }
 
-int survey_preview(const struct survey_selection *selection, FILE *out) {
+int survey_preview(const struct survey_selection *selection, const struct expected_file *expected,
+                   FILE *out) {
     const struct trace_header *header = &selection->request->spec.header;
     struct text changes = text_local(8 * PROGRAM_BYTES);
     const char *unchecked = "";
@@ -155,6 +181,7 @@ int survey_preview(const struct survey_selection *selection, FILE *out) {
 
     self->request = selection->request;
     self->header = header;
+    self->expected = expected;
     self->executor = self->request->limits.executors[CAMPAIGN_WORKERS];
     monitor_init(&self->monitor, header, NULL);
 
