@@ -120,10 +120,10 @@ enum err output_check_dir_writable(const char *path, struct err_info *info) {
 /* A file that is being replaced by renaming another one from the same directory. */
 struct replacement {
     char path[PATH_MAX], temp_path[PATH_MAX];
-    FILE *temp;
+    int temp_fd;
 };
 
-/* Creates self->temp.  Returns NULL, or the reason for an error. */
+/* Creates the temporary file.  Returns NULL, or the reason for an error. */
 static const char *begin_replacement(struct replacement *self, const char *path) {
     struct stat status;
     const bool exists = stat(path, &status) == 0;
@@ -136,11 +136,11 @@ static const char *begin_replacement(struct replacement *self, const char *path)
                            (long)getpid()))
         return strerror(errno);
 
-    self->temp = fopen(self->temp_path, "wxe");
-    if (self->temp == NULL)
+    self->temp_fd = open(self->temp_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (self->temp_fd < 0)
         return strerror(errno);
     if (exists)
-        (void)fchmod(fileno(self->temp), status.st_mode & 0777);
+        (void)fchmod(self->temp_fd, status.st_mode & 0777);
     return NULL;
 }
 
@@ -150,7 +150,7 @@ enum err output_check_replaceable(const char *path, struct err_info *info) {
     if (reason != NULL)
         return output_error(path, ERR_WRITE, reason, info);
 
-    (void)fclose(file.temp);
+    (void)close(file.temp_fd);
     (void)unlink(file.temp_path);
     return ERR_NONE;
 }
@@ -162,10 +162,10 @@ enum err output_replace(const char *path, const char *content, struct err_info *
         return output_error(path, ERR_WRITE, reason, info);
 
     const size_t bytes = strlen(content);
-    if (fwrite(content, 1, bytes, file.temp) != bytes || fflush(file.temp) != 0 ||
-        fsync(fileno(file.temp)) != 0)
+    errno = ENOSPC; /* reported for a short write */
+    if (write(file.temp_fd, content, bytes) != (ssize_t)bytes || fsync(file.temp_fd) != 0)
         reason = strerror(errno);
-    if (fclose(file.temp) != 0 || (reason == NULL && rename(file.temp_path, file.path) != 0))
+    if (close(file.temp_fd) != 0 || (reason == NULL && rename(file.temp_path, file.path) != 0))
         reason = strerror(errno);
     if (reason == NULL)
         return ERR_NONE;
