@@ -319,6 +319,7 @@ static int64_t fingerprint_of(const struct campaign_run *run, const struct entry
         hash_string(entry->advice),
         is_explained_by_logs ? hash_quotes(entry, &state->quotes) : 0,
         entry->summary.is_ongoing[SUMMARY_SPLIT_BRAIN],
+        set_is_empty(state->failure.returned_leader),
         row->service.is_store_wiped,
         row->service.has_store_failed_over,
         has_app_outage ? app_connections_main_symptom(&app->connections) : CONNECTION_NONE,
@@ -359,14 +360,14 @@ static bool describe_run(const struct campaign_run *run, struct entry *entry,
     if (entry->cause == CAUSE_GAVE_UP && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
         text_append(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
 
-    /* What the subject knows about the failure, such as a lost majority, replaces other advice. */
+    /* What the subject knows about the failure, such as a lost majority, replaces other advice,
+     * except that on the application. */
     struct text of_subject = text_local(DESCRIPTION_BYTES);
+    struct text *all = &advice->recommendations;
     run_describe_advice(run, &of_subject);
-    if (of_subject.length > 0) {
-        advice->recommendations =
-            text_init(advice->recommendations.data, advice->recommendations.capacity);
-        text_appendf(&advice->recommendations, "%s\n", of_subject.data);
-    }
+    if (of_subject.length > 0 && !has_app_finding)
+        *all = text_init(all->data, all->capacity);
+    text_appendf(all, "%s\n", of_subject.data);
 
     return entry->exit_code != EXIT_PASS || (has_app_finding && !entry->is_skipped);
 }

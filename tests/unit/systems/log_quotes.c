@@ -158,6 +158,16 @@ static const char *quoted(void) {
     return quoted_with(EXIT_VIOLATED);
 }
 
+TEST(the_last_line_of_each_instance_precedes_all_older_ones) {
+    start_and_be_ready();
+    struct log_quotes *quotes = &system_state(&run)->quotes;
+    quotes->last_line[A][0] = (struct last_line){ US_PER_S, "locked" };
+    quotes->last_line[A][1] = (struct last_line){ 2 * US_PER_S, "working" };
+    quotes->last_line[B][1] = (struct last_line){ US_PER_S, "waiting" };
+
+    assert_string_equal(quoted(), "A 2.0 s: working\nB 1.0 s: waiting\nA 1.0 s: locked\n");
+}
+
 TEST(a_line_has_its_node_its_first_time_and_its_count) {
     start_and_be_ready();
     submit("kill A");

@@ -137,8 +137,10 @@ static void collect_lines(const struct finished_run *run, struct shown_lines *se
 
     const bool has_failed = run->exit_code == EXIT_VIOLATED ||
                             (run->exit_code == EXIT_INCONCLUSIVE && state->quotes.has_failed);
-    for (uint8_t node = 0; node < NODES_MAX && has_failed; node++) {
-        for (int i = 0; i < LAST_LINES_MAX; i++) {
+
+    /* The newest lines come first, since a survey shows only the first few. */
+    for (int i = LAST_LINES_MAX - 1; i >= 0 && has_failed; i--) {
+        for (uint8_t node = 0; node < NODES_MAX; node++) {
             if (self->quotes.last_line[node][i].text[0] != '\0')
                 add_last_line(self, node, &self->quotes.last_line[node][i]);
         }
