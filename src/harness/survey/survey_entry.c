@@ -189,8 +189,6 @@ static bool describe_system(const struct campaign_run *run, const struct entry *
     describe_versions(run, &advice->notes);
     if ((survey_checks_failed_in(entry) & CHECK_BIT(CHECK_STALE_READS)) != 0)
         summary_describe_stale(summary, &advice->notes);
-    else if (summary->split_brain_us <= 0 && summary_has_excess_claims(summary) && !has_app_finding)
-        summary_describe_claims(summary, &advice->notes);
     text_appendf(&advice->notes, "\n%s\n", run->result.details.hint);
     text_append_char(&advice->recommendations, '\n');
     return has_app_finding;

@@ -221,21 +221,23 @@ static void add_explanations(const struct results *results, enum audience audien
         if (audience == FOR_VERBOSE)
             entry_blocks_add_quotes(out, entry);
         else if (audience != FOR_REPORT) /* which has a section for each row */
-            add_each(out, BLOCK_LINES, "", entry->log_excerpts, quotes_max);
+            add_each(out, BLOCK_LINES, "", entry->log_excerpts,
+                     quotes_max == 0 && entry->advice[0] == '\0' ? 1 : quotes_max);
         add_each(out, BLOCK_DETAIL, "advice: ", entry->advice,
                  audience == FOR_VERBOSE ? INT_MAX : 1);
         add_each(out, BLOCK_DETAIL, "likewise: ", alike.data, 1);
     }
 }
 
-/* Returns how many quotes each explanation has room for, which is at least one. */
+/* Returns how many quotes each explanation has room for.  One without advice always gets a quote,
+ * since nothing else hints at its cause. */
 static int fitting_quote_count(const struct results *results) {
     for (int count = QUOTES_MAX;; count--) {
         struct document draft = { 0 };
         add_explanations(results, FOR_TERMINAL, count, &draft);
         const bool fits = terminal_count_lines(&draft) <= EXPLANATION_LINES_MAX;
         document_free(&draft);
-        if (fits || count == 1)
+        if (fits || count == 0)
             return count;
     }
 }

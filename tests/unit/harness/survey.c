@@ -116,8 +116,8 @@ TEST(json_has_the_summary) {
 }
 
 TEST(two_leader_claims_without_two_writers_get_a_note) {
-    EXPECT_TEXT(record(TIME_NEVER, NO_WRITES_OF_B)->notes,
-                "two nodes claimed to lead for 17.3 s[...]");
+    EXPECT_TEXT(record(TIME_NEVER, NO_WRITES_OF_B)->details,
+                "[...]two nodes claimed to lead for 17.3 s[...]");
 }
 
 /* Adds comma-separated runs of the form "FAULT DOWNTIME SPLIT-BRAIN LOST OUTCOME", with times in
@@ -192,12 +192,13 @@ TEST(every_row_that_did_not_pass_is_explained_before_the_setup) {
 
 /* Prints `count` rows that fail in different ways, with four quotes each. */
 static const char *printed_with_quotes(size_t count, enum audience audience) {
-    add_runs("a 1 0 1 lost, b 1 0 1 lost, c 1 0 1 lost, d 1 0 1 lost, e 1 0 1 lost");
+    add_runs("a 1 0 1 lost, b 1 0 1 lost, c 1 0 1 lost, d 1 0 1 lost, e 1 0 1 lost, f 1 0 1 lost");
     for (size_t i = 0; i < results.count; i++) {
         results.entries[i]->metrics[SURVEY_FINGERPRINT] = (int64_t)(i < count ? i : 0);
         results.entries[i]->log_excerpts = "q1\nq2\nq3\nq4\n";
         results.entries[i]->log_advice = "\nin general\n\n\n";
     }
+    results.entries[5]->advice = "";
 
     return printed(RESULTS_TEXT, audience);
 }
@@ -205,9 +206,12 @@ static const char *printed_with_quotes(size_t count, enum audience audience) {
 TEST(many_explanations_have_fewer_quotes_and_verbose_output_has_everything) {
     EXPECT_TEXT(printed_with_quotes(1, FOR_TERMINAL),
                 "[...]a: writes lost\n      q1\n      q2\n      q3\n      advice: replicate\n"
-                "      likewise: b, c, d, e\nFAIL  survey[...]");
-    EXPECT_TEXT(printed_with_quotes(5, FOR_TERMINAL),
-                "[...]a: writes lost\n      q1\n      advice: replicate\nFAIL  b[...]");
+                "      likewise: b, c, d, e, f\nFAIL  survey[...]");
+    EXPECT_TEXT(printed_with_quotes(4, FOR_TERMINAL),
+                "[...]b: writes lost\n      q1\n      advice: replicate\nFAIL  c[...]");
+    EXPECT_TEXT(printed_with_quotes(6, FOR_TERMINAL),
+                "[...]e: writes lost\n      advice: replicate\n"
+                "FAIL  f: writes lost\n      q1\nFAIL  survey[...]");
     EXPECT_TEXT(printed_with_quotes(1, FOR_VERBOSE),
                 "[...]e: writes lost\n      q1\n      q2\n        in general\n      q3\n      q4\n"
                 "      advice: replicate\n      advice: flush\n[...]");
