@@ -98,6 +98,7 @@ struct app_summary {
     bool is_measured;
     bool is_ongoing, is_busy, is_lower_bound, is_upper_bound; /* as in struct summary */
     int64_t downtime_us;                                      /* the total */
+    int64_t waited_us;                                        /* as in struct summary */
     double control_throughput; /* in a run without the fault, or 0 if there was none */
 
     bool has_jobs;
@@ -165,7 +166,8 @@ struct summary {
     bool has_load_data;
     bool machine_busy; /* CPU waits may have changed a metric or the verdict */
     bool is_busy[SUMMARY_TIME_METRIC_COUNT]; /* CPU waits may have lengthened this nonzero time */
-    int64_t cpu_wait_us;                     /* upper bound for the whole run */
+    int64_t waited_us[SUMMARY_TIME_METRIC_COUNT]; /* how much of each time they can explain */
+    int64_t cpu_wait_us;                          /* upper bound for the whole run */
 
     /* How the metrics were measured (summary_source.h), or NULL. */
     const struct summary_source *source;

@@ -153,6 +153,7 @@ static void mark_busy(struct summary *self, const struct state *state,
         const int64_t unknown_us = time_max(value_us - found.length_us[metric], 0);
         const int64_t waited_us =
             time_plus(found.waited_us[metric], busy_share_us(in_run_us, unknown_us, run_us));
+        self->waited_us[metric] = waited_us;
         self->is_busy[metric] = value_us > 0 && busy_is_significant(waited_us, value_us);
         self->machine_busy |= self->is_busy[metric];
         has_times |= value_us > 0;

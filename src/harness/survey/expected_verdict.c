@@ -55,8 +55,14 @@ static bool is_broken(const struct campaign_run *run) {
            (run->result.violated_properties & PROPERTY_BIT(NODE_PROTOCOL)) != 0;
 }
 
-/* Returns true if the run has left nothing undecided that could have been decided.  Writes cannot
- * be read back from a cluster that has not recovered. */
+/* Writes cannot be read back from a cluster that has not recovered. */
+static bool is_accepted_as_down(const struct campaign_run *run) {
+    const struct survey_row *row = run->private_data;
+    const struct phase_evidence *recovery = &row->phase[PHASE_RECOVERY];
+    return recovery->result == PHASE_ACCEPTED && recovery->problem != PROBLEM_APP;
+}
+
+/* Returns true if the run has left nothing undecided that could have been decided. */
 static bool is_conclusive(const struct campaign_run *run) {
     const struct survey_row *row = run->private_data;
     const struct run_result *result = &run->result;
@@ -67,18 +73,18 @@ static bool is_conclusive(const struct campaign_run *run) {
     return result->err == ERR_NONE && !result->is_uncertain &&
            verdict->counts.commands_failed == 0 &&
            survey_row_failed_phase(row) == SURVEY_PHASE_COUNT &&
-           (is_all_checked || row->phase[PHASE_RECOVERY].result == PHASE_ACCEPTED);
+           (is_all_checked || is_accepted_as_down(run));
 }
 
 /* ---- limits ---- */
 
 /* Returns how much of a value the nodes may have spent waiting for a CPU. */
 static int64_t cpu_wait_us(enum survey_check check, const struct summary *summary) {
-    const bool is_busy = (check == CHECK_FAILOVER && summary->is_busy[SUMMARY_FAILOVER]) ||
-                         (check == CHECK_DOWNTIME && summary->is_busy[SUMMARY_DOWNTIME]) ||
-                         (check == CHECK_SPLIT_BRAIN && summary->is_busy[SUMMARY_SPLIT_BRAIN]) ||
-                         (check == CHECK_APP_DOWNTIME && summary->app.is_busy);
-    return is_busy ? summary->cpu_wait_us : 0;
+    return check == CHECK_FAILOVER       ? summary->waited_us[SUMMARY_FAILOVER]
+           : check == CHECK_DOWNTIME     ? summary->waited_us[SUMMARY_DOWNTIME]
+           : check == CHECK_SPLIT_BRAIN  ? summary->waited_us[SUMMARY_SPLIT_BRAIN]
+           : check == CHECK_APP_DOWNTIME ? summary->app.waited_us
+                                         : 0;
 }
 
 /* A time that is only an upper bound has not been seen to exceed anything. */
@@ -148,12 +154,21 @@ static void set_verdict(struct entry *entry, int exit_code, enum run_cause cause
     entry->cause = cause;
 }
 
-/* The failure that ended the run has hidden that it is inconclusive otherwise. */
-static void leave_undecided(struct results *results, struct entry *entry) {
-    if (entry->cause != CAUSE_GAVE_UP)
-        entry->reason = results_copy_string(
-            results, text_temp("%s, and other checks remained undecided", entry->reason));
-    set_verdict(entry, EXIT_INCONCLUSIVE, CAUSE_GAVE_UP);
+/* Revises the run's own verdict where that is due to an accepted failure. */
+static void discount_accepted(const struct campaign_run *run, bool is_update,
+                              struct results *results, struct entry *entry) {
+    const bool is_accepted =
+        entry->exit_code == EXIT_VIOLATED
+            ? is_update
+            : entry->exit_code == EXIT_INCONCLUSIVE && is_accepted_as_down(run);
+    if (is_accepted && is_conclusive(run)) {
+        set_verdict(entry, EXIT_PASS, CAUSE_PASSED);
+    } else if (is_accepted && entry->exit_code == EXIT_VIOLATED) {
+        if (entry->cause != CAUSE_GAVE_UP)
+            entry->reason = results_copy_string(
+                results, text_temp("%s, and other checks remained undecided", entry->reason));
+        set_verdict(entry, EXIT_INCONCLUSIVE, CAUSE_GAVE_UP);
+    }
 }
 
 /* An update accepts the failures as they are. */
@@ -171,11 +186,7 @@ void expected_check_run(const struct expected_row *line, bool is_update, int64_t
         return;
 
     struct expected_row expected = is_update ? accept_all(entry) : *line;
-    if ((is_update || entry->exit_code == EXIT_INCONCLUSIVE) && is_conclusive(run))
-        set_verdict(entry, EXIT_PASS, CAUSE_PASSED);
-    else if (is_update && entry->exit_code == EXIT_VIOLATED)
-        leave_undecided(results, entry);
-
+    discount_accepted(run, is_update, results, entry);
     if (!is_update && max_downtime_us > run->spec.header.max_downtime_us) {
         const struct summary *summary = &entry->summary;
         inherit_limit(&expected, CHECK_DOWNTIME, summary->longest_outage.length_us,

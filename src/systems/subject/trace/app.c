@@ -590,6 +590,7 @@ struct app_summary app_measure(const struct state *state) {
         .is_measured = true,
         .is_ongoing = self->has_outage || self->is_still_slow,
         .is_busy = self->downtime_us > 0 && busy_is_significant(waited_us, self->downtime_us),
+        .waited_us = waited_us,
         .is_upper_bound = is_unresolved,
         .downtime_us = is_unresolved ? gap_us : self->downtime_us,
 
