@@ -339,7 +339,7 @@ def test_a_cluster_that_cannot_fail_over_fails(cli, system):
     assert row.phases()["failover"] == "failed"
 
     # The other clusters have a majority left, or need none.
-    lacks_majority = TABLE[system].cannot_fail_over == TWO_NODES or system == "pacemaker"
+    lacks_majority = TABLE[system].cannot_fail_over == TWO_NODES or system in ("nats", "pacemaker")
     assert ("only 1 of 2 voters was left" in json.dumps(row.result)) == lacks_majority
 
     if reason := TABLE[system].logged_reason:
