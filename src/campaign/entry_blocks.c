@@ -82,7 +82,7 @@ void entry_blocks_add_setup(struct document *document, const struct results *res
 static void add_verdict(struct document *document, const struct entry *entry) {
     struct text reason = text_local(LINE_BYTES);
     describe_reason(entry, &reason);
-    if (entry->is_skipped)
+    if (entry->is_skipped || entry->expectation != EXPECTATION_NONE)
         document_add(document, BLOCK_VERDICT, "%s\t%s", entry_verdict_word(entry), reason.data);
     else
         sections_add_verdict(document, entry->exit_code, reason.data);

@@ -79,18 +79,18 @@ static bool fail_as_unknown(struct reader *reader, const char *noun, const char 
     return reader_failf(reader, "unknown %s `%s`; see `ringleader %s`", noun, word, command);
 }
 
-static bool read_name(const struct expected_file *self, const struct trace_header *header,
-                      struct reader *reader, struct expected_row *row) {
+static bool read_name(const struct expected_file *self, struct reader *reader,
+                      struct expected_row *row) {
     struct text name = text_local(WORD_BYTES);
     (void)peek_word(reader, "", &name);
 
-    if (!survey_row_name_is_valid(name.data, header)) {
+    if (!survey_row_name_is_valid(name.data, self->header)) {
         const char *names[SURVEY_FAULTS_MAX];
         size_t count = 0;
         for (; (names[count] = survey_fault_name_at((int)count)) != NULL; count++) {
             if (text_equal(names[count], name.data))
                 return reader_failf(reader, "`%s` %s", name.data,
-                                    survey_fault_unsupported_reason(name.data, header));
+                                    survey_fault_unsupported_reason(name.data, self->header));
         }
         return fail_as_unknown(reader, "row", name.data, names, count, "list faults");
     }
@@ -156,10 +156,9 @@ static bool read_term(struct reader *reader, struct expected_row *row) {
 }
 
 /* Adds the row of a line, if it has one.  On an error, sets reader->failed. */
-static void read_row(struct expected_file *self, const struct trace_header *header,
-                     struct reader *reader, uint32_t line) {
+static void read_row(struct expected_file *self, struct reader *reader, uint32_t line) {
     struct expected_row row;
-    if (!reader_has_word(reader) || !read_name(self, header, reader, &row))
+    if (!reader_has_word(reader) || !read_name(self, reader, &row))
         return;
 
     row.terms_at = reader_has_word(reader) ? reader->word_start : row.end_at;
@@ -174,7 +173,7 @@ static void read_row(struct expected_file *self, const struct trace_header *head
     self->rows[self->row_count++] = row;
 }
 
-static int parse(struct expected_file *self, size_t bytes, const struct trace_header *header) {
+static int parse(struct expected_file *self, size_t bytes) {
     const char *at = self->text, *end = at + bytes;
     struct diagnostics diagnostics;
     int errors = 0;
@@ -186,9 +185,9 @@ static int parse(struct expected_file *self, size_t bytes, const struct trace_he
         struct reader reader;
         size_t length;
         const char *text = text_next_line(&at, end, &length);
-        reader_init(&reader, text, length, header->elect.nodes);
+        reader_init(&reader, text, length, self->header->elect.nodes);
         if (!reader.failed)
-            read_row(self, header, &reader, line);
+            read_row(self, &reader, line);
         if (reader.failed)
             diagnostics_add(&diagnostics, EXIT_USAGE, line, reader.error.column,
                             reader.error.message);
@@ -229,9 +228,10 @@ int expected_file_read(struct expected_file *self, const char *path,
     size_t bytes = 0;
     memset(self, 0, sizeof *self);
     self->path = path;
+    self->header = header;
 
     enum err err = is_for_update ? output_check_replaceable(path, &info) : ERR_NONE;
     if (err == ERR_NONE)
         err = read_text(self, is_for_update, &bytes, &info);
-    return err == ERR_NONE ? parse(self, bytes, header) : diagnostics_report(err, &info);
+    return err == ERR_NONE ? parse(self, bytes) : diagnostics_report(err, &info);
 }

@@ -38,7 +38,8 @@ struct expected_row {
 };
 
 struct expected_file {
-    const char *path; /* borrowed */
+    const char *path; /* borrowed, as is `header` */
+    const struct trace_header *header;
     char text[EXPECTED_FILE_BYTES];
     int row_count;
     struct expected_row rows[EXPECTED_ROWS_MAX]; /* in the order of their lines */

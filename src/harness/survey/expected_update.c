@@ -5,23 +5,28 @@
 #include <string.h>
 
 #include "harness/survey/survey_checks.h"
+#include "campaign/table.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
 #include "runtime/session/diagnostics.h"
+#include "systems/subject/trace/setup.h"
 
 #define NEW_FILE_COMMENT "# Accepted failures and limits of each row: ringleader help expected\n"
 enum { NAME_COLS = 18, TERMS_BYTES = 1024 };
 
 /* ---- one row ---- */
 
-static int64_t choose_limit(const struct expected_row *old, enum survey_check check,
-                            int64_t value) {
+/* To keep diffs small, an old limit stays if it has at least half the margin, and is within the
+ * margin of the new one.  So does a limit of 0 that was met.  A term without a limit gets none. */
+static int64_t choose_limit(const struct expected_row *old, enum survey_check check, int64_t value,
+                            bool has_failed) {
     const bool is_listed = (old->checks & CHECK_BIT(check)) != 0;
     const int64_t old_limit = is_listed ? old->limits[check] : EXPECTED_NO_LIMIT;
-    if (value == SUMMARY_UNMEASURED || (is_listed && old_limit == EXPECTED_NO_LIMIT))
+    if (value == SUMMARY_UNMEASURED || (is_listed && old_limit == EXPECTED_NO_LIMIT) ||
+        (old_limit == 0 && value == 0 && !has_failed))
         return old_limit;
 
     const int64_t limit = survey_check_add_margin(check, value);
@@ -30,8 +35,28 @@ static int64_t choose_limit(const struct expected_row *old, enum survey_check ch
                : limit;
 }
 
-struct expected_row expected_update_row(const struct expected_row *old,
-                                        const struct entry_group *runs) {
+/* Returns how much of a failure the command line tolerates in a row that has no term for it. */
+static int64_t tolerance_of(const struct trace_header *header, enum survey_check check) {
+    const struct system_setup *setup = system_setup(header);
+    switch (check) {
+    case CHECK_STORE_LOST_WRITES:
+        return setup->max_lost.is_specified ? setup->max_lost.count : EXPECTED_NO_LIMIT;
+    case CHECK_LOST_WRITES:
+        return setup->max_lost.count;
+    case CHECK_SPLIT_BRAIN:
+        return header->programs.overlap_us;
+    case CHECK_DUPLICATE_JOBS:
+        return setup->max_duplicate_jobs;
+    case CHECK_LOST_JOBS:
+        return setup->max_lost_jobs;
+    default:
+        return 0;
+    }
+}
+
+static struct expected_row update_row(const struct trace_header *header,
+                                      const struct expected_row *old,
+                                      const struct entry_group *runs) {
     const uint32_t downtimes = CHECK_BIT(CHECK_DOWNTIME) | CHECK_BIT(CHECK_APP_DOWNTIME);
     const uint32_t accepted = expected_row_accepted(old);
     struct expected_row row = *old;
@@ -39,6 +64,7 @@ struct expected_row expected_update_row(const struct expected_row *old,
 
     for (enum survey_check check = 0; check < SURVEY_CHECK_COUNT; check++) {
         const uint32_t bit = CHECK_BIT(check);
+        const bool is_listed = (old->checks & bit) != 0;
         int64_t value = SUMMARY_UNMEASURED;
         bool has_failed = false;
         for (size_t i = 0; i < runs->count; i++) {
@@ -46,13 +72,16 @@ struct expected_row expected_update_row(const struct expected_row *old,
             has_failed |= (survey_checks_failed_in(runs->entries[i]) & bit) != 0;
         }
 
-        const bool is_listed = (old->checks & bit) != 0;
-        const bool is_held_at_zero =
-            is_listed && old->limits[check] == 0 && value <= 0 && !has_failed;
-        if (has_failed || (is_listed && (value > 0 || (accepted & bit) == 0)) ||
+        /* The row's own limit takes over from an option such as --max-lost. */
+        const int64_t tolerance = tolerance_of(header, check);
+        const bool is_tolerated_loss =
+            survey_checks[check].type == CHECK_IS_COUNT && tolerance != EXPECTED_NO_LIMIT;
+        if (has_failed || (value > 0 && (is_listed || is_tolerated_loss)) ||
             ((downtimes & bit) != 0 && value != SUMMARY_UNMEASURED)) {
             row.checks |= bit;
-            row.limits[check] = is_held_at_zero ? 0 : choose_limit(old, check, value);
+            row.limits[check] = choose_limit(old, check, value, has_failed);
+        } else if (is_listed && ((accepted & bit) == 0 || old->limits[check] < tolerance)) {
+            row.checks |= bit; /* removing it would loosen the check */
         }
     }
 
@@ -97,7 +126,7 @@ static void append_row(const struct expected_row *row, const char *terms, struct
 
 static void update_line(struct update *self, const struct expected_row *old,
                         const struct entry_group *runs) {
-    const struct expected_row row = expected_update_row(old, runs);
+    const struct expected_row row = update_row(self->file->header, old, runs);
     struct text before = text_local(TERMS_BYTES), after = text_local(TERMS_BYTES);
     expected_row_format_terms(old, &before);
     expected_row_format_terms(&row, &after);

@@ -12,11 +12,14 @@
 #include "core/checker/verdict.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
+#include "systems/subject/trace/setup.h"
 
 /* A line with one of these allows outages that --max-downtime would not. */
 #define CHECKS_OF_OUTAGES                                                                          \
     (CHECK_BIT(CHECK_NO_FAILOVER) | CHECK_BIT(CHECK_NO_RECOVERY) | CHECK_BIT(CHECK_NO_STANDBY) |   \
      CHECK_BIT(CHECK_APP_OUTAGE) | CHECK_BIT(CHECK_DOWNTIME) | CHECK_BIT(CHECK_APP_DOWNTIME))
+
+#define CHECKS_OF_RECOVERY (CHECK_BIT(CHECK_NO_RECOVERY) | CHECK_BIT(CHECK_UNHEALTHY_MEMBER))
 
 enum { REASON_BYTES = 2000 };
 
@@ -27,9 +30,7 @@ void expected_prepare_run(const struct expected_row *expected, bool is_update,
     plan->accepted_checks = is_update ? CHECKS_FAILURES : accepted;
     plan->ignores_violations = is_update;
 
-    /* A limit on the failover replaces --recover. */
-    const uint32_t masked =
-        is_update ? 0 : accepted | (expected->checks & CHECK_BIT(CHECK_FAILOVER));
+    const uint32_t masked = is_update ? 0 : accepted;
     for (enum survey_check check = 0; check < SURVEY_CHECK_COUNT; check++) {
         if ((masked & CHECK_BIT(check)) != 0 && survey_checks[check].property != NULL)
             run->spec.allowed_violations |= 1u << property_by_name(survey_checks[check].property);
@@ -37,6 +38,10 @@ void expected_prepare_run(const struct expected_row *expected, bool is_update,
 
     if (is_update || (expected->checks & CHECKS_OF_OUTAGES) != 0)
         run->spec.header.max_downtime_us = 0;
+
+    /* A store's writes are read back only on request. */
+    if ((expected->checks & CHECK_BIT(CHECK_STORE_LOST_WRITES)) != 0)
+        system_setup(&run->spec.header)->max_lost.is_specified = true;
 }
 
 /* Applies --max-downtime to a downtime for which the line has no term of its own. */
@@ -55,25 +60,20 @@ static bool is_broken(const struct campaign_run *run) {
            (run->result.violated_properties & PROPERTY_BIT(NODE_PROTOCOL)) != 0;
 }
 
-/* Writes cannot be read back from a cluster that has not recovered. */
-static bool is_accepted_as_down(const struct campaign_run *run) {
-    const struct survey_row *row = run->private_data;
-    const struct phase_evidence *recovery = &row->phase[PHASE_RECOVERY];
-    return recovery->result == PHASE_ACCEPTED && recovery->problem != PROBLEM_APP;
-}
-
-/* Returns true if the run has left nothing undecided that could have been decided. */
+/* Returns true if the run has left nothing undecided that could have been decided.  A failed
+ * recovery explains a timeout at the end, and writes cannot be read back from a cluster that does
+ * not serve. */
 static bool is_conclusive(const struct campaign_run *run) {
     const struct survey_row *row = run->private_data;
     const struct run_result *result = &run->result;
     const struct verdict *verdict = &result->verdict;
-    const bool is_all_checked = !result->leader_wait_timed_out &&
-                                !unchecked_any_required(&verdict->unchecked, verdict->required);
+    const bool is_down = (row->failed_checks & CHECK_BIT(CHECK_NO_RECOVERY)) != 0;
 
     return result->err == ERR_NONE && !result->is_uncertain &&
            verdict->counts.commands_failed == 0 &&
            survey_row_failed_phase(row) == SURVEY_PHASE_COUNT &&
-           (is_all_checked || is_accepted_as_down(run));
+           (!result->leader_wait_timed_out || (row->failed_checks & CHECKS_OF_RECOVERY) != 0) &&
+           (is_down || !unchecked_any_required(&verdict->unchecked, verdict->required));
 }
 
 /* ---- limits ---- */
@@ -157,10 +157,11 @@ static void set_verdict(struct entry *entry, int exit_code, enum run_cause cause
 /* Revises the run's own verdict where that is due to an accepted failure. */
 static void discount_accepted(const struct campaign_run *run, bool is_update,
                               struct results *results, struct entry *entry) {
-    const bool is_accepted =
-        entry->exit_code == EXIT_VIOLATED
-            ? is_update
-            : entry->exit_code == EXIT_INCONCLUSIVE && is_accepted_as_down(run);
+    const struct survey_row *row = run->private_data;
+    const bool is_accepted = entry->exit_code == EXIT_VIOLATED
+                                 ? is_update
+                                 : entry->exit_code == EXIT_INCONCLUSIVE &&
+                                       (row->failed_checks & CHECKS_OF_RECOVERY) != 0;
     if (is_accepted && is_conclusive(run)) {
         set_verdict(entry, EXIT_PASS, CAUSE_PASSED);
     } else if (is_accepted && entry->exit_code == EXIT_VIOLATED) {
@@ -222,11 +223,7 @@ void expected_check_run(const struct expected_row *line, bool is_update, int64_t
     if (entry->expectation == EXPECTATION_XFAIL || found.exceeded != 0)
         entry->metrics[SURVEY_FINGERPRINT] = SUMMARY_UNMEASURED;
 
-    /* A time within the line's limit is no failure, whatever the command line says. */
-    const uint32_t times =
-        survey_checks_failed_in(entry) & ~CHECKS_FAILURES & ~(is_update ? 0 : line->checks);
-    entry->failure_kinds = "";
-    set_kinds(results, &entry->failure_kinds, found.occurred | found.exceeded | times);
+    set_kinds(results, &entry->failure_kinds, found.occurred | found.exceeded);
     set_kinds(results, &entry->expected_kinds, accepted);
     if (reason.length > 0)
         entry->reason = results_copy_string(results, reason.data);

@@ -11,6 +11,7 @@ _Static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
 const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
     [CHECK_NO_FAILOVER] = { "no-failover", CHECK_HAS_NO_VALUE, NULL },
     [CHECK_NO_RECOVERY] = { "no-recovery", CHECK_HAS_NO_VALUE, NULL },
+    [CHECK_SLOW_RECOVERY] = { "slow-recovery", CHECK_HAS_NO_VALUE, "recovery" },
     [CHECK_NO_STANDBY] = { "no-standby", CHECK_HAS_NO_VALUE, NULL },
     [CHECK_NO_SHUTDOWN] = { "no-shutdown", CHECK_HAS_NO_VALUE, NULL },
     [CHECK_UNHEALTHY_MEMBER] = { "unhealthy-member", CHECK_HAS_NO_VALUE, "healthy-members" },
@@ -27,7 +28,7 @@ const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
     [CHECK_APP_NO_RECOVERY] = { "app-no-recovery", CHECK_HAS_NO_VALUE, NULL },
     [CHECK_DUPLICATE_JOBS] = { "duplicate-jobs", CHECK_IS_COUNT, "at-most-once" },
     [CHECK_LOST_JOBS] = { "lost-jobs", CHECK_IS_COUNT, "at-least-once" },
-    [CHECK_FAILOVER] = { "failover", CHECK_IS_TIME, "recovery" },
+    [CHECK_FAILOVER] = { "failover", CHECK_IS_TIME, NULL },
     [CHECK_DOWNTIME] = { "downtime", CHECK_IS_TIME, "downtime-limit" },
     [CHECK_APP_DOWNTIME] = { "app-downtime", CHECK_IS_TIME, NULL },
 };

@@ -217,8 +217,17 @@ static void discard_failover(struct summary *summary, int64_t pending_us) {
     summary->failover_pending_us = pending_us;
 }
 
-/* A row's times exclude its last step and the final read of a store, but lost or repeated writes
- * found there still count. */
+static void copy_split_brain(struct summary *to, const struct summary *from) {
+    to->split_brain_us = from->split_brain_us;
+    to->split_brain_nodes = from->split_brain_nodes;
+    to->is_split_instantaneous = from->is_split_instantaneous;
+    to->is_ongoing[SUMMARY_SPLIT_BRAIN] = from->is_ongoing[SUMMARY_SPLIT_BRAIN];
+    to->is_busy[SUMMARY_SPLIT_BRAIN] = from->is_busy[SUMMARY_SPLIT_BRAIN];
+    to->waited_us[SUMMARY_SPLIT_BRAIN] = from->waited_us[SUMMARY_SPLIT_BRAIN];
+}
+
+/* A row's times exclude its last step and the final read of a store, but the failures found there
+ * still count. */
 static void set_metrics(const struct survey_row *row, struct entry *entry) {
     struct summary *summary = &entry->summary;
     if (survey_row_has_last_step(row) ||
@@ -229,6 +238,8 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
         summary->machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
         if (entry->exit_code != EXIT_PASS || entry->failure_kinds[0] != '\0')
             summary->jobs = full_run.jobs;
+        if ((survey_checks_failed_in(entry) & CHECK_BIT(CHECK_SPLIT_BRAIN)) != 0)
+            copy_split_brain(summary, &full_run);
         entry->metrics[SURVEY_LAST_STEP_US] = survey_row_final_takeover_us(row);
     }
 

@@ -132,8 +132,9 @@ static int conclude(const struct results *results, struct text *reason) {
         xfailed += group.worst->expectation == EXPECTATION_XFAIL;
     }
     if (tested == 0) {
+        /* A shard may have only rows that are skipped.  The merged result is checked again. */
         text_append(reason, "nothing was tested");
-        return EXIT_INCONCLUSIVE;
+        return results->shard.count > 1 ? EXIT_PASS : EXIT_INCONCLUSIVE;
     }
 
     struct text problems = text_local(ROW_BYTES);

@@ -184,7 +184,7 @@ static int64_t deadline_us(const struct row_step *self, const struct phase_evide
            time_min(cpu_wait_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
 }
 
-/* Returns the kinds of failure of a phase that has missed its deadline. */
+/* Returns the kind of failure of a phase that has missed its deadline. */
 static uint32_t missed_checks(const struct row_step *self, const struct phase_evidence *phase) {
     switch (phase - self->row->phase) {
     case PHASE_BASELINE:
@@ -196,19 +196,17 @@ static uint32_t missed_checks(const struct row_step *self, const struct phase_ev
     case PHASE_LAST_STEP:
         return CHECK_BIT(CHECK_NO_STANDBY);
     default:
-        if (phase->problem != PROBLEM_UNHEALTHY)
-            return CHECK_BIT(CHECK_NO_RECOVERY);
-        return CHECK_BIT(CHECK_UNHEALTHY_MEMBER) |
-               (summary_of(self->state, self->now_us).is_ongoing[SUMMARY_DOWNTIME]
-                    ? CHECK_BIT(CHECK_NO_RECOVERY)
-                    : 0);
+        return phase->problem == PROBLEM_UNHEALTHY &&
+                       !summary_of(self->state, self->now_us).is_ongoing[SUMMARY_DOWNTIME]
+                   ? CHECK_BIT(CHECK_UNHEALTHY_MEMBER)
+                   : CHECK_BIT(CHECK_NO_RECOVERY);
     }
 }
 
-/* Ends a phase whose deadline has passed.  The phase fails if the deadline was configured, and is
- * inconclusive if it was assumed. */
-static bool end_phase_at_deadline(const struct row_step *self, struct phase_evidence *phase,
-                                  enum phase_problem problem) {
+/* Records the problem of a phase whose deadline has passed.  Returns true if that is a failure,
+ * which it is not if the deadline was only assumed. */
+static bool record_problem(const struct row_step *self, struct phase_evidence *phase,
+                           enum phase_problem problem) {
     const bool is_deadline_configured =
         self->setup->configured_wait_timeout_us > 0 || !self->setup->is_failover_assumed;
     /* A service's lease says nothing about how long its store takes to restart. */
@@ -221,9 +219,27 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
         cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us &&
         ((problem == PROBLEM_UNHEALTHY && !self->system->has_store) ||
          !health_is_any_client_served(self->state, HEALTH_PERSISTENT_US, self->now_us));
-    return is_deadline_configured && !awaits_store && !phase->was_overloaded
+    return is_deadline_configured && !awaits_store && !phase->was_overloaded;
+}
+
+static bool end_phase_at_deadline(const struct row_step *self, struct phase_evidence *phase,
+                                  enum phase_problem problem) {
+    return record_problem(self, phase, problem)
                ? fail_phase(self, phase, missed_checks(self, phase))
                : end_phase(self, phase, PHASE_INCONCLUSIVE);
+}
+
+/* Returns true, and records the failure, if the cluster serves without a member, and that is
+ * accepted.  The phase then goes on to check the application. */
+static bool tolerates_member(const struct row_step *self, struct phase_evidence *phase,
+                             enum phase_problem problem) {
+    const uint32_t checks = CHECK_BIT(CHECK_UNHEALTHY_MEMBER);
+    if (!accepts(self, checks) || !record_problem(self, phase, problem) ||
+        missed_checks(self, phase) != checks)
+        return false;
+
+    self->row->failed_checks |= checks;
+    return true;
 }
 
 /* ---- waiting for evidence ---- */
@@ -363,7 +379,8 @@ static bool await_app(const struct row_step *self, struct phase_evidence *phase)
                      ? time_plus(phase->cluster_recovered_us, app->recovery_limit_us)
                      : TIME_DISTANT_PAST);
     if (!app->is_present || app->condition == APP_RECOVERED)
-        return end_phase(self, phase, PHASE_PASSED);
+        return end_phase(self, phase,
+                         phase->problem == PROBLEM_NONE ? PHASE_PASSED : PHASE_ACCEPTED);
     if (self->now_us < last_us)
         return wait_for(self, "your application to recover", TIME_NEVER);
 
@@ -424,10 +441,14 @@ static bool await_goal(const struct row_step *self, struct phase_evidence *phase
         phase->node_health[node] = *health_of(self->state, node);
     phase->checked_nodes =
         self->system->has_store ? state_instances(self->state) : self->system->system_nodes;
-    if (!is_met)
-        return end_phase_at_deadline(self, phase, diagnose_problem(self, phase, is_served));
+    if (is_met) {
+        record_unhealthy(self, phase, SET_EMPTY);
+    } else {
+        const enum phase_problem problem = diagnose_problem(self, phase, is_served);
+        if (!tolerates_member(self, phase, problem))
+            return end_phase_at_deadline(self, phase, problem);
+    }
 
-    record_unhealthy(self, phase, SET_EMPTY);
     phase->cluster_recovered_us = self->now_us;
     return await_app(self, phase);
 }
@@ -980,12 +1001,13 @@ static step_function *const *const sequences[] = {
 };
 
 /* A phase that does not pass ends the row.  The failover phase is an exception, so that lost writes
- * are still counted.  So is an accepted failure, unless the cluster has not recovered. */
-static bool ends_row(const struct phase_evidence *phase, enum survey_phase which) {
+ * are still counted.  So is an accepted failure, unless service has not resumed. */
+static bool ends_row(const struct survey_row *self, enum survey_phase which) {
+    const struct phase_evidence *phase = &self->phase[which];
     if (which == PHASE_FAILOVER)
         return false;
     if (phase->result == PHASE_ACCEPTED)
-        return which == PHASE_RECOVERY && phase->problem != PROBLEM_APP;
+        return (self->failed_checks & CHECK_BIT(CHECK_NO_RECOVERY)) != 0;
     return phase->problem != PROBLEM_NONE ||
            (phase->until_us > 0 && phase->result == PHASE_NOT_REACHED);
 }
@@ -993,7 +1015,7 @@ static bool ends_row(const struct phase_evidence *phase, enum survey_phase which
 /* Returns the current step, or NULL at the end. */
 static step_function *current_step(const struct survey_row *self) {
     for (enum survey_phase i = 0; i < SURVEY_PHASE_COUNT; i++) {
-        if (ends_row(&self->phase[i], i))
+        if (ends_row(self, i))
             return NULL;
     }
 

@@ -8,9 +8,11 @@
 #include "harness/survey/expected_update.h"
 #include "harness/survey/survey_results.h"
 #include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
 
 #include "unit/test.h"
 
+static struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
 static struct results results;
 static char content[2000], changes[2000];
 
@@ -29,7 +31,6 @@ static struct entry *add_run(const char *row, double downtime_s, int lost, const
 /* Updates a file that holds `before`, and clears the results.  Sets `content` and `changes`. */
 static void update(const char *before, size_t repeats) {
     static struct expected_file file;
-    static struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
     char path[] = "/tmp/ringleader-expected-XXXXXX";
     FILE *stream = fdopen(mkstemp(path), "w");
     fputs(before, stream);
@@ -95,6 +96,16 @@ TEST(a_limit_stays_while_it_is_close_and_a_bare_name_gets_none) {
     add_run("pause", 4, 0, "");
     update("kill downtime<=5s\npause downtime<=1m\n", 1);
     EXPECT_TEXT(content, "kill downtime<=9s\npause downtime<=9s\n");
+}
+
+TEST(a_loose_option_is_replaced_by_limits_and_removes_none) {
+    system_setup(&header)->max_lost.count = 1000;
+    add_run("kill", 4, 0, "");
+    add_run("pause", 4, 20, "");
+    update("kill lost-writes<=5 downtime<=9s\n", 1);
+    system_setup(&header)->max_lost.count = 0;
+    EXPECT_TEXT(content, "kill lost-writes<=5 downtime<=9s\n"
+                         "pause               lost-writes<=40  downtime<=9s\n");
 }
 
 TEST(a_row_without_a_full_result_changes_nothing) {

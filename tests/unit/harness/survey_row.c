@@ -68,7 +68,7 @@ static int64_t now_us, latency_us, busy_us;
 static struct scenario script;
 static int script_line;
 static bool has_ended;
-static bool has_no_effect, loses_writes;
+static bool has_no_effect, loses_writes, is_unread;
 
 static int fact_count;
 static struct fact {
@@ -379,6 +379,7 @@ static void read_setting(const char *word, int64_t us) {
 
     if (text_equal(word, "claims"))
         system_setup(&header)->works[0] = '\0';
+    is_unread |= text_equal(word, "unread");
     loses_writes |= text_equal(word, "loses");
     system_setup(&header)->has_external_client &= !text_equal(word, "inside");
     system_setup(&header)->is_failover_assumed |= text_equal(word, "assumed");
@@ -394,7 +395,7 @@ static void read_setting(const char *word, int64_t us) {
 
 static void read_facts(const char *at) {
     busy_us = latency_us = 0;
-    for (fact_count = 0, loses_writes = has_no_effect = false; *at != '\0';
+    for (fact_count = 0, loses_writes = has_no_effect = is_unread = false; *at != '\0';
          at += strcspn(at, ",")) {
         char first[16] = "", second[16] = "", times[16] = "";
         at++;
@@ -444,7 +445,7 @@ static void begin_database(void) {
 static void end_run(void) {
     struct event read = system_event_of(SYSTEM_EVENT_READ, NODE_NONE);
     system_event(&read)->checked_until_us = now_us;
-    if (system_setup(&header)->has_clients) {
+    if (system_setup(&header)->has_clients && !is_unread) {
         const struct command command = system_command_make(SYSTEM_COMMAND_READ);
         execute(&command);
         put(read);
@@ -767,10 +768,11 @@ TEST(an_instance_in_a_crash_loop_has_not_recovered_unless_all_standbys_exit) {
 /* ---- the table ---- */
 
 TEST(the_last_step_has_its_own_column) {
-    SCRIPT(cells, "kill: B works 5, A succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
-                  "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
-                  "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | 5.0 s | FAIL\n"
-                  "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
+    SCRIPT(cells,
+           "kill: B works 5, A succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
+           "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
+           "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 2.2 s+ | 5.0 s | FAIL\n"
+           "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
 }
 
 /* ---- messages and advice ---- */
@@ -1042,6 +1044,23 @@ TEST(an_accepted_failure_does_not_hide_a_later_one) {
         "db repeated-failover [no-failover]: A leads 47..57, K writes 47..57 => FAIL: in round "
         "2, after the fault of A, the steady state did not return [...]\n");
     EXPECT_TEXT(entry->details, "[...]\nround 1 xfailed\n[...]");
+}
+
+TEST(a_row_goes_on_without_a_member_whose_failure_is_accepted) {
+    SCRIPT(
+        describe_verdict,
+        "db kill [unhealthy-member]: B leads 2, K writes 2, A differs => XFAIL: [...]\n"
+        "db kill [unhealthy-member]: unread, B leads 2, K writes 2, A differs => INCONCLUSIVE: "
+        "[...]\n"
+        "db kill [no-failover no-recovery]: unread => XFAIL: [...]\n"
+        "kill [unhealthy-member]: lease 5, B works 5, A loops 9 => FAIL: [...]no-standby was not "
+        "expected\n");
+}
+
+TEST(a_limit_covers_the_last_step) {
+    SCRIPT(describe_verdict, "reset [split-brain<=1s]: lease 5, A works, B succeeds 5, C succeeds "
+                             "5 => FAIL: split-brain [...], "
+                             "expected at most 1.0 s\n");
 }
 
 TEST(an_inconclusive_row_is_never_accepted) {

@@ -270,7 +270,8 @@ static void describe_result(const struct finished_run *run, struct text *notes,
         if (work->overlap_count > 1)
             text_appendf(notes, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
         work_describe_overlap(work, &worst, notes);
-        text_append(notes, run->exit_code == EXIT_PASS
+        text_append(notes, run->exit_code == EXIT_PASS &&
+                                   run->summary->split_brain_us <= run->header->programs.overlap_us
                                ? ". To treat that as a failure, use --overlap 0.\n"
                                : ".\n");
     }
