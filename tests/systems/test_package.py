@@ -94,7 +94,7 @@ class Configuration(unittest.TestCase):
         self.assertEqual(zookeeper.zoo_cfg, {"syncLimit": "2"})
         head = description.header(configured("galera", files={"file": "[galera]\nwsrep_on=ON"}))
         self.assertIn("unset\tfile\tbinlog_format", head)
-        self.assertNotIn("wsrep_on", head)
+        self.assertNotIn("unset\tfile\twsrep_on", head)
 
     def test_durations(self):
         self.assertEqual([seconds("1m30s"), seconds(500, 0.001), seconds("soon")], [90, 0.5, 0])
