@@ -157,7 +157,7 @@ static bool read_term(struct reader *reader, struct expected_row *row) {
 
 /* Adds the row of a line, if it has one.  On an error, sets reader->failed. */
 static void read_row(struct expected_file *self, struct reader *reader, uint32_t line) {
-    struct expected_row row;
+    struct expected_row row = { 0 };
     if (!reader_has_word(reader) || !read_name(self, reader, &row))
         return;
 

@@ -15,6 +15,6 @@ void expected_prepare_run(const struct expected_row *expected, bool is_update,
 
 /* Sets the verdict of the run's entry: FAIL for an exceeded limit, or XFAIL or XPASS.  For an
  * update, every conclusive run passes.  max_downtime_us is that of the command line, or 0. */
-void expected_check_run(const struct expected_row *expected, bool is_update,
-                        int64_t max_downtime_us, const struct campaign_run *run,
-                        struct results *results, struct entry *entry);
+void expected_check_run(const struct expected_row *line, bool is_update, int64_t max_downtime_us,
+                        const struct campaign_run *run, struct results *results,
+                        struct entry *entry);

@@ -14,6 +14,7 @@
 #include "campaign/run_entry.h"
 #include "campaign/table.h"
 #include "core/base/hash.h"
+#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/checker/verdict.h"
 #include "core/trace/property.h"
@@ -334,7 +335,11 @@ static int64_t fingerprint_of(const struct campaign_run *run, const struct entry
         has_app_outage ? app_connections_main_symptom(&app->connections) : CONNECTION_NONE,
         has_app_outage ? hash_without_numbers(app->error) : 0,
     };
-    return (int64_t)(hash_bytes((const char *)facts, sizeof facts) >> FINGERPRINT_SHIFT);
+
+    struct text text = text_local(DESCRIPTION_BYTES);
+    for (size_t i = 0; i < COUNT_OF(facts); i++)
+        text_appendf(&text, "%llu ", (unsigned long long)facts[i]);
+    return (int64_t)(hash_string(text.data) >> FINGERPRINT_SHIFT);
 }
 
 /* Returns true if the run needs an explanation below the table. */

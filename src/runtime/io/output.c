@@ -145,7 +145,7 @@ static const char *begin_replacement(struct replacement *self, const char *path)
 }
 
 enum err output_check_replaceable(const char *path, struct err_info *info) {
-    struct replacement file;
+    struct replacement file = { .temp_fd = -1 };
     const char *reason = begin_replacement(&file, path);
     if (reason != NULL)
         return output_error(path, ERR_WRITE, reason, info);
@@ -156,7 +156,7 @@ enum err output_check_replaceable(const char *path, struct err_info *info) {
 }
 
 enum err output_replace(const char *path, const char *content, struct err_info *info) {
-    struct replacement file;
+    struct replacement file = { .temp_fd = -1 };
     const char *reason = begin_replacement(&file, path);
     if (reason != NULL)
         return output_error(path, ERR_WRITE, reason, info);
