@@ -132,9 +132,8 @@ static int conclude(const struct results *results, struct text *reason) {
         xfailed += group.worst->expectation == EXPECTATION_XFAIL;
     }
     if (tested == 0) {
-        /* A shard may have only rows that are skipped.  The merged result is checked again. */
         text_append(reason, "nothing was tested");
-        return results->shard.count > 1 ? EXIT_PASS : EXIT_INCONCLUSIVE;
+        return EXIT_INCONCLUSIVE;
     }
 
     struct text problems = text_local(ROW_BYTES);
