@@ -130,16 +130,19 @@ static void describe_checks(uint32_t checks, const struct expected_row *expected
 
         const int64_t value = survey_check_value(check, entry);
         text_appendf(out, "%s%s", out->length > 0 ? "; " : "", survey_checks[check].name);
+        const struct short_text measured = survey_check_format(check, value);
+        const int64_t limit = expected->limits[check];
+        const bool hides_excess = (expected->checks & CHECK_BIT(check)) != 0 && value > limit &&
+                                  text_equal(measured.data, survey_check_format(check, limit).data);
         if (value > 0)
-            text_appendf(out, " %s", survey_check_format(check, value).data);
+            text_appendf(out, " %s%s", hides_excess ? "just over " : "", measured.data);
 
         if ((expected->checks & CHECK_BIT(check)) == 0)
             text_append(out, value > 0 ? ", expected none" : " was not expected");
-        else if (expected->limits[check] == EXPECTED_NO_LIMIT)
+        else if (limit == EXPECTED_NO_LIMIT)
             text_append(out, ", as expected");
         else
-            text_appendf(out, ", expected at most %s",
-                         survey_check_format(check, expected->limits[check]).data);
+            text_appendf(out, ", expected at most %s", survey_check_format(check, limit).data);
     }
 }
 

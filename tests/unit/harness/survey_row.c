@@ -1005,20 +1005,22 @@ TEST(only_the_listed_kinds_of_failure_are_accepted) {
 }
 
 TEST(a_limit_applies_to_failing_and_passing_rows_and_gives_both_values) {
-    SCRIPT(describe_verdict,
-           "db kill [downtime<=5s failover<=5s]: B leads 4, K writes 4 => PASS\n"
-           "db kill [downtime<=3s]: B leads 4, K writes 4 => FAIL: downtime 4.[...] s, expected at "
-           "most 3.0 s\n"
-           "db kill [failover<=3s]: B leads 4, K writes 4 => FAIL: failover [...]\n"
-           "db kill [lost-writes<=1]: loses, B leads 4, K writes 4 => XFAIL: lost-writes 1, "
-           "expected at most 1\n"
-           "db kill [lost-writes<=0]: loses, B leads 4, K writes 4 => FAIL: lost-writes 1, "
-           "expected at most 0\n"
-           "db kill [lost-writes<=0]: B leads 4, K writes 4 => PASS\n"
-           "partition [split-brain<=1m]: lease 5, A works 0..9, B works 5, A succeeds 5 => XFAIL: "
-           "split-brain [...]\n"
-           "partition [split-brain<=1s]: lease 5, A works 0..9, B works 5, A succeeds 5 => FAIL: "
-           "split-brain [...] s, expected at most 1.0 s\n");
+    SCRIPT(
+        describe_verdict,
+        "db kill [downtime<=5s failover<=5s]: B leads 4, K writes 4 => PASS\n"
+        "db kill [downtime<=3s]: B leads 4, K writes 4 => FAIL: downtime 4.[...] s, expected at "
+        "most 3.0 s\n"
+        "db kill [downtime<=3.99s]: B leads 4, K writes 4 => FAIL: downtime just over 4.0 s[...]\n"
+        "db kill [failover<=3s]: B leads 4, K writes 4 => FAIL: failover [...]\n"
+        "db kill [lost-writes<=1]: loses, B leads 4, K writes 4 => XFAIL: lost-writes 1, "
+        "expected at most 1\n"
+        "db kill [lost-writes<=0]: loses, B leads 4, K writes 4 => FAIL: lost-writes 1, "
+        "expected at most 0\n"
+        "db kill [lost-writes<=0]: B leads 4, K writes 4 => PASS\n"
+        "partition [split-brain<=1m]: lease 5, A works 0..9, B works 5, A succeeds 5 => XFAIL: "
+        "split-brain [...]\n"
+        "partition [split-brain<=1s]: lease 5, A works 0..9, B works 5, A succeeds 5 => FAIL: "
+        "split-brain [...] s, expected at most 1.0 s\n");
 }
 
 TEST(a_line_replaces_max_downtime_only_for_what_it_names) {
