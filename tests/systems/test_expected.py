@@ -100,5 +100,10 @@ def test_errors_have_their_position_and_start_nothing(cli):
     assert "unknown row `partiton`; did you mean `partition`?" in done.stderr
     assert "\x1b" not in done.stderr
 
+    (cli.directory / "known").write_text("kill app-downtime<=5s\n")
+    unmeasured = cli(f"survey {FORGETFUL}")
+    assert unmeasured.returncode == USAGE
+    assert "known:1:6: `app-downtime` requires an application" in unmeasured.stderr
+
     missing = cli(f"survey --expected missing -- {NOTEBOOK}")
     assert (missing.returncode, "add --update" in missing.stderr) == (USAGE, True)

@@ -128,7 +128,8 @@ static bool read_limit(struct reader *reader, enum survey_check check, const cha
            reader_failf(reader, "expected `%s<=N`, where N is a whole number", info->name);
 }
 
-static bool read_term(struct reader *reader, struct expected_row *row) {
+static bool read_term(const struct expected_file *self, struct reader *reader,
+                      struct expected_row *row) {
     if (reader_word_equals(reader, SKIP_TERM)) {
         row->is_skipped = true;
         return true;
@@ -150,6 +151,11 @@ static bool read_term(struct reader *reader, struct expected_row *row) {
     if ((row->checks & CHECK_BIT(check)) != 0)
         return reader_failf(reader, "`%s` is given twice", name.data);
 
+    /* Otherwise a limit would seem to hold although nothing measures it. */
+    const char *missing = survey_check_missing_input(check, self->header);
+    if (missing != NULL)
+        return reader_failf(reader, "`%s` requires %s", name.data, missing);
+
     row->checks |= CHECK_BIT(check);
     return read_limit(reader, check, reader->text + limit_at, reader->word_end - limit_at,
                       &row->limits[check]);
@@ -162,7 +168,7 @@ static void read_row(struct expected_file *self, struct reader *reader, uint32_t
         return;
 
     row.terms_at = reader_has_word(reader) ? reader->word_start : row.end_at;
-    for (; reader_has_word(reader) && read_term(reader, &row); skip_word(reader))
+    for (; reader_has_word(reader) && read_term(self, reader, &row); skip_word(reader))
         row.end_at = reader->word_end;
 
     const size_t line_at = (size_t)(reader->text - self->text);

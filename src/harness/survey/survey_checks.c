@@ -3,34 +3,38 @@
 
 #include "core/base/time.h"
 #include "core/trace/summary.h"
+#include "systems/subject/trace/setup.h"
 
 enum { MARGIN_S = 3, MARGIN_COUNT = 10 };
 
 _Static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
 
 const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
-    [CHECK_NO_FAILOVER] = { "no-failover", CHECK_HAS_NO_VALUE, NULL },
-    [CHECK_NO_RECOVERY] = { "no-recovery", CHECK_HAS_NO_VALUE, NULL },
-    [CHECK_SLOW_RECOVERY] = { "slow-recovery", CHECK_HAS_NO_VALUE, "recovery" },
-    [CHECK_NO_STANDBY] = { "no-standby", CHECK_HAS_NO_VALUE, NULL },
-    [CHECK_NO_SHUTDOWN] = { "no-shutdown", CHECK_HAS_NO_VALUE, NULL },
-    [CHECK_UNHEALTHY_MEMBER] = { "unhealthy-member", CHECK_HAS_NO_VALUE, "healthy-members" },
-    [CHECK_LOST_WRITES] = { "lost-writes", CHECK_IS_COUNT, "durability" },
-    [CHECK_SPLIT_BRAIN] = { "split-brain", CHECK_IS_TIME, "single-leader" },
-    [CHECK_SHARED_TERM] = { "shared-term", CHECK_HAS_NO_VALUE, "election-safety" },
-    [CHECK_TERM_REGRESSION] = { "term-regression", CHECK_HAS_NO_VALUE, "vote-and-term" },
-    [CHECK_STALE_READS] = { "stale-reads", CHECK_HAS_NO_VALUE, "fresh-reads" },
-    [CHECK_STALE_TOKEN] = { "stale-token", CHECK_HAS_NO_VALUE, "rising-tokens" },
-    [CHECK_REPEATED_JOBS] = { "repeated-jobs", CHECK_IS_COUNT, "at-most-once" },
-    [CHECK_SKIPPED_JOBS] = { "skipped-jobs", CHECK_IS_COUNT, "at-least-once" },
-    [CHECK_STORE_LOST_WRITES] = { "store-lost-writes", CHECK_IS_COUNT, "store-durability" },
-    [CHECK_APP_OUTAGE] = { "app-outage", CHECK_HAS_NO_VALUE, "application" },
-    [CHECK_APP_NO_RECOVERY] = { "app-no-recovery", CHECK_HAS_NO_VALUE, NULL },
-    [CHECK_DUPLICATE_JOBS] = { "duplicate-jobs", CHECK_IS_COUNT, "at-most-once" },
-    [CHECK_LOST_JOBS] = { "lost-jobs", CHECK_IS_COUNT, "at-least-once" },
-    [CHECK_FAILOVER] = { "failover", CHECK_IS_TIME, NULL },
-    [CHECK_DOWNTIME] = { "downtime", CHECK_IS_TIME, "downtime-limit" },
-    [CHECK_APP_DOWNTIME] = { "app-downtime", CHECK_IS_TIME, NULL },
+    [CHECK_NO_FAILOVER] = { "no-failover", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
+    [CHECK_NO_RECOVERY] = { "no-recovery", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
+    [CHECK_SLOW_RECOVERY] = { "slow-recovery", CHECK_HAS_NO_VALUE, "recovery", NEEDS_NOTHING },
+    [CHECK_NO_STANDBY] = { "no-standby", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
+    [CHECK_NO_SHUTDOWN] = { "no-shutdown", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
+    [CHECK_UNHEALTHY_MEMBER] = { "unhealthy-member", CHECK_HAS_NO_VALUE, "healthy-members",
+                                 NEEDS_NOTHING },
+    [CHECK_LOST_WRITES] = { "lost-writes", CHECK_IS_COUNT, "durability", NEEDS_NOTHING },
+    [CHECK_SPLIT_BRAIN] = { "split-brain", CHECK_IS_TIME, "single-leader", NEEDS_NOTHING },
+    [CHECK_SHARED_TERM] = { "shared-term", CHECK_HAS_NO_VALUE, "election-safety", NEEDS_NOTHING },
+    [CHECK_TERM_REGRESSION] = { "term-regression", CHECK_HAS_NO_VALUE, "vote-and-term",
+                                NEEDS_NOTHING },
+    [CHECK_STALE_READS] = { "stale-reads", CHECK_HAS_NO_VALUE, "fresh-reads", NEEDS_NOTHING },
+    [CHECK_STALE_TOKEN] = { "stale-token", CHECK_HAS_NO_VALUE, "rising-tokens", NEEDS_NOTHING },
+    [CHECK_REPEATED_JOBS] = { "repeated-jobs", CHECK_IS_COUNT, "at-most-once", NEEDS_SERVICE_JOBS },
+    [CHECK_SKIPPED_JOBS] = { "skipped-jobs", CHECK_IS_COUNT, "at-least-once", NEEDS_SERVICE_JOBS },
+    [CHECK_STORE_LOST_WRITES] = { "store-lost-writes", CHECK_IS_COUNT, "store-durability",
+                                  NEEDS_STORE },
+    [CHECK_APP_OUTAGE] = { "app-outage", CHECK_HAS_NO_VALUE, "application", NEEDS_APP },
+    [CHECK_APP_NO_RECOVERY] = { "app-no-recovery", CHECK_HAS_NO_VALUE, NULL, NEEDS_APP },
+    [CHECK_DUPLICATE_JOBS] = { "duplicate-jobs", CHECK_IS_COUNT, "at-most-once", NEEDS_APP_JOBS },
+    [CHECK_LOST_JOBS] = { "lost-jobs", CHECK_IS_COUNT, "at-least-once", NEEDS_APP_JOBS },
+    [CHECK_FAILOVER] = { "failover", CHECK_IS_TIME, NULL, NEEDS_NOTHING },
+    [CHECK_DOWNTIME] = { "downtime", CHECK_IS_TIME, "downtime-limit", NEEDS_NOTHING },
+    [CHECK_APP_DOWNTIME] = { "app-downtime", CHECK_IS_TIME, NULL, NEEDS_APP },
 };
 
 enum survey_check survey_check_find(const char *name) {
@@ -38,6 +42,27 @@ enum survey_check survey_check_find(const char *name) {
     while (check < SURVEY_CHECK_COUNT && !text_equal(survey_checks[check].name, name))
         check++;
     return check;
+}
+
+const char *survey_check_missing_input(enum survey_check check, const struct trace_header *header) {
+    const struct system_setup *setup = system_setup(header);
+    switch (survey_checks[check].needs) {
+    case NEEDS_STORE:
+        return setup->store_node_count > 0 ? NULL : "--store";
+    case NEEDS_SERVICE_JOBS:
+        return !setup->has_app && setup->groups.has_job
+                   ? NULL
+                   : "a service whose pattern has a group named `job` (ringleader help locks)";
+    case NEEDS_APP:
+        return setup->has_app ? NULL : "an application (ringleader help applications)";
+    case NEEDS_APP_JOBS:
+        return setup->has_app && setup->groups.has_job
+                   ? NULL
+                   : "an application whose pattern has a group named `job` (ringleader help "
+                     "applications)";
+    default:
+        return NULL;
+    }
 }
 
 void survey_checks_append_lines(uint32_t checks, struct text *out) {

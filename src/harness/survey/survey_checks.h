@@ -7,6 +7,7 @@
 
 #include "campaign/results.h"
 #include "core/base/text.h"
+#include "core/trace/header.h"
 
 /* In the order in which they are printed. */
 enum survey_check {
@@ -45,12 +46,15 @@ struct survey_check_info {
     const char *name; /* "lost-writes" */
     enum { CHECK_HAS_NO_VALUE, CHECK_IS_TIME, CHECK_IS_COUNT } type;
     const char *property; /* name of the property that it violates, or NULL */
+    enum { NEEDS_NOTHING, NEEDS_STORE, NEEDS_SERVICE_JOBS, NEEDS_APP, NEEDS_APP_JOBS } needs;
 };
 
 extern const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT];
 
 /* Returns the check with this name, or SURVEY_CHECK_COUNT. */
 enum survey_check survey_check_find(const char *name);
+/* Returns what a survey of `header` lacks to measure the check, such as "--store", or NULL. */
+const char *survey_check_missing_input(enum survey_check check, const struct trace_header *header);
 /* Appends the names of a set, each followed by a newline. */
 void survey_checks_append_lines(uint32_t checks, struct text *out);
 /* The inverse of survey_checks_append_lines().  Ignores unknown names. */
