@@ -47,7 +47,7 @@ enum err output_check_dir_writable(const char *path, struct err_info *info);
 enum err output_check_replaceable(const char *path, struct err_info *info);
 /* Creates or replaces a regular file atomically: after an error or a crash it has its old content.
  * Keeps its mode, and follows symbolic links.  Error: ERR_WRITE. */
-enum err output_replace(const char *path, const char *content, struct err_info *info);
+enum err output_replace(const char *path, const struct text *content, struct err_info *info);
 /* Creates the missing parent directories of `path`.  Errors surface when `path` itself is created.
  */
 void output_make_parents(const char *path, mode_t mode);

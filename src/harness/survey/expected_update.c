@@ -199,7 +199,7 @@ int expected_update_file(const struct expected_file *file, bool may_write,
     if (self->content.truncated)
         err = output_error(file->path, ERR_WRITE, "it would be too large", &info);
     else if (self->changes.length > 0 && may_write)
-        err = output_replace(file->path, self->content.data, &info);
+        err = output_replace(file->path, &self->content, &info);
 
     if (self->changes.length == 0)
         text_appendf(out, "Nothing changed in %s.\n", file->path);

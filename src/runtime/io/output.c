@@ -155,15 +155,15 @@ enum err output_check_replaceable(const char *path, struct err_info *info) {
     return ERR_NONE;
 }
 
-enum err output_replace(const char *path, const char *content, struct err_info *info) {
+enum err output_replace(const char *path, const struct text *content, struct err_info *info) {
     struct replacement file = { .temp_fd = -1 };
     const char *reason = begin_replacement(&file, path);
     if (reason != NULL)
         return output_error(path, ERR_WRITE, reason, info);
 
-    const size_t bytes = strlen(content);
     errno = ENOSPC; /* reported for a short write */
-    if (write(file.temp_fd, content, bytes) != (ssize_t)bytes || fsync(file.temp_fd) != 0)
+    if (write(file.temp_fd, content->data, content->length) != (ssize_t)content->length ||
+        fsync(file.temp_fd) != 0)
         reason = strerror(errno);
     if (close(file.temp_fd) != 0 || (reason == NULL && rename(file.temp_path, file.path) != 0))
         reason = strerror(errno);

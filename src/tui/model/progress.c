@@ -1,13 +1,8 @@
 /* Reads and writes the progress file, which has one scenario name per line. */
 #include "tui/model/progress.h"
 
-#include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "core/base/require.h"
@@ -78,18 +73,17 @@ const char *progress_lesson_to_begin(void) {
     return builtins[lesson < 0 ? 0 : lesson].name;
 }
 
-/* Writes `text` to `path`; `flags` is O_APPEND or O_EXCL.  Creates missing directories with mode
- * 0700, as XDG requires.  Returns NULL or an error message. */
-static const char *write_progress(const char *path, int flags, const struct text *text) {
-    output_make_parents(path, 0700);
+/* Creates missing directories with mode 0700, as XDG requires.  A lesson is not interrupted for a
+ * file that cannot be written, so errors are ignored. */
+static void append_progress(const struct text *text) {
+    output_make_parents(progress.path, 0700);
 
-    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | flags, 0666);
+    const int fd = open(progress.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (fd < 0)
-        return strerror(errno);
+        return;
 
-    errno = ENOSPC; /* reported for a short write */
-    const bool is_complete = write(fd, text->data, text->length) == (ssize_t)text->length;
-    return close(fd) == 0 && is_complete ? NULL : strerror(errno);
+    (void)!write(fd, text->data, text->length);
+    (void)close(fd);
 }
 
 void progress_mark_finished(const struct builtin *scenario) {
@@ -107,7 +101,7 @@ void progress_mark_finished(const struct builtin *scenario) {
     if (progress.end > progress.bytes && progress.end[-1] != '\n')
         text_append(&line, "\n");
     text_appendf(&line, "%s\n", scenario->name);
-    write_progress(progress.path, O_APPEND, &line);
+    append_progress(&line);
 }
 
 void progress_reset(struct dashboard *d) {
@@ -117,21 +111,12 @@ void progress_reset(struct dashboard *d) {
     const char *error = read_progress(&kept);
     memset(done, 0, sizeof done);
 
-    /* If lines were removed, replace the file atomically. */
-    if (progress.bytes + kept.length < progress.end) {
-        /* The temporary name is the path, a dot and the time in seconds. */
-        char temp_path[PATH_MAX + 24];
-        ENSURE(text_format_exact(temp_path, sizeof temp_path, "%s.%lld", progress.path,
-                                 (long long)time(NULL)));
-        error = write_progress(temp_path, O_EXCL, &kept);
-        if (error == NULL && rename(temp_path, progress.path) != 0)
-            error = strerror(errno);
-        if (error != NULL)
-            unlink(temp_path);
-    }
-
-    if (error == NULL)
-        status_message_info(d, "your progress is reset: no lesson is done");
-    else
+    struct err_info info;
+    const bool has_removed_lines = progress.bytes + kept.length < progress.end;
+    if (has_removed_lines && output_replace(progress.path, &kept, &info) != ERR_NONE)
+        status_message_error(d, "%s", info.text);
+    else if (!has_removed_lines && error != NULL)
         status_message_error(d, "cannot write %s: %s", progress.path, error);
+    else
+        status_message_info(d, "your progress is reset: no lesson is done");
 }
