@@ -1,8 +1,6 @@
 /* Appends the defaults to the help of options and settings. */
 #include "cli/option_help.h"
 
-#include <string.h>
-
 #include "cli/option_row.h"
 #include "cli/subcommands.h"
 #include "core/base/node.h"
@@ -16,12 +14,6 @@
 #include "runtime/session/run_header.h"
 
 /* ---- settings ---- */
-
-static void append_value(const struct settings *settings, enum setting setting, struct text *out) {
-    struct text line = text_local(100);
-    setting_print(settings, setting, &line);
-    text_append(out, line.data + strlen(setting_name(setting)) + 1);
-}
 
 /* Returns true if `command` overrides the setting's default.  The value is stored in *overrides. */
 static bool has_default_override(const struct subcommand *command, enum setting setting,
@@ -75,7 +67,7 @@ static void append_general_default(const struct subcommand *command, enum settin
     case SETTING_DRIFT:
     case SETTING_ENGINE:
         text_append_char(out, ' ');
-        append_value(&defaults, setting, out);
+        setting_describe_value(&defaults, setting, out);
         break;
     default:
         break;
@@ -92,7 +84,7 @@ static void append_setting_default(const struct subcommand *command, enum settin
         append_general_default(command, setting, &text);
     } else if (setting < SETTING_CUSTOM) {
         text_append_char(&text, ' ');
-        append_value(&overrides, setting, &text);
+        setting_describe_value(&overrides, setting, &text);
     }
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
@@ -106,7 +98,7 @@ static void append_setting_default(const struct subcommand *command, enum settin
             continue;
 
         text_appendf(&text, "%s in %s ", text.length > 0 ? ";" : "", command_set.list[i]->name);
-        append_value(&overrides, setting, &text);
+        setting_describe_value(&overrides, setting, &text);
     }
 
     if (text.length > 0)

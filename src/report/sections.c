@@ -3,7 +3,6 @@
 #include "report/sections.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "core/base/calendar.h"
 #include "core/base/error.h"
@@ -211,8 +210,7 @@ void sections_add_metrics(struct document *document, const struct summary *summa
     struct text jobs = text_local(100);
     summary_describe_jobs(summary, " and ", &jobs);
     if (summary->app.has_jobs)
-        document_add(document, BLOCK_PARAGRAPH, "The application had %s.",
-                     jobs.data + strlen(" and "));
+        document_add(document, BLOCK_PARAGRAPH, "The application had %s.", jobs.data);
 
     sections_add_busy_note(document, BLOCK_PARAGRAPH, summary);
     if (report->add_notes != NULL)
@@ -362,35 +360,19 @@ void sections_add_collapsed_history(struct document *document, const struct run_
 
 /* ---- settings ---- */
 
-/* Adds the value of a setting in a run, or nothing if the run does not have it. */
-static void append_value(const struct trace_header *header, enum setting setting,
-                         struct text *out) {
-    struct text line = text_local(COMMAND_LINE_BYTES);
+void sections_add_setting_rows(struct document *document, const struct trace_header *header) {
+    const struct report_phrases phrases = phrases_of(header);
     struct settings settings;
     settings_from_header(header, &settings);
-    if (!settings_have(&settings, setting) || phrases_of(header).setting[setting] == NULL)
-        return;
 
-    /* setting_print() writes the name and the value; a flag has no value. */
-    setting_print(&settings, setting, &line);
-    const char *blank = strchr(line.data, ' ');
-    const char *value = blank != NULL ? blank + 1 : "yes";
-
-    /* Show microseconds as milliseconds, for readability. */
-    const int digits = (int)strspn(value, "0123456789");
-    if (digits > 3 && text_equal(value + digits, "us"))
-        text_appendf(out, "%.*s.%.*sms", digits - 3, value, 3, value + digits - 3);
-    else
-        text_appendf(out, "%s", value);
-}
-
-void sections_add_setting_rows(struct document *document, const struct trace_header *header) {
     for (enum setting setting = 0; setting < settings_count(); setting++) {
+        if (!settings_have(&settings, setting) || phrases.setting[setting] == NULL)
+            continue;
+
         struct text value = text_local(COMMAND_LINE_BYTES);
-        append_value(header, setting, &value);
-        if (value.length > 0)
-            document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_name(setting), value.data,
-                         phrases_of(header).setting[setting]);
+        setting_describe_value(&settings, setting, &value);
+        document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_name(setting), value.data,
+                     phrases.setting[setting]);
     }
 }
 

@@ -142,7 +142,7 @@ enum incident_reason {
     BECAUSE_OVERLAP_EXCEEDED, /* single-leader VIOLATION: the `overlap` limit has passed */
 };
 
-enum { INCIDENT_TEXT_BYTES = 74, INCIDENT_EVIDENCE_MAX = NODES_MAX + 2 };
+enum { INCIDENT_TEXT_BYTES = 78, INCIDENT_EVIDENCE_MAX = NODES_MAX + 2 };
 
 /* One step of an incident.  A field comment that starts with step kinds applies only to those
  * kinds.  Subject-defined kinds may use the fields freely.  Steps are zeroed and have no padding,
@@ -172,7 +172,8 @@ struct incident_step {
         struct node_set link[NODES_MAX];
         /* PARTITION: from cuts_split_into_groups(); unused entries are empty. */
         struct node_set side[NODES_MAX];
-        struct node_set voter_set; /* VOTERS, LOCAL_VOTERS */
+        struct node_set voter_set;          /* VOTERS, LOCAL_VOTERS */
+        char custom_name[EVENT_WORD_BYTES]; /* for steps with custom_info; untrusted */
         struct {
             /* CANDIDATE_AGAIN: received the request, but sent nothing. */
             struct node_set unresponsive;

@@ -144,7 +144,7 @@ struct setting_info {
     const char *heading;        /* section in `list settings` */
     const char *const *choices; /* NULL-terminated */
     bool (*read)(struct reader *in, struct settings *out);
-    /* Appends the value, with a blank before each word. */
+    /* Appends the value, with blanks between its words. */
     void (*print)(const struct settings *settings, struct text *out);
     /* VALUE_COMMAND: completes the error message "expected ..."; NULL for a program. */
     const char *expected;
@@ -218,6 +218,9 @@ bool settings_check_ring(const struct settings *self, struct statement_error *er
 
 /* Checks that `voters` names only existing nodes.  Otherwise returns false and fills in *error. */
 bool settings_check_voters(const struct settings *self, struct statement_error *error);
+
+/* Appends the value of a setting for a reader, such as `5` or `1.5ms`.  That of a flag is `yes`. */
+void setting_describe_value(const struct settings *self, enum setting setting, struct text *out);
 
 /* Appends one setting, such as `nodes 5`, without a newline. */
 void setting_print(const struct settings *self, enum setting setting, struct text *out);

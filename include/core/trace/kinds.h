@@ -38,7 +38,7 @@ uint8_t kinds_nodes_needed(const struct declared_kinds *self);
 /* Returns true if each declared node exists in a cluster of `nodes` and has only one kind. */
 bool kinds_are_valid(const struct declared_kinds *self, uint8_t nodes);
 
-/* Appends the value of the setting: " D=witness E=proxy". */
+/* Appends the value of the setting: "D=witness E=proxy". */
 void kinds_print(const struct declared_kinds *self, struct text *out);
 /* Appends "D is a witness, E and F are proxies", or nothing if all nodes are members. */
 void kinds_describe(const struct declared_kinds *self, struct text *out);

@@ -239,7 +239,7 @@ enum summary_style {
  * a bitmask of enum summary_style. */
 void summary_describe(const struct summary *self, unsigned style, struct text *out);
 /* Writes the measured job counts, such as "2 repeated jobs" and "no skipped job", each after
- * `separator`. */
+ * `separator` unless *out is empty. */
 void summary_describe_jobs(const struct summary *self, const char *separator, struct text *out);
 /* Writes "your application had 3.2 s of downtime" or similar, and any lost or duplicate jobs.
  * Requires self->is_measured. */

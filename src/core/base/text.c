@@ -568,12 +568,15 @@ static const struct {
     { "s", US_PER_S },   { "ms", US_PER_MS },      { "us", 1 },
 };
 
-struct short_text short_offset(int64_t us) {
+struct short_text short_offset_size(int64_t us) {
     size_t i = 0;
     while (us % offset_units[i].us != 0)
         i++;
-    return short_format("%s%lld%s", us < 0 ? "" : "+", (long long)(us / offset_units[i].us),
-                        offset_units[i].name);
+    return short_format("%lld%s", llabs(us / offset_units[i].us), offset_units[i].name);
+}
+
+struct short_text short_offset(int64_t us) {
+    return short_format("%s%s", us < 0 ? "-" : "+", short_offset_size(us).data);
 }
 
 struct short_text short_duration(int64_t us) {

@@ -369,15 +369,15 @@ static void add_drift(const struct sentence *self) {
 /* Writes "A's clock jumps back by 90s", or briefly "clock A -90s". */
 static void add_clock(const struct sentence *self) {
     const int64_t step_us = self->step->amount;
-    const struct short_text step = short_offset(step_us);
     if (sentence_is_brief(self)) {
         sentence_expand(self, "clock @ ");
-        text_append(self->out, step_us != 0 ? step.data : "resync");
+        text_append(self->out, step_us != 0 ? short_offset(step_us).data : "resync");
     } else if (step_us == 0) {
         sentence_expand(self, "{@'s clock jumps|the clocks of @ jump} to the true time");
     } else {
         sentence_expand(self, "{@'s clock jumps|the clocks of @ jump} ");
-        text_appendf(self->out, "%s by %s", step_us < 0 ? "back" : "forward", step.data + 1);
+        text_appendf(self->out, "%s by %s", step_us < 0 ? "back" : "forward",
+                     short_offset_size(step_us).data);
     }
 }
 

@@ -577,50 +577,52 @@ static void append_generic_value(const struct settings *self, const struct setti
     if (info->print != NULL)
         info->print(self, out);
     else if (info->type == VALUE_LIMIT && *(const int64_t *)member == LIMIT_ZERO_US)
-        text_append(out, " 0");
+        text_append(out, "0");
     else if (info->type == VALUE_LIMIT || info->type == VALUE_TIMER)
-        text_appendf(out, " %s", short_duration(*(const int64_t *)member).data);
+        text_appendf(out, "%s", short_duration(*(const int64_t *)member).data);
     else if (info->type != VALUE_FLAG)
-        text_appendf(out, " %s", (const char *)member);
+        text_appendf(out, "%s", (const char *)member);
 }
 
-/* Appends each word of the value after a blank, unquoted.  A flag has no value. */
+/* Appends the words of the value, unquoted.  A flag has no value. */
 static void append_value(const struct settings *self, enum setting setting, struct text *out) {
+    const size_t start = out->length;
     switch (setting) {
     case SETTING_NODES:
-        text_appendf(out, " %u", self->nodes);
+        text_appendf(out, "%u", self->nodes);
         break;
     case SETTING_QUORUM:
-        text_appendf(out, " %s", quorum_table[self->quorum].name);
+        text_appendf(out, "%s", quorum_table[self->quorum].name);
         break;
     case SETTING_SEED:
-        text_appendf(out, " %llu", (unsigned long long)self->seed);
+        text_appendf(out, "%llu", (unsigned long long)self->seed);
         break;
     case SETTING_DRIFT:
-        text_appendf(out, " %d", (int)self->timers.drift_ppm);
+        text_appendf(out, "%d", (int)self->timers.drift_ppm);
         break;
     case SETTING_ENGINE:
-        text_appendf(out, " %s", engine_name(self->engine));
+        text_appendf(out, "%s", engine_name(self->engine));
         break;
     case SETTING_PROGRAM:
-        text_appendf(out, " %s", settings_have_command(self) ? self->programs.command : "none");
+        text_appendf(out, "%s", settings_have_command(self) ? self->programs.command : "none");
         break;
     case SETTING_RING:
         for (uint8_t i = 0; i < self->ring.count; i++)
-            text_appendf(out, " %s", node_name(self->ring.node[i]));
+            text_appendf(out, "%s%s", out->length > start ? " " : "",
+                         node_name(self->ring.node[i]));
         break;
     case SETTING_VOTERS:
         for (uint8_t i = 0; i < NODES_MAX; i++) {
             if (set_has(self->programs.voters, i))
-                text_appendf(out, " %s", node_name(i));
+                text_appendf(out, "%s%s", out->length > start ? " " : "", node_name(i));
         }
         break;
     case SETTING_BREAK:
         if (self->break_none)
-            text_append(out, " none");
+            text_append(out, "none");
         for (unsigned i = 0; i < RULE_COUNT; i++) {
             if (rule_is_broken(self->broken_rules, (enum rule)i))
-                text_appendf(out, " %s", rule_table[i].name);
+                text_appendf(out, "%s%s", out->length > start ? " " : "", rule_table[i].name);
         }
         break;
     default:
@@ -634,8 +636,8 @@ static bool has_items(enum setting setting) {
     return type == VALUE_PATHS || type == VALUE_PATTERN || type == VALUE_COMMANDS;
 }
 
-/* Appends each value of a repeated option, shell-quoted, after `before` and a blank. */
-static void append_items(const struct settings *self, enum setting setting, const char *before,
+/* Appends each value of a repeated option, shell-quoted, with `between` between them. */
+static void append_items(const struct settings *self, enum setting setting, const char *between,
                          struct text *out) {
     const struct setting_info *info = setting_info_of(setting);
     const char *items = (const char *)self + info->offset;
@@ -643,7 +645,7 @@ static void append_items(const struct settings *self, enum setting setting, cons
         struct text item = text_local(PROGRAM_BYTES);
         text_append_n(&item, items + at,
                       strcspn(items + at, info->type == VALUE_COMMANDS ? "" : "\n"));
-        text_appendf(out, "%s ", before);
+        text_append(out, at > 0 ? between : "");
         text_append_shell_word(out, item.data);
 
         if (info->type == VALUE_COMMANDS)
@@ -662,24 +664,42 @@ static void append_option_value(const struct settings *self, enum setting settin
     if (value.length == 0)
         return;
 
-    char *word = value.data + 1;
-    for (char *at = word; *at != '\0' && !is_free_text(setting); at++) {
+    for (char *at = value.data; *at != '\0' && !is_free_text(setting); at++) {
         if (*at == ' ')
             *at = '+';
     }
 
     text_append_char(out, setting_info_of(setting)->is_option ? ' ' : '=');
-    text_append_shell_word(out, word);
+    text_append_shell_word(out, value.data);
+}
+
+void setting_describe_value(const struct settings *self, enum setting setting, struct text *out) {
+    const struct setting_info *info = setting_info_of(setting);
+    const void *member = (const char *)self + info->offset;
+    const int64_t us =
+        info->type == VALUE_LIMIT || info->type == VALUE_TIMER ? *(const int64_t *)member : 0;
+
+    if (info->type == VALUE_FLAG)
+        text_append(out, "yes");
+    else if (us > US_PER_MS && us % US_PER_MS != 0)
+        text_appendf(out, "%sms", short_decimal(us, US_PER_MS).data);
+    else if (has_items(setting))
+        append_items(self, setting, " ", out);
+    else
+        append_value(self, setting, out);
 }
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
     text_append(out, setting_info_of(setting)->name);
-    if (has_items(setting))
-        append_items(self, setting, "", out);
-    else if (is_free_text(setting) && setting != SETTING_PROGRAM)
+    if (has_items(setting)) {
+        text_append_char(out, ' ');
+        append_items(self, setting, " ", out);
+    } else if (is_free_text(setting) && setting != SETTING_PROGRAM) {
         append_option_value(self, setting, out);
-    else
+    } else if (setting_info_of(setting)->type != VALUE_FLAG) {
+        text_append_char(out, ' ');
         append_value(self, setting, out);
+    }
 }
 
 void settings_print(const struct settings *self, struct text *out) {
@@ -697,10 +717,11 @@ void settings_print_options(const struct settings *self, struct text *out) {
             continue;
 
         const char *option = text_temp(" %s%s", setting_prefix(i), setting_name(i));
+        text_append(out, option);
         if (has_items(i)) {
-            append_items(self, i, option, out);
+            text_append_char(out, ' ');
+            append_items(self, i, text_temp("%s ", option), out);
         } else {
-            text_append(out, option);
             append_option_value(self, i, out);
         }
     }

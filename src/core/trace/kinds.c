@@ -53,7 +53,8 @@ bool kinds_are_valid(const struct declared_kinds *self, uint8_t nodes) {
 void kinds_print(const struct declared_kinds *self, struct text *out) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(kinds_declared(self), node))
-            text_appendf(out, " %s=%s", node_name(node), kind_names[kinds_of_node(self, node)]);
+            text_appendf(out, "%s%s=%s", node == set_first(kinds_declared(self)) ? "" : " ",
+                         node_name(node), kind_names[kinds_of_node(self, node)]);
     }
 }
 

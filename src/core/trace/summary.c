@@ -352,10 +352,12 @@ static void describe_app(const struct app_summary *app, struct text *out) {
 
 static void append_job_count(int64_t count, const char *adjective, const char *separator,
                              struct text *out) {
+    if (count >= 0 && out->length > 0)
+        text_append(out, separator);
     if (count == 0)
-        text_appendf(out, "%sno %s job", separator, adjective);
+        text_appendf(out, "no %s job", adjective);
     else if (count > 0)
-        text_appendf(out, "%s%s %s job%s", separator, short_count((uint64_t)count).data, adjective,
+        text_appendf(out, "%s %s job%s", short_count((uint64_t)count).data, adjective,
                      plural((uint64_t)count));
 }
 

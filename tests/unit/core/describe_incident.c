@@ -391,6 +391,20 @@ TEST(a_pulled_cable_and_a_full_disk_are_reported_as_such) {
            "is full; 1600 A is plugged in\n");
 }
 
+TEST(a_brief_step_of_an_action_has_only_its_name) {
+    a_leads();
+    seen.subject = &subject_system;
+    seen.ready_us = MS(20);
+
+    struct event event = blank_system_event(SYSTEM_EVENT_ACTION, B);
+    event.t_us = MS(1000);
+    system_event(&event)->action_stage = ACTION_BEGAN;
+    text_copy(event.custom_name, sizeof event.custom_name, "drain");
+    put(&event);
+    SCRIPT(step, "rows 3 => 1000 drain on B\n"
+                 "incident => 1000 `drain` on B begins\n");
+}
+
 TEST(a_blocked_port_is_reported_once_and_so_is_its_end) {
     a_leads();
     seen.subject = &subject_system;

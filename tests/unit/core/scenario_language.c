@@ -899,6 +899,24 @@ TEST(settings_are_printed_as_they_were_specified) {
     EXPECT_TEXT(printed.data, "vote-timeout 2s\nbreak wait-after-revive\ntimeouts default\n");
 }
 
+static void describe_value(const char *line, struct text *out) {
+    struct settings settings;
+    struct statement_error error;
+    assert_true(settings_parse(&settings, line, &error));
+    for (enum setting setting = 0; setting < settings_count(); setting++) {
+        if (settings_have(&settings, setting))
+            setting_describe_value(&settings, setting, out);
+    }
+}
+
+TEST(values_are_described_without_their_name) {
+    SCRIPT(describe_value, "hop=1500us => 1.5ms\n"
+                           "hop=900us  => 900us\n"
+                           "lease=2s   => 2s\n"
+                           "ring=C+A+B => C A B\n"
+                           "unsafe     => yes\n");
+}
+
 TEST(broken_rules_add_up_until_none) {
     SCRIPT(file, "break wait-after-revive => break wait-after-revive;");
     SCRIPT(override,

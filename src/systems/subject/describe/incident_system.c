@@ -62,6 +62,7 @@ static void add_action(struct incident *self, const struct state *before,
     step->affects_leader &= incident_step_has_flag(step, IS_CAUSE);
     action_describe_event(event, &text);
     incident_step_set_text(step, text.data);
+    text_copy(step->custom_name, sizeof step->custom_name, event->custom_name);
 }
 
 static void add_fence(struct incident *self, const struct state *before,

@@ -176,17 +176,22 @@ static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_
     return NO_PHRASE;
 }
 
-/* Returns "; " and the first obstacle among `instances`, or an empty phrase. */
+/* Returns the first obstacle among `instances`, or an empty phrase. */
 static struct phrase first_obstacle(const struct state *state, struct node_set instances,
                                     int64_t now_us) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct phrase obstacle =
             set_has(instances, node) ? obstacle_of(state, node, now_us) : NO_PHRASE;
         if (!phrase_is_empty(&obstacle))
-            return phrase_format("; %s", obstacle.data);
+            return obstacle;
     }
 
     return NO_PHRASE;
+}
+
+static struct phrase with_obstacle(struct phrase status, struct phrase obstacle) {
+    return phrase_is_empty(&obstacle) ? status
+                                      : phrase_format("%s; %s", status.data, obstacle.data);
 }
 
 /* ---- status line ---- */
@@ -233,10 +238,10 @@ static struct phrase describe_no_work(const struct state *state, int64_t now_us,
 
     out->advice = advice_for(state, holder);
     if (!phrase_is_empty(&obstacle) && set_is_empty(service_workers(state, now_us)))
-        return phrase_format("%s%s", nobody.data, obstacle.data);
+        return with_obstacle(nobody, obstacle);
 
     out->advice = advice_for(state, instances);
-    return phrase_format("%s%s", nobody.data, first_obstacle(state, instances, now_us).data);
+    return with_obstacle(nobody, first_obstacle(state, instances, now_us));
 }
 
 static struct phrase describe_work(const struct state *state, struct node_set workers,
@@ -248,8 +253,7 @@ static struct phrase describe_work(const struct state *state, struct node_set wo
     if (!phrase_is_empty(&obstacle)) {
         out->severity = SITUATION_WARN;
         out->advice = advice_for(state, workers);
-        return phrase_format("%s, although %s", describe_workers(workers).data,
-                             obstacle.data + strlen("; "));
+        return phrase_format("%s, although %s", describe_workers(workers).data, obstacle.data);
     }
 
     if (latest.number != 0 && now_us - latest.until_us < OVERLAP_SHOWN_US) {
@@ -261,7 +265,7 @@ static struct phrase describe_work(const struct state *state, struct node_set wo
 
     const struct phrase other = first_obstacle(state, others, now_us);
     if (set_is_empty(others) || !phrase_is_empty(&other))
-        return phrase_format("%s%s", describe_workers(workers).data, other.data);
+        return with_obstacle(describe_workers(workers), other);
     return phrase_format("%s, and %s %s not", describe_workers(workers).data,
                          compact_node_names(others).data, set_count(others) > 1 ? "do" : "does");
 }
@@ -287,8 +291,9 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     if (!set_is_empty(split)) {
         out->severity = SITUATION_BAD;
         out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_NONE;
-        return phrase_format("split brain: %s together%s", describe_workers(split).data,
-                             first_obstacle(state, split, now_us).data);
+        return with_obstacle(
+            phrase_format("split brain: %s together", describe_workers(split).data),
+            first_obstacle(state, split, now_us));
     }
 
     if (problem != NULL) {

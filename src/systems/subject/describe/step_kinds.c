@@ -2,7 +2,6 @@
 #include "systems/subject/describe/step_kinds.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -14,7 +13,6 @@
 
 /* ---- causes ---- */
 
-/* The step's text begins with the name of the action, in backticks. */
 static void append_action(const struct sentence *self) {
     const struct incident_step *step = self->step;
     if (!sentence_is_brief(self)) {
@@ -22,7 +20,7 @@ static void append_action(const struct sentence *self) {
         return;
     }
 
-    text_appendf(self->out, "%.*s", (int)strcspn(step->text + 1, "`"), step->text + 1);
+    text_appendf(self->out, "%s", step->custom_name);
     if (step->kind == SYSTEM_STEP_ACTION)
         sentence_expand(self, " on $");
     else

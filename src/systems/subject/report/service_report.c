@@ -169,7 +169,7 @@ static void add_jobs(struct document *document, const struct summary *summary) {
         job_skip_describe(&examples->skip, &text);
     }
 
-    document_add(document, BLOCK_PARAGRAPH, "The run had %s.", text.data + strlen(" and "));
+    document_add(document, BLOCK_PARAGRAPH, "The run had %s.", text.data);
 }
 
 static void add_notes(struct document *document, const struct summary *summary,

@@ -59,7 +59,7 @@ static bool read_max_lost(struct reader *in, struct settings *out) {
 }
 
 static void print_max_lost(const struct settings *settings, struct text *out) {
-    text_appendf(out, " %lld", (long long)system_setup(settings)->max_lost.count);
+    text_appendf(out, "%lld", (long long)system_setup(settings)->max_lost.count);
 }
 
 static bool read_max_lost_jobs(struct reader *in, struct settings *out) {
@@ -67,7 +67,7 @@ static bool read_max_lost_jobs(struct reader *in, struct settings *out) {
 }
 
 static void print_max_lost_jobs(const struct settings *settings, struct text *out) {
-    text_appendf(out, " %lld", (long long)system_setup(settings)->max_lost_jobs);
+    text_appendf(out, "%lld", (long long)system_setup(settings)->max_lost_jobs);
 }
 
 static bool read_max_duplicate_jobs(struct reader *in, struct settings *out) {
@@ -76,7 +76,7 @@ static bool read_max_duplicate_jobs(struct reader *in, struct settings *out) {
 }
 
 static void print_max_duplicate_jobs(const struct settings *settings, struct text *out) {
-    text_appendf(out, " %lld", (long long)system_setup(settings)->max_duplicate_jobs);
+    text_appendf(out, "%lld", (long long)system_setup(settings)->max_duplicate_jobs);
 }
 
 static bool read_store_nodes(struct reader *in, struct settings *out) {
@@ -89,7 +89,7 @@ static bool read_store_nodes(struct reader *in, struct settings *out) {
 }
 
 static void print_store_nodes(const struct settings *settings, struct text *out) {
-    text_appendf(out, " %u", system_setup(settings)->store_node_count);
+    text_appendf(out, "%u", system_setup(settings)->store_node_count);
 }
 
 static bool read_ports(struct reader *in, bool allows_node_ports, struct port_list *out) {
@@ -106,7 +106,6 @@ static bool read_published_ports(struct reader *in, struct settings *out) {
 }
 
 static void print_published_ports(const struct settings *settings, struct text *out) {
-    text_append_char(out, ' ');
     port_list_print(&system_setup(settings)->published_ports, out);
 }
 
@@ -115,7 +114,6 @@ static bool read_host_ports(struct reader *in, struct settings *out) {
 }
 
 static void print_host_ports(const struct settings *settings, struct text *out) {
-    text_append_char(out, ' ');
     port_list_print(&system_setup(settings)->host_ports, out);
 }
 
