@@ -220,7 +220,7 @@ static void add_job(struct scheduler *self, struct job *job) {
     *end = job;
     self->job_count++;
 
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     const enum err err =
         self->executor != NULL ? self->executor->add(self->executor_state, job, &info) : ERR_NONE;
     job->has_ended = err != ERR_NONE;
@@ -337,7 +337,8 @@ static void print_output(struct scheduler *self, const struct job *job) {
         print_lines(stdout, job->stdout_text);
     if (job->stderr_text != NULL)
         print_lines(stderr, job->stderr_text);
-    if (result->err != ERR_NONE && !text_equal(result->info.text, self->last_error.text)) {
+    if (result->err != ERR_NONE && (!text_equal(result->info.text, self->last_error.text) ||
+                                    !text_equal(result->info.details, self->last_error.details))) {
         (void)diagnostics_report(result->err, &result->info);
         self->last_error = result->info;
     }
@@ -409,7 +410,7 @@ void campaign_execute(struct campaign *campaign, const struct campaign_limits *l
     if (limits->repeats == 0)
         self.limits.repeats = 1;
 
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     campaign->ending = ENDING_COMPLETE;
     if (campaign->start_us == 0)
         campaign->start_us = clock_now_us();

@@ -134,7 +134,7 @@ static void save_requested(struct reporter *self, struct entry *entry, struct ca
     const bool is_worst = results_is_worst_so_far(&self->results, entry);
     const bool has_failed = entry->exit_code == EXIT_VIOLATED && !entry->is_skipped;
     const bool had_record = entry->record != NULL;
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
 
     if (self->request.save_path != NULL || (is_worst && has_failed))
         save_run(&self->save, &self->results, entry, run);

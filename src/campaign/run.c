@@ -166,11 +166,11 @@ static enum run_cause find_cause(const struct run *self) {
 }
 
 static void add_error(struct run_result *result, enum err err, const struct err_info *info) {
-    const bool has_message = info != NULL && info->text[0] != '\0';
-
     result->err = err;
-    text_copy(result->info.text, sizeof result->info.text,
-              has_message ? info->text : err_text(err));
+    if (info != NULL && info->text[0] != '\0')
+        result->info = *info;
+    else
+        err_info_set(&result->info, "%s", err_text(err));
     result->verdict.exit = exit_code_most_severe(result->verdict.exit, err_exit_code(err));
     result->verdict.summary.machine_busy |= err == ERR_BUSY;
 }
@@ -368,7 +368,7 @@ static void execute_session(struct run *self) {
 static void recheck_recording(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct monitor *monitor = &self->session.monitor;
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
 
     memset(&self->session, 0, sizeof self->session);
     monitor_init(monitor, &spec->header, &self->before_sink);

@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "campaign/campaign.h"
 #include "campaign/results.h"
@@ -108,11 +107,6 @@ static bool is_data_loss(const struct run_failure *failure) {
            (property_info(failure->event.property)->traits & GUARDS_DATA) != 0;
 }
 
-/* Appends the first line of the error.  The rest, such as node output, goes only to stderr. */
-static void describe_error(const struct run_result *result, struct text *out) {
-    text_append_n(out, result->info.text, strcspn(result->info.text, "\n"));
-}
-
 /* Appends the scenario's requirements beyond a correct election. */
 static void describe_requirements(const struct campaign_run *run, struct text *out) {
     const struct scenario *scenario = run->spec.scenario;
@@ -141,7 +135,7 @@ static void describe_incident(const struct campaign_run *run, struct text *out) 
         text_appendf(out, "... and %d more\n", result->failure_count - RUN_FAILURES_MAX);
 
     describe_requirements(run, out);
-    describe_error(result, out);
+    text_append(out, result->info.text);
     end_line(out);
 
     for (int i = 0;; i++) {
@@ -167,7 +161,7 @@ static void describe_reason(const struct campaign_run *run, struct text *out) {
     else if (result->verdict.exit > EXIT_SIGNAL_BASE)
         text_appendf(out, "ended by signal %d", result->verdict.exit - EXIT_SIGNAL_BASE);
     else if (result->err != ERR_NONE)
-        describe_error(result, out);
+        text_append(out, result->info.text);
     else
         text_append(out, "the run was stopped");
 

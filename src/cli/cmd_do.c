@@ -21,7 +21,7 @@ static const struct option_row do_options[] = {
 
 /* Returns `value` if it is a string, and otherwise "-". */
 static struct err_info string_of(const char *value) {
-    struct err_info decoded = { "-" };
+    struct err_info decoded = { .text = "-" };
     if (value != NULL && json_type_of(value) == JSON_STRING) {
         struct text text = text_init(decoded.text, sizeof decoded.text);
         json_decode_string(value, &text);

@@ -342,7 +342,7 @@ static enum err reject_name(const struct subcommand *command, const char *typed,
     const char *name = typed + strspn(typed, "-");
     const struct option_row *same = subcommand_find_row(command, name);
     const struct option_row *suggestion = same != NULL ? same : nearest_row(command, name);
-    struct text message = text_init(info->text, sizeof info->text);
+    struct text message = err_info_begin(info);
     if (same == NULL)
         append_accepting_commands(command, name, &message);
 
@@ -627,7 +627,7 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
             text_excerpt(word, 200));
 
     const struct line_text hint = suggest_operand(&cmd_dashboard, word);
-    struct text message = text_init(info->text, sizeof info->text);
+    struct text message = err_info_begin(info);
     text_appendf(&message, "`%s` is not a command, a scenario, a system or a file%s",
                  text_excerpt(word, 60), hint.data);
     for (int i = 1; hint.data[0] == '\0' && command_set.list[i] != NULL; i++)
@@ -748,10 +748,11 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     if (self->operand_count > 0 || (traits & OPERANDS_REQUIRED) == 0)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",
-                        command->name,
-                        command->operands_help != NULL ? command->operands_help : syntax,
-                        command->name, command->example != NULL ? command->example : "--help");
+    err_info_set(info, "`%s` needs %s.", command->name,
+                 command->operands_help != NULL ? command->operands_help : syntax);
+    err_info_add_detail(info, "            Example: ringleader %s %s", command->name,
+                        command->example != NULL ? command->example : "--help");
+    return ERR_USAGE;
 }
 
 /* Removes every --headless before `--` from argv.  Returns true if there was one. */

@@ -56,7 +56,7 @@ static bool reads_stdin(const struct tui_options *options) {
  * error. */
 static int reject_without_terminal(const struct tui_options *options, const char *stream) {
     struct trace_source source;
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     struct text alternative = text_local(220);
     if (options->is_replay) {
         /* Open the trace only to learn whether it can be read. */
@@ -80,10 +80,8 @@ static int reject_without_terminal(const struct tui_options *options, const char
         text_append(&alternative, "run SCENARIO   (ringleader list scenarios)");
     }
 
-    err_info_set(&info,
-                 "the dashboard needs a terminal, but %s is not one\n"
-                 "            headless: ringleader %s",
-                 stream, alternative.data);
+    err_info_set(&info, "the dashboard needs a terminal, but %s is not one", stream);
+    err_info_add_detail(&info, "            headless: ringleader %s", alternative.data);
     return diagnostics_report(ERR_NO_TERMINAL, &info);
 }
 
@@ -267,7 +265,7 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
 
     /* After a system error, such as a failed write, do not report a second one. */
     if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
-        struct err_info info = { "" };
+        struct err_info info = { 0 };
         const enum err err = output_close(cast->file, options->record_path, &info);
         code = exit_code_most_severe(code, diagnostics_report(err, &info));
     }

@@ -44,12 +44,19 @@ enum err {
 };
 
 struct err_info {
-    /* Lines: a complete message, and then any output of nodes and hints. */
-    char text[480];
+    char text[480]; /* a complete message on one line; results and the dashboard show only this */
+    /* Lines that follow it on stderr, each after a newline: the output of nodes, and hints. */
+    char details[480];
 };
 
-/* Sets the message of a struct err_info from a printf format. */
-#define err_info_set(self, ...) ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
+/* Clears *self, and returns a text to which the message can be appended. */
+struct text err_info_begin(struct err_info *self);
+/* Sets the message from a printf format, and clears the details. */
+void err_info_set(struct err_info *self, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Adds a line to the details of a message that has been begun or set. */
+void err_info_add_detail(struct err_info *self, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 /* Sets the message and evaluates to `err`: return err_describe(info, ERR_WRITE, "cannot write"); */
 #define err_describe(self, err, ...) (err_info_set(self, __VA_ARGS__), (err))
 

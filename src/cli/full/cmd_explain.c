@@ -73,7 +73,7 @@ static int explain_line(const struct options *options) {
         return EXIT_USAGE;
 
     struct log_reader *reader;
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     enum err err = logs_load(&reader, options_text(options, "rules"), &info);
     if (err == ERR_NONE)
         err = one_line_explain(reader, options_text(options, "line"), &info);
@@ -182,7 +182,7 @@ static int describe_input(struct explain_input *input, const struct options *opt
 }
 
 static int explain_main(const struct options *options) {
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     if (options_has(options, "line"))
         return explain_line(options);
     if (options->operand_count == 0)

@@ -161,7 +161,7 @@ static int check_trace(const struct options *options) {
     if (path == NULL || text_equal(path, "-") || strchr(path, '%') != NULL)
         return EXIT_PASS;
 
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     enum err err =
         output_check_overwrite(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     if (err == ERR_NONE)

@@ -264,7 +264,7 @@ static bool check_options(const struct options *options) {
 }
 
 static int with_main(const struct options *options) {
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     int fds[2];
     pid_t init;
     if (!check_options(options))

@@ -265,7 +265,7 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
     run->spec.header.subject = &subject_builtin; /* fallback if the header is unreadable */
 
     struct trace_source trace;
-    struct err_info open_error = { "" };
+    struct err_info open_error = { 0 };
     enum err err =
         explain_input_open_next_trace(input, &trace, &run->spec.source_name, &open_error);
     text_copy(run->name, sizeof run->name, run->spec.source_name);
@@ -293,7 +293,7 @@ int explain_traces(struct explain_input *input, const struct traces_request *req
     if (code != EXIT_PASS)
         return code;
 
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     enum err err = ERR_NONE;
     while (err == ERR_NONE && explain_input_has_trace(input))
         err = explain_next(input, request, &reporter, &info);

@@ -171,7 +171,7 @@ int model_options_read(const struct options *options, const struct test_request 
     if (test->spec.header.subject->runs_command)
         return read_for_programs(options, test, &out->config);
 
-    struct err_info info = { "" };
+    struct err_info info = { 0 };
     const int code = read_for_election(options, test, &out->config);
     return code != EXIT_PASS ? code
                              : diagnostics_report(model_request_configure(out, &info), &info);

@@ -1,8 +1,9 @@
 /* Descriptions and exit codes of errors. */
 #include "core/base/error.h"
 
+#include <stdarg.h>
 #include <stddef.h>
-#include <stdio.h>
+#include <string.h>
 
 #include "core/base/macros.h"
 
@@ -14,6 +15,29 @@ static const struct {
     ERRS(X)
 #undef X
 };
+
+struct text err_info_begin(struct err_info *self) {
+    self->details[0] = '\0';
+    return text_init(self->text, sizeof self->text);
+}
+
+void err_info_set(struct err_info *self, const char *format, ...) {
+    struct text message = err_info_begin(self);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vappendf(&message, format, arguments);
+    va_end(arguments);
+}
+
+void err_info_add_detail(struct err_info *self, const char *format, ...) {
+    const size_t used_bytes = strlen(self->details);
+    struct text line = text_init(self->details + used_bytes, sizeof self->details - used_bytes);
+    va_list arguments;
+    va_start(arguments, format);
+    text_append_char(&line, '\n');
+    text_vappendf(&line, format, arguments);
+    va_end(arguments);
+}
 
 const char *err_text(enum err err) {
     return errors[err].text;

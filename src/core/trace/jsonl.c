@@ -445,7 +445,7 @@ __attribute__((format(printf, 2, 3))) static void fail(struct json_parser *parse
         return;
 
     parser->failed = true;
-    struct text message = text_init(parser->info->text, sizeof parser->info->text);
+    struct text message = err_info_begin(parser->info);
     if (parser->event != NULL)
         text_appendf(&message, "event `%s`: ", parser->event);
     else if (parser->record != NULL)

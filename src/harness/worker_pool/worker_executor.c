@@ -211,7 +211,7 @@ static void set_error(const struct cluster_pool *self, const struct pool_entry *
     job->is_fatal = self->err != ERR_NONE;
 
     struct err_info error_info;
-    struct text message = text_init(error_info.text, sizeof error_info.text);
+    struct text message = err_info_begin(&error_info);
     text_appendf(&message, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
     if (job->is_fatal)
         text_append(&message, self->info.text);

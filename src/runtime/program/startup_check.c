@@ -12,10 +12,9 @@
 #include "runtime/threads/buffer.h"
 
 #define SERVER_ADVICE                                                                              \
-    "\nIt was run as a node program (ringleader help nodes). A server that uses the network "      \
+    "It was run as a node program (ringleader help nodes). A server that uses the network "        \
     "itself needs --works PATTERN or --state COMMAND (ringleader help embedded)."
 
-/* Small enough to leave space for the advice. */
 enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 };
 
 struct stdout_summary {
@@ -59,7 +58,7 @@ static void describe_exit(const struct process *process, const struct stdout_sum
 }
 
 static void describe_timeout(const struct process *process, const struct stdout_summary *printed,
-                             struct text *out) {
+                             struct text *out, struct err_info *info) {
     text_append(out, "the program did not respond to \"init\" with \"init_ok\"");
     if (printed->parse_error.length > 0) {
         text_appendf(out, ": %s", printed->parse_error.data);
@@ -77,9 +76,9 @@ static void describe_timeout(const struct process *process, const struct stdout_
     process_append_error_line(process, &excerpt);
     if (excerpt.length > 0)
         text_appendf(out, "; its last output: %s", excerpt.data);
-    text_append(out,
-                "\nA node must flush stdout after each line (Python: print(..., flush=True); C: "
-                "setvbuf(stdout, NULL, _IOLBF, 0)), and not read all of stdin first.");
+    err_info_add_detail(
+        info, "A node must flush stdout after each line (Python: print(..., flush=True); C: "
+              "setvbuf(stdout, NULL, _IOLBF, 0)), and not read all of stdin first.");
 }
 
 enum err startup_check_response(const struct trace_header *header, const struct process *process,
@@ -95,14 +94,13 @@ enum err startup_check_response(const struct trace_header *header, const struct 
     if (is_unfinished && printed.has_responded)
         return ERR_NONE;
 
-    struct text reason = text_local(sizeof info->text - sizeof SERVER_ADVICE);
+    struct text reason = err_info_begin(info);
     if (is_unfinished)
-        describe_timeout(process, &printed, &reason);
+        describe_timeout(process, &printed, &reason, info);
     else
         describe_exit(process, &printed, &reason);
 
-    struct text text = text_init(info->text, sizeof info->text);
-    text_append(&text, reason.data);
-    text_append(&text, printed.has_responded ? "" : SERVER_ADVICE);
+    if (!printed.has_responded)
+        err_info_add_detail(info, SERVER_ADVICE);
     return ERR_START_FAILED;
 }

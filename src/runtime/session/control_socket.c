@@ -184,8 +184,8 @@ static bool exchange(struct control_call *self, const char *statements, int64_t 
     return json_validate(self->reply, length, &error_offset);
 }
 
-/* Appends a line that helps the user choose this cluster. */
-static void append_choice(const char *dir, long id, struct text *out) {
+/* Adds a line that helps the user choose this cluster. */
+static void add_choice(const char *dir, long id, struct err_info *info) {
     struct control_call call;
     struct text subject = text_local(40);
     const char *value = connect_to(dir, id, &call) && exchange(&call, "", DESCRIBE_TIMEOUT_NS)
@@ -194,7 +194,7 @@ static void append_choice(const char *dir, long id, struct text *out) {
     if (value != NULL && json_type_of(value) == JSON_STRING)
         json_decode_string(value, &subject);
 
-    text_appendf(out, "\n  --run %-8ld %s", id, value != NULL ? subject.data : "(no reply)");
+    err_info_add_detail(info, "  --run %-8ld %s", id, value != NULL ? subject.data : "(no reply)");
     sys_close(&call.fd);
 }
 
@@ -236,10 +236,9 @@ static enum err find_only(const char *dir, long *id, struct err_info *info) {
         return ERR_NONE;
     }
 
-    struct text message = text_init(info->text, sizeof info->text);
-    text_appendf(&message, "%d clusters are running; which one?", count);
+    err_info_set(info, "%d clusters are running; which one?", count);
     for (int i = 0; i < count && i < LISTED_MAX; i++)
-        append_choice(dir, ids[i], &message);
+        add_choice(dir, ids[i], info);
     return ERR_USAGE;
 }
 

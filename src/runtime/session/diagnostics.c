@@ -17,6 +17,7 @@ int diagnostics_report(enum err err, const struct err_info *info) {
     const bool has_message = info != NULL && info->text[0] != '\0';
     fputs("ringleader: ", stderr);
     print_lines(stderr, has_message ? info->text : err_text(err));
+    print_lines(stderr, has_message ? info->details : "");
     fputs("\n", stderr);
     return err_exit_code(err);
 }

@@ -103,7 +103,7 @@ static const char *usage_of(const struct subject *subject) {
 /* Lists all subjects that accept an option, starting at `first`. */
 static void describe_accepting_subjects(const struct subject *const *first, enum setting option,
                                         const char *word, struct err_info *info) {
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     text_appendf(&text, "%s applies only to %s", word, usage_of(*first));
 
     for (const struct subject *const *other = first + 1; *other != NULL; other++) {

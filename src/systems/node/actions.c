@@ -162,7 +162,7 @@ static void begin_setup_step(struct actions *self) {
 /* Continues the startup after the setup step that ended with the event `end`. */
 static void end_setup_step(struct actions *self, const struct event *end) {
     if (system_event(end)->action_stage != ACTION_DONE) {
-        struct text reason = text_init(self->error.text, sizeof self->error.text);
+        struct text reason = err_info_begin(&self->error);
         text_append(&reason, "the cluster cannot start: ");
         action_describe_event(end, &reason);
         return;
@@ -259,7 +259,7 @@ static void on_exited(struct actions *self, uint8_t node, enum component compone
 
 /* A repair that did not happen says nothing about the system, so the run ends. */
 static void on_absent(struct actions *self, uint8_t node, enum component component, long status) {
-    struct text text = text_init(self->error.text, sizeof self->error.text);
+    struct text text = err_info_begin(&self->error);
     text_appendf(&text,
                  "`revive` did not start %s's %s: the adapter's verb `%s` ended with status %ld, "
                  "and no process has `%s` in its command line",
@@ -269,7 +269,7 @@ static void on_absent(struct actions *self, uint8_t node, enum component compone
     struct text stderr_tail = text_local(EVENT_TEXT_BYTES);
     process_append_error_line(&self->host->node[node].process, &stderr_tail);
     if (status != 0 && stderr_tail.length > 0)
-        text_appendf(&text, "\nThe node's log ends: %s", stderr_tail.data);
+        err_info_add_detail(&self->error, "The node's log ends: %s", stderr_tail.data);
 }
 
 /* Handles "REPORT PART NUMBER". */

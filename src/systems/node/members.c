@@ -115,7 +115,7 @@ void members_send(struct members *self, uint8_t id, const char *line) {
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info) {
     struct process *process = members_process(self, id);
     struct text variables = text_local_exact(ENVIRONMENT_BYTES);
-    struct text reason = text_init(info->text, sizeof info->text);
+    struct text reason = err_info_begin(info);
     if (id == CLIENT_EXTERNAL)
         environment_append_for_external_client(&self->host->header, &self->config, self->shared_dir,
                                                &variables);
@@ -238,7 +238,6 @@ void members_close(struct members *self) {
 }
 
 #define OTHER_RELEASE_HINT                                                                         \
-    "\n"                                                                                           \
     "If the file is for another release, select that release with programs=DIR after the "         \
     "system's name (ringleader help upgrade)."
 
@@ -247,7 +246,7 @@ static enum err describe_start_failure(const struct members *self, uint8_t id,
                                        struct err_info *info) {
     const struct process *process = &self->host->node[id].process;
     const int status = process_shell_status(process->wait_status);
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     struct text stderr_tail = text_local(sizeof info->text);
     process_append_error_line(process, &stderr_tail);
     if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL_BASE &&
@@ -257,7 +256,8 @@ static enum err describe_start_failure(const struct members *self, uint8_t id,
         const bool is_proxy = set_has(self->host->header.programs.kinds.declared[KIND_PROXY], id);
         text_appendf(&text, "%s does not start with this configuration: %s",
                      is_proxy ? "the proxy" : self->setup->system_version, stderr_tail.data);
-        text_append(&text, self->config.is_user_adapter || is_proxy ? "" : OTHER_RELEASE_HINT);
+        if (!self->config.is_user_adapter && !is_proxy)
+            err_info_add_detail(info, OTHER_RELEASE_HINT);
         return ERR_USAGE;
     }
 
@@ -267,11 +267,10 @@ static enum err describe_start_failure(const struct members *self, uint8_t id,
         text_appendf(&text, "the cluster cannot start: %s ended with ", node_name(id));
     process_describe_exit(process, &text);
     if (status == 0)
-        text_append(&text, "\n"
-                           "A start command must stay in the foreground. To test a node program "
-                           "program, use `ringleader test -- PROGRAM`.");
+        err_info_add_detail(info, "A start command must stay in the foreground. To test a node "
+                                  "program, use `ringleader test -- PROGRAM`.");
     else if (self->setup->has_roles_by_work && header_is_custom_system(&self->host->header))
-        text_append(&text, STORE_HINT);
+        err_info_add_detail(info, STORE_HINT);
     return ERR_USAGE;
 }
 

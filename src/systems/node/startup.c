@@ -282,7 +282,7 @@ static bool is_contended(const struct startup *self) {
  * deadline, reports an error once.  An application has its own deadline. */
 static enum err check_ready(struct startup *self, struct err_info *info) {
     struct network *network = &self->host->sim.network;
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     startup_track_leader(self);
     if (!awaits_switchover(self) && system_has_started(self))
         return await_application(self, info);
@@ -335,7 +335,7 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
     if (self->host->sim.network.now_us < self->deadline_us)
         return ERR_NONE;
 
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     text_appendf(&text, "the store did not start within %s (--set wait-timeout): ",
                  short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);

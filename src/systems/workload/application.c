@@ -352,7 +352,8 @@ void application_describe_startup_delay(const struct application *self, struct t
 }
 
 /* Appends the last output of each process that may be at fault. */
-static void describe_output(const struct application *self, struct text *out) {
+static void describe_output(const struct application *self, struct text *message,
+                            struct err_info *info) {
     const uint8_t count = setup_of(self)->app_count, unstarted = find_unstarted(self);
     for (uint8_t i = 0; i < count; i++) {
         const char *line = self->sources[i].last_line;
@@ -360,13 +361,14 @@ static void describe_output(const struct application *self, struct text *out) {
             continue;
 
         if (line[0] != '\0')
-            text_appendf(out, "\nLast output of %s: %s", app_source_name(count, i).data, line);
+            err_info_add_detail(info, "Last output of %s: %s", app_source_name(count, i).data,
+                                line);
         else if (count == 1 && !has_worked(self, i))
-            text_append(out, "; it printed nothing");
+            text_append(message, "; it printed nothing");
     }
 
     if (self->sources[APP_REQUESTS].last_line[0] != '\0')
-        text_appendf(out, "\nLast request: %s", self->sources[APP_REQUESTS].last_line);
+        err_info_add_detail(info, "Last request: %s", self->sources[APP_REQUESTS].last_line);
 }
 
 enum err application_check_start(const struct application *self, struct err_info *info) {
@@ -382,7 +384,7 @@ enum err application_check_start(const struct application *self, struct err_info
     if (!keeps_exiting && (waited_us < limit_us || has_started(self)))
         return ERR_NONE;
 
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     text_append(&text, "the cluster is up, but ");
     if (keeps_exiting && count > 1)
         text_appendf(&text, "%s has not started", app_source_name(count, process).data);
@@ -393,6 +395,6 @@ enum err application_check_start(const struct application *self, struct err_info
         text_appendf(&text, ", and it exited %u times", (unsigned)self->sources[process].exits);
     else
         text_appendf(&text, " within %s (--set wait-timeout)", short_seconds(limit_us).data);
-    describe_output(self, &text);
+    describe_output(self, &text, info);
     return ERR_USAGE;
 }

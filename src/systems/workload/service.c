@@ -461,7 +461,7 @@ static bool will_not_match(const struct service *self) {
             now_us - self->repeats_from_us >= REPEATS_US + idle_us);
 }
 
-#define PORT_HINT "\nCheck that it connects to this --store on the default port."
+#define PORT_HINT "Check that it connects to this --store on the default port."
 
 /* Returns true if the first instance failed right after its first match, and no instance has lasted
  * longer. */
@@ -476,7 +476,7 @@ static bool has_early_failure(const struct service *self) {
 
 static enum err describe_exit_failure(const struct service *self, struct err_info *info) {
     const char *tail = self->instance_states[0].stderr_tail;
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     text_appendf(&text, "the service cannot start: it exited %u times",
                  (unsigned)self->work.instance[0].exit_count);
     if (!has_worked(self))
@@ -484,14 +484,14 @@ static enum err describe_exit_failure(const struct service *self, struct err_inf
     if (tail[0] != '\0')
         text_appendf(&text, "; its last output: %s", tail);
     if (text_find(tail, strlen(tail), "refused") >= 0)
-        text_append(&text, PORT_HINT);
+        err_info_add_detail(info, PORT_HINT);
     return ERR_USAGE;
 }
 
 static enum err describe_no_match(const struct service *self, struct err_info *info) {
     const struct program_config *programs = &self->host->header.programs;
     const int64_t waited_us = network_of(self)->now_us - self->instance_states[0].first_begun_us;
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     if (programs->wait_timeout_us == 0 && waited_us < NO_MATCH_TIMEOUT_US)
         text_append(&text, "the service keeps printing the same kind of line, and no line matched");
     else
@@ -500,23 +500,28 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
 
     text_append_char(&text, ' ');
     patterns_describe_option(programs_setup(programs), first_pattern(self), &text);
-    text_append(&text, self->repeat_count > 0 ? "\nIts last lines were:" : "; it printed nothing");
+    if (self->repeat_count > 0)
+        err_info_add_detail(info, "Its last lines were:");
+    else
+        text_append(&text, "; it printed nothing");
+
     bool is_refused = false;
     for (int i = 0; i < SERVICE_UNMATCHED_LINES; i++) {
         is_refused |=
             text_find(self->unmatched_lines[i], strlen(self->unmatched_lines[i]), "refused") >= 0;
         if (self->unmatched_lines[i][0] != '\0')
-            text_appendf(&text, "\n    %s", self->unmatched_lines[i]);
+            err_info_add_detail(info, "    %s", self->unmatched_lines[i]);
     }
 
     if (self->work.nodes_elect_leader)
-        text_append(&text, STORE_HINT);
+        err_info_add_detail(info, STORE_HINT);
     if (is_refused && !self->work.nodes_elect_leader)
-        text_append(&text, PORT_HINT);
+        err_info_add_detail(info, PORT_HINT);
     else if (programs->wait_timeout_us == 0)
-        text_append(&text, self->work.every_us == 0
-                               ? "\nIf it works only periodically, use --every DUR."
-                               : "\nIf it needs longer to start, use --set wait-timeout=DUR.");
+        err_info_add_detail(info, "%s",
+                            self->work.every_us == 0
+                                ? "If it works only periodically, use --every DUR."
+                                : "If it needs longer to start, use --set wait-timeout=DUR.");
     return ERR_USAGE;
 }
 
@@ -535,7 +540,7 @@ static enum err check_start(const struct service *self, struct err_info *info) {
     if (now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;
 
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     text_appendf(&text, "the %s did not start within %s: ", subject_noun(self),
                  short_seconds(limit_us).data);
     service_describe_startup_delay(self, &text);

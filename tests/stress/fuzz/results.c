@@ -60,7 +60,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     bool is_read = file_type_detect(path, &content) && content == FILE_TYPE_RESULTS;
     for (enum results_format format = 0; is_read && format <= RESULTS_TAP; format++) {
         struct explain_input input;
-        is_read = explain_input_open(&input, &request, &(struct err_info){ "" }) == ERR_NONE;
+        is_read = explain_input_open(&input, &request, &(struct err_info){ 0 }) == ERR_NONE;
         if (is_read && (!input.has_surveys || format <= RESULTS_JSON))
             print_in_format(&input, format);
         explain_input_close(&input);

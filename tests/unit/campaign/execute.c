@@ -203,7 +203,7 @@ static enum campaign_next next_long_run(struct campaign *self, struct campaign_r
 }
 
 static void note_trace(struct campaign *self, struct campaign_run *run) {
-    struct err_info info = { "written" };
+    struct err_info info = { .text = "written" };
     const enum err err = campaign_run_ensure_trace(run, &info);
 
     assert_int_equal(run->result.cause, CAUSE_PASSED);

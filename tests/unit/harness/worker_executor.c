@@ -60,7 +60,7 @@ static const struct campaign campaign = { .private_data_bytes = sizeof(struct fa
 static void open_pool(int width) {
     const struct campaign_limits limits = { .max_parallel_runs = width };
     shared = sys_shared_memory(sizeof *shared);
-    assert_int_equal(worker_executor.open(&limits, &pool, &(struct err_info){ "" }), ERR_NONE);
+    assert_int_equal(worker_executor.open(&limits, &pool, &(struct err_info){ 0 }), ERR_NONE);
 }
 
 AFTER_EACH_TEST {
@@ -87,7 +87,7 @@ static void add(struct fake fake) {
     job->run.private_data = memcpy(job->private_data, &fake, sizeof fake);
 
     jobs[job_count++] = job;
-    assert_int_equal(worker_executor.add(pool, job, &(struct err_info){ "" }), ERR_NONE);
+    assert_int_equal(worker_executor.add(pool, job, &(struct err_info){ 0 }), ERR_NONE);
 }
 
 /* Returns the index of the next job that ends. */

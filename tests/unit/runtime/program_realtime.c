@@ -149,8 +149,8 @@ TEST(a_node_that_does_not_flush_gets_a_hint) {
     start_a("cat > /dev/null; ready");
     launcher.on_slow_init = count_hint;
     clock_advance(10 * US_PER_S);
-    assert_rejected_with(
-        "the program did not respond to [...]\n[...]flush stdout[...]\n[...]--works[...]");
+    assert_rejected_with("the program did not respond to \"init\" with \"init_ok\"");
+    EXPECT_TEXT(cluster->network->info.details, "\n[...]flush stdout[...]\n[...]--works[...]");
     assert_int_equal(hints, 1);
 }
 

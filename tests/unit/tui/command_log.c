@@ -261,7 +261,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     advance(100 * US_PER_MS);
     assert_false(
         scenario_parse(file, strlen(file), "", &scenario, &(struct statement_error){ 0 }, 1));
-    assert_true(session_set_scenario(&session, &scenario, &(struct err_info){ "" }));
+    assert_true(session_set_scenario(&session, &scenario, &(struct err_info){ 0 }));
     if (can_be_expected)
         type(text_temp(":expect %s within 60s\n", condition));
     type(text_temp(":until %s\n", condition));

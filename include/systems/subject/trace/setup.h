@@ -178,7 +178,7 @@ PRIVATE_DATA_FITS(struct system_setup, struct program_config);
 #define programs_setup(programs) PRIVATE_DATA(struct system_setup, programs)
 #define system_setup(holder) programs_setup(&(holder)->programs)
 
-#define STORE_HINT "\nIf it takes a lock in a store, name that with --store."
+#define STORE_HINT "If it takes a lock in a store, name that with --store."
 
 /* Returns true for a service, whose instances take a lock in a store. */
 bool programs_are_service(const struct program_config *programs);

@@ -63,7 +63,7 @@ enum err stores_find(const char *command, struct adapter_file *out, struct err_i
     if (adapter_file_find(command, out))
         return programs_check_command(command, info);
 
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     const char *shown = text_excerpt(word.data, 200);
     const char *suggestion = text_closest_match(word.data, stores_common, COMMON_STORES);
     if (strstr(word.data, "://") != NULL)
@@ -125,7 +125,7 @@ static enum err choose_store_node_count(const struct adapter_file *file,
         return ERR_NONE;
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
-    struct text text = text_init(info->text, sizeof info->text);
+    struct text text = err_info_begin(info);
     text_appendf(&text, "--store-nodes %u: the number of nodes for this store must be ", *count);
     for (const char *at = list; *at != '\0'; at++)
         text_append(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%c", *at));
@@ -165,7 +165,7 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
     const struct program_config *programs = &settings->programs;
 
     if (programs_setup(programs)->store[0] == '\0') {
-        struct text text = text_init(info->text, sizeof info->text);
+        struct text text = err_info_begin(info);
         text_append(&text, "specify where the service takes its lock, with --store: ");
         append_common_stores(&text);
         return ERR_USAGE;
