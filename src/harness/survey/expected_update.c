@@ -20,9 +20,10 @@ enum { NAME_COLS = 18, TERMS_BYTES = 1024 };
 /* ---- one row ---- */
 
 /* To keep diffs small, an old limit stays if it has at least half the margin, and is within the
- * margin of the new one.  So does a limit of 0 that was met.  A term without a limit gets none. */
+ * margin of the new one.  So does a limit of 0 that was met.  A term without a limit gets none.  A
+ * new limit is at most `ceiling`. */
 static int64_t choose_limit(const struct expected_row *old, enum survey_check check, int64_t value,
-                            bool has_failed) {
+                            bool has_failed, int64_t ceiling) {
     const bool is_listed = (old->checks & CHECK_BIT(check)) != 0;
     const int64_t old_limit = is_listed ? old->limits[check] : EXPECTED_NO_LIMIT;
     if (value == SUMMARY_UNMEASURED || (is_listed && old_limit == EXPECTED_NO_LIMIT) ||
@@ -32,7 +33,7 @@ static int64_t choose_limit(const struct expected_row *old, enum survey_check ch
     const int64_t limit = survey_check_add_margin(check, value);
     return old_limit >= (value + limit) / 2 && old_limit <= survey_check_add_margin(check, limit)
                ? old_limit
-               : limit;
+               : time_min(limit, ceiling);
 }
 
 /* Returns how much of a failure the command line tolerates in a row that has no term for it. */
@@ -72,14 +73,17 @@ static struct expected_row update_row(const struct trace_header *header,
             has_failed |= (survey_checks_failed_in(runs->entries[i]) & bit) != 0;
         }
 
-        /* The row's own limit takes over from an option such as --max-lost. */
+        /* The row's own limit takes over from an option such as --max-lost, but does not loosen
+         * one that was met. */
         const int64_t tolerance = tolerance_of(header, check);
         const bool is_tolerated_loss =
             survey_checks[check].type == CHECK_IS_COUNT && tolerance != EXPECTED_NO_LIMIT;
+        const int64_t ceiling =
+            is_tolerated_loss && !has_failed && value <= tolerance ? tolerance : EXPECTED_NO_LIMIT;
         if (has_failed || (value > 0 && (is_listed || is_tolerated_loss)) ||
             ((downtimes & bit) != 0 && value != SUMMARY_UNMEASURED)) {
             row.checks |= bit;
-            row.limits[check] = choose_limit(old, check, value, has_failed);
+            row.limits[check] = choose_limit(old, check, value, has_failed, ceiling);
         } else if (is_listed && ((accepted & bit) == 0 || old->limits[check] < tolerance)) {
             row.checks |= bit; /* removing it would loosen the check */
         }

@@ -5,7 +5,9 @@
 #include "core/trace/summary.h"
 #include "systems/subject/trace/setup.h"
 
-enum { MARGIN_S = 3, MARGIN_COUNT = 10 };
+/* Lost writes are those of a period, so they vary as much as a time: an isolated Patroni primary
+ * steps down after 1 to 3 s, and acknowledges 30 to 130 writes meanwhile. */
+enum { MARGIN_S = 3, MARGIN_WRITES = 100, MARGIN_JOBS = 10 };
 
 _Static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
 
@@ -121,8 +123,10 @@ int64_t survey_check_value(enum survey_check check, const struct entry *entry) {
 
 int64_t survey_check_add_margin(enum survey_check check, int64_t value) {
     const int64_t larger = value + (value + 1) / 2;
+    if (check == CHECK_LOST_WRITES || check == CHECK_STORE_LOST_WRITES)
+        return larger + MARGIN_WRITES;
     if (survey_checks[check].type == CHECK_IS_COUNT)
-        return larger + MARGIN_COUNT;
+        return larger + MARGIN_JOBS;
     return ((larger + US_PER_S - 1) / US_PER_S + MARGIN_S) * US_PER_S;
 }
 

@@ -60,7 +60,7 @@ TEST(a_new_file_has_the_worst_of_all_runs_with_the_margin) {
     update("", 2);
     EXPECT_TEXT(content, "# [...]\n"
                          "kill                downtime<=10s\n"
-                         "partition           lost-writes<=70  downtime<=12s\n"
+                         "partition           lost-writes<=160  downtime<=12s\n"
                          "hung-disk           no-failover\n");
 }
 
@@ -105,7 +105,17 @@ TEST(a_loose_option_is_replaced_by_limits_and_removes_none) {
     update("kill lost-writes<=5 downtime<=9s\n", 1);
     system_setup(&header)->max_lost.count = 0;
     EXPECT_TEXT(content, "kill lost-writes<=5 downtime<=9s\n"
-                         "pause               lost-writes<=40  downtime<=9s\n");
+                         "pause               lost-writes<=130  downtime<=9s\n");
+}
+
+TEST(an_option_that_was_met_is_not_loosened) {
+    system_setup(&header)->max_lost.count = 5;
+    add_run("kill", 4, 3, "");
+    add_run("pause", 4, 6, "lost-writes\n");
+    update("kill downtime<=9s\npause downtime<=9s\n", 1);
+    system_setup(&header)->max_lost.count = 0;
+    EXPECT_TEXT(content, "kill lost-writes<=5  downtime<=9s\n"
+                         "pause lost-writes<=109  downtime<=9s\n");
 }
 
 TEST(a_row_without_a_full_result_changes_nothing) {
