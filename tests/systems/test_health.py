@@ -69,7 +69,10 @@ main(Disturbed)
 def disturb(cli, adapter, calls, ending=""):
     cli.write("disturbed.py", PRELUDE + adapter)
     steps = (f"+0s call {call}\n+0s expect action succeeds\n+0s expect ready within 60s\n" for call in calls)
-    run = cli.run("--client none --timeouts short -- ./disturbed.py", "".join(steps) + ending + "+0s end\n")
+
+    # On a busy machine, Sentinel can fail over twice, and demotes the first successor only seconds later.
+    options = "--client none --timeouts short --overlap 60s"
+    run = cli.run(f"{options} -- ./disturbed.py", "".join(steps) + ending + "+0s end\n")
 
     assert run["exit"] == PASS
     return run
