@@ -210,8 +210,9 @@ def test_the_etcd_hosts_of_patroni_are_kept_or_named(store, nodes, names):
         ("repmgr standby follow && /opt/move-address", None),
     ],
 )
-def test_a_command_of_repmgr_keeps_its_arguments_or_is_named(command, arguments):
+def test_a_command_of_repmgr_keeps_its_arguments_or_is_named(command, arguments, monkeypatch):
     pytest.importorskip("psycopg2")
+    monkeypatch.setattr(postgres, "is_installed", lambda library: library == "repmgr")
     text = f"follow_command='{command}'\nservice_stop_command='sudo systemctl stop db'"
     files = {"repmgr.conf": repmgr_conf(1, "x") + text, "conf": "shared_preload_libraries=repmgr"}
     system = configured("repmgr", files=files)
