@@ -10,7 +10,12 @@ missing_library = $(if $(shell $(PKG_CONFIG) --exists $(1) 2>/dev/null && echo y
 missing_module = $(if $(shell /usr/bin/python3 -c 'import importlib.util as u; exit(not u.find_spec("$(1)"))' 2>/dev/null && echo yes),,python3-$(1))
 MISSING :=
 ifneq ($(BUILDING),)
-MISSING := $(or $(strip $(call missing_command,$(firstword $(CC))) $(call missing_command,$(PKG_CONFIG))), \
+MISSING_COMPILER := $(shell .ci/compiler --check $(CC) || echo compiler)
+# Installing cannot help if the user has chosen the compiler.
+ifneq ($(and $(MISSING_COMPILER),$(filter-out file,$(origin CC))),)
+$(error CC=$(CC) is not GCC 16 or Clang 22, or newer; without CC, make finds or installs one)
+endif
+MISSING := $(or $(strip $(MISSING_COMPILER) $(call missing_command,$(PKG_CONFIG))), \
     $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) libxxhash,$(DASHBOARD_PACKAGES)) $(if $(TESTING),cmocka),$(call missing_library,$(p))))
 MISSING += $(if $(filter install,$(BUILDING)),$(call missing_command,lowdown))
 MISSING += $(if $(TESTING),$(call missing_command,prove) $(call missing_command,python3))

@@ -14,8 +14,10 @@ export SYSTEMS ?= redis etcd
 FUZZ_SECONDS ?= 20
 # 0: libFuzzer picks a random seed.
 FUZZ_SEED ?= 0
-CLANG_FORMAT ?= clang-format
-CLANG_TIDY ?= clang-tidy
+# Version 22: each version formats and warns differently.
+llvm_tool = $(if $(shell command -v $(1)-22),$(1)-22,$(1))
+CLANG_FORMAT ?= $(call llvm_tool,clang-format)
+CLANG_TIDY ?= $(call llvm_tool,clang-tidy)
 
 # ---- flags ------------------------------------------------------------------
 CMOCKA_CFLAGS := $(call pkg,--cflags cmocka)
@@ -95,7 +97,7 @@ test-docs: ## the examples and links of the README and the manual
 test-long: ## test-slow, test-systems and test-docs together
 	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' ONLY='$(TESTS_systems) $(TESTS_docs)' KINDS='systems $(QUICK_KINDS) docs'
 lint: ## lint the sources
-	@! command -v micromamba > /dev/null || .ci/conda linters
+	@! command -v micromamba > /dev/null || .ci/linters
 	$(MAKE_TEST) KINDS=lint
 test-asan: ## `make test` and the quick transcripts in tests/systems, under AddressSanitizer and UBSan
 	$(MAKE_TEST) SAN=asan KINDS='system_transcripts $(QUICK_KINDS)'
@@ -106,7 +108,7 @@ model-check: ## every row of the model checker's tables
 golden: ## update the expected output in transcripts and docs (review the diff); ONLY=part-of-path
 	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs $(if $(filter file,$(origin KINDS)),systems))'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
-	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
+	@$(MAKE) --no-print-directory CC=$$(.ci/compiler clang) SAN=fuzz fuzz-search
 .PHONY: fuzz-search $(FUZZERS:%=%.search)
 fuzz-search: $(FUZZERS:%=%.search)
 $(FUZZERS:%=%.search): %.search: %

@@ -11,8 +11,8 @@ for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
     module=${header#*/}
     [ "$(grep -sm 1 '^#' "src/${module%.h}.c")" != "#include \"$module\"" ] || continue
     # shellcheck disable=SC2086
-    ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -include "$header" -x c /dev/null || status=1
+    ${CC:-cc} -std=gnu23 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -include "$header" -x c /dev/null || status=1
 done
 # The example at the top of pages.h must compile.
-sed -n 's/^ \*     //p' include/tui/pages/pages.h | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1
+sed -n 's/^ \*     //p' include/tui/pages/pages.h | ${CC:-cc} -std=gnu23 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1
 exit $status

@@ -1,5 +1,5 @@
 #!/bin/sh
-# ruff and mypy accept the Python package.  .ci/conda installs them; without them this is skipped.
+# ruff and mypy accept the Python package.  .ci/linters installs them; without them this is skipped.
 tools=$PWD/build/conda/linters status=0
 [ -e "$tools/installed" ] || exit 77
 

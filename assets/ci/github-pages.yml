@@ -17,7 +17,7 @@ env:
 
 jobs:
   pages:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 15
     environment:
       name: github-pages

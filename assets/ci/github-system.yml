@@ -13,7 +13,7 @@ env:
 
 jobs:
   failover:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6

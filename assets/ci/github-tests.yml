@@ -10,7 +10,7 @@ env:
 
 jobs:
   failover-tests:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6

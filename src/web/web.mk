@@ -1,7 +1,7 @@
 # Builds the web page: the same sources as WebAssembly, in one HTML file.  Included by the Makefile.
 
 WEB := build/web
-WEB_CC ?= clang
+WEB_CC ?= $(shell .ci/compiler clang)
 # The page is the dashboard-only program, with these objects replaced by src/web.
 WEB_MAIN_REPLACES := cli/main.o cli/start.o cli/pager.o cli/cmd_do.o
 WEB_DISPLAY_REPLACES := $(patsubst %,tui/terminal/%.o,display keyboard output_queue signal_pipe terminfo tty)
@@ -11,7 +11,8 @@ WEB_PROGRAMS_REPLACES := runtime/program/launcher.o runtime/program/pool.o runti
 WEB_REPLACED := $(WEB_MAIN_REPLACES) $(WEB_DISPLAY_REPLACES) $(WEB_SYSTEM_REPLACES) $(WEB_PROGRAMS_REPLACES)
 WEB_OBJECTS := $(filter-out $(addprefix %/,$(WEB_REPLACED)),$(DASHBOARD_OBJECTS:$(BUILD)/%=$(WEB)/%)) \
     $(patsubst src/%.c,$(WEB)/%.o,$(wildcard src/web/*.c))
-WEB_TARGET := --target=wasm32-wasi -Oz
+# Clang deprecates this name of the target, but Debian 12's wasi-libc has no other.
+WEB_TARGET := --target=wasm32-wasi -Wno-deprecated -Oz
 WEB_CFLAGS := $(WEB_TARGET) $(STD_CFLAGS) $(WARN) -D_GNU_SOURCE -D_WASI_EMULATED_GETPID $(HEADERS) \
     -isystem src/web/libc -include missing.h $(REQUIRED_CFLAGS)
 web_compile = $(WEB_CC) $(WEB_CFLAGS) $(if $(filter-out 0,$(WERROR)),-Werror) -MD -MP -c -o $@ $<

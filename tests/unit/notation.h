@@ -14,7 +14,7 @@
 #include "unit/test.h"
 
 enum { A, B, C, D, E };
-#define MS(ms) ((ms)*US_PER_MS)
+#define MS(ms) ((ms) * US_PER_MS)
 
 /* Parses "ABC", or "-" for the empty set. */
 static inline struct node_set nodes_of(const char *word) {

@@ -19,7 +19,9 @@ enum quorum_policy {
     QUORUM_COUNT
 };
 
-extern const struct quorum_policy_info { const char *name, *help; } quorum_table[QUORUM_COUNT];
+extern const struct quorum_policy_info {
+    const char *name, *help;
+} quorum_table[QUORUM_COUNT];
 
 /* Returns true if `votes` is a majority: of `members` under QUORUM_ACTIVE, or of all `nodes` under
  * QUORUM_MAJORITY.  An empty membership has no quorum.  Always true under QUORUM_NONE. */

@@ -50,8 +50,7 @@ struct json_field {
 };
 
 #define MEMBER(member) .offset = offsetof(RECORD, member), .bytes = sizeof(((RECORD *)0)->member)
-#define FIELD(name, type, member, when)                                                            \
-    { name, FIELD_##type, WHEN_##when, MEMBER(member) }
+#define FIELD(name, type, member, when) { name, FIELD_##type, WHEN_##when, MEMBER(member) }
 #define RANGE(name, member, from, to, when)                                                        \
     { name, FIELD_NUMBER, WHEN_##when, MEMBER(member), .min = from, .max = to }
 #define NUMBER(name, member, when)                                                                 \
@@ -59,10 +58,12 @@ struct json_field {
 #define TIME(name, member, when) RANGE(name, member, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US, when)
 #define POSITIVE_TIME(name, member, when) RANGE(name, member, 0, TRACE_TIME_MAX_US, when)
 #define WORD(name, member, table, column, when)                                                    \
-    {                                                                                              \
-        name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
-            .max = COUNT_OF(table), .names = &table[0] column, .row_bytes = sizeof table[0]        \
-    }
+    { name,                                                                                        \
+      FIELD_WORD,                                                                                  \
+      WHEN_##when,                                                                                 \
+      MEMBER(member),                                                                              \
+      .max = COUNT_OF(table),                                                                      \
+      .names = &table[0] column,                                                                   \
+      .row_bytes = sizeof table[0] }
 #define FIELDS(...) ((const struct json_field[]){ __VA_ARGS__, { .name = NULL } })
-#define OBJECT(name, ...)                                                                          \
-    { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }
+#define OBJECT(name, ...) { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }

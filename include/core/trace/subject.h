@@ -87,7 +87,7 @@ const struct subject *subject_by_name(const char *name);
 #define PRIVATE_DATA(type, holder)                                                                 \
     ((__typeof__(PRIVATE_DATA_POINTER(type, (holder)->private_data)))(holder)->private_data)
 #define PRIVATE_DATA_POINTER(type, bytes)                                                          \
-    _Generic(&(bytes)[0], const unsigned char * : (const type *)0, default : (type *)0)
+    _Generic(&(bytes)[0], const unsigned char *: (const type *)0, default: (type *)0)
 /* Asserts at compile time that `type` fits into the private data of `holder_type`. */
 #define PRIVATE_DATA_FITS(type, holder_type)                                                       \
     _Static_assert(sizeof(type) <= sizeof((holder_type *)0)->private_data,                         \

@@ -39,7 +39,7 @@ enum key_code {
     FUNCTION_KEYS(X)
 #undef X
 };
-#define CONTROL(letter) ((letter)&0x1f)
+#define CONTROL(letter) ((letter) & 0x1f)
 
 struct term_key {
     int code;

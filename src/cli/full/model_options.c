@@ -20,10 +20,12 @@ enum { BASE_BYTES = 6 << 20 };      /* resident memory outside the search */
 #define STATES_MAX (UINT32_MAX / 2)
 
 #define SETTING_FOR(nodes, name, argument, help, ...)                                              \
-    {                                                                                              \
-        name, argument, "model check: " help, .is_setting = true, .needs = NEEDS(MODEL) | (nodes), \
-                                              .type = __VA_ARGS__                                  \
-    }
+    { name,                                                                                        \
+      argument,                                                                                    \
+      "model check: " help,                                                                        \
+      .is_setting = true,                                                                          \
+      .needs = NEEDS(MODEL) | (nodes),                                                             \
+      .type = __VA_ARGS__ }
 #define SETTING(...) SETTING_FOR(0, __VA_ARGS__)
 
 /* Faults that only the model of the built-in election has. */

@@ -99,7 +99,7 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     self->tick_us = tick * unit_us;
     /* If a broken rule lets a node return to an old term, the absolute values of terms matter. */
     if (!has_monotonic_terms(self))
-        self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
+        self->reductions &= (uint16_t)~(1 << REDUCE_TERMS);
 
     elect_set_ring(&self->elect, order, self->elect.nodes);
 

@@ -61,7 +61,7 @@ struct block_queue {
         struct search_block *next;
         uint32_t used_bytes, expanded_bytes;
         uint8_t data[];
-    } * first, *last;
+    } *first, *last;
 };
 
 struct search {

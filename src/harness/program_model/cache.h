@@ -80,7 +80,7 @@ struct cached_step {
         uint64_t done_mask; /* a bit per message or store, in response order */
         uint16_t local;
         uint8_t send_count;
-    } * outcome; /* owned */
+    } *outcome; /* owned */
     struct step_send {
         uint8_t to, bit;
         uint16_t body;

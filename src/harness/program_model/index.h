@@ -8,7 +8,7 @@ struct index {
     struct index_entry {
         uint64_t key;
         uint32_t id;
-    } * entries; /* owned; mask + 1 entries, a power of two */
+    } *entries; /* owned; mask + 1 entries, a power of two */
     uint32_t mask, count;
 };
 

@@ -276,7 +276,7 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
             if (is_refuted && !is_exempt && !has_led(self, state, leader, at))
                 return true;
             if (settled)
-                state[at] &= (uint16_t) ~(1u << leader << FOLLOWED_SHIFT);
+                state[at] &= (uint16_t)~(1u << leader << FOLLOWED_SHIFT);
         }
     }
 

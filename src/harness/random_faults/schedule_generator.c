@@ -648,9 +648,9 @@ static void add_companion(struct stage_builder *self, struct scheduled_fault *st
 
 static enum fault_trigger draw_step_trigger(struct stage_builder *self) {
 #define X(symbol, words, first, after_electing, after_leading)                                     \
-    [TRIGGER_##symbol] = {                                                                         \
-        [PHASE_ELECTING] = after_electing, [PHASE_LEADING] = after_leading, [PHASE_COUNT] = first  \
-    },
+    [TRIGGER_##symbol] = { [PHASE_ELECTING] = after_electing,                                      \
+                           [PHASE_LEADING] = after_leading,                                        \
+                           [PHASE_COUNT] = first },
     static const uint8_t table[TRIGGER_COUNT][PHASE_COUNT + 1] = { STEP_TRIGGERS(X) };
 #undef X
 

@@ -270,9 +270,8 @@ static void add_inputs(const struct survey_comparison *self, enum audience audie
 }
 
 static void add_rows(const struct survey_comparison *self, struct document *out) {
-    static const enum tone tones[TREND_COUNT] = {
-        [TREND_BETTER] = TONE_GOOD, [TREND_WORSE] = TONE_BAD
-    };
+    static const enum tone tones[TREND_COUNT] = { [TREND_BETTER] = TONE_GOOD,
+                                                  [TREND_WORSE] = TONE_BAD };
     const struct row_change *changes = (const void *)self->rows.data;
     bool has_bound = false, has_busy = false;
 

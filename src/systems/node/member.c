@@ -827,9 +827,8 @@ static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
  * when ringleader closes our stdin. */
 static _Noreturn void serve(struct member_process *self) {
-    struct pollfd fds[WATCH_COUNT] = {
-        [WATCH_ERRORS + JOB_START] = { .fd = -1 }, [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 }
-    };
+    struct pollfd fds[WATCH_COUNT] = { [WATCH_ERRORS + JOB_START] = { .fd = -1 },
+                                       [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
     for (int i = 0; i < INSTANCE_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =

@@ -32,7 +32,7 @@ struct lag_meter {
         struct lag_sample {
             int64_t t_us;
             uint64_t position;
-        } * samples;
+        } *samples;
         size_t sample_count, sample_capacity;
     } node[NODES_MAX];
 };

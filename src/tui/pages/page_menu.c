@@ -176,9 +176,9 @@ static void draw_for_touch(const struct layout *layout, const char *title, struc
 }
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    static const enum style styles[] = {
-        [MENU_CHOICE] = STYLE_PLAIN, [MENU_NOTE] = STYLE_DIM, [MENU_HEADING] = STYLE_TITLE
-    };
+    static const enum style styles[] = { [MENU_CHOICE] = STYLE_PLAIN,
+                                         [MENU_NOTE] = STYLE_DIM,
+                                         [MENU_HEADING] = STYLE_TITLE };
     const struct menu_layout geometry = lay_out(layout);
     const bool typing = search_is_open_on(d, &menu_page);
     const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;

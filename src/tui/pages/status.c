@@ -423,9 +423,9 @@ static void append_advice(const struct dashboard *d, enum advice advice, struct 
  * with advice. */
 static enum style describe_situation(const struct dashboard *d, struct text *out) {
     enum { ERROR_SHOWN_US = 3000000 };
-    static const enum style styles[] = {
-        [SITUATION_OK] = STYLE_PLAIN, [SITUATION_WARN] = STYLE_WARN, [SITUATION_BAD] = STYLE_BAD
-    };
+    static const enum style styles[] = { [SITUATION_OK] = STYLE_PLAIN,
+                                         [SITUATION_WARN] = STYLE_WARN,
+                                         [SITUATION_BAD] = STYLE_BAD };
     const struct view *view = d->view;
 
     if (d->has_ended && set_is_empty(state_live(view->state))) {

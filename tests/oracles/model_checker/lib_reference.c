@@ -470,12 +470,12 @@ static struct {
         uint8_t *bytes;
         uint32_t length, next; /* index + 1 of the next state in the bucket */
         int16_t recovery_ticks;
-    } * v;
+    } *v;
     uint32_t *bucket; /* index + 1 of each bucket's first state */
     struct edge {
         uint32_t from, to;
         bool is_tick;
-    } * edge; /* moves other than faults and repairs */
+    } *edge; /* moves other than faults and repairs */
     size_t edge_count, edge_capacity;
     uint32_t current; /* the state being expanded */
 } seen;

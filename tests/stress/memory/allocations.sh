@@ -8,7 +8,7 @@ set -u
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 here=$(mktemp -d)
 trap 'rm -r "$here"' EXIT
-${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fail.c 2> "$here/errors" ||
+${CC:-cc} -std=gnu23 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fail.c 2> "$here/errors" ||
     { echo "1..0 # SKIP this is not the GNU C library"; exit 0; }
 traces=$(realpath tests/data/traces)
 . tests/oracles/logs/small.sh

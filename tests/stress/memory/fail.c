@@ -35,7 +35,7 @@ void *__libc_memalign(size_t alignment, size_t bytes);
 static struct counts {
     _Atomic long all, failed; /* failed: the number of the failed allocation, or 0 */
     _Atomic long visits[SITES_MAX];
-} * counts;
+} *counts;
 static _Atomic uintptr_t *sites; /* call stack hashes, shared across all runs */
 static struct fault {
     long number;      /* the allocation to fail; 0: none */

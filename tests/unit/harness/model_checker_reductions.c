@@ -179,7 +179,7 @@ static size_t missing(struct setup setup, enum reduction off) {
     struct explore_config full = config_for(setup), reduced;
     full.reductions =
         1 << REDUCE_ACKS | 1 << REDUCE_UNUSED_ACKS | 1 << REDUCE_TERMS | 1 << REDUCE_HOPS;
-    full.reductions &= (uint16_t) ~(1 << off);
+    full.reductions &= (uint16_t)~(1 << off);
     if (off == REDUCE_TERMS)
         full.max_term_spread = 5; /* absolute terms are unbounded */
     reduced = full;
@@ -258,7 +258,7 @@ TEST(an_ack_is_not_delivered_before_a_slow_ack_that_is_yet_to_be_sent) {
 
 static void explore_every_order(struct setup setup) {
     struct explore_config every = config_for(setup);
-    every.reductions &= (uint16_t) ~(1 << REDUCE_ORDER);
+    every.reductions &= (uint16_t)~(1 << REDUCE_ORDER);
     explore(&without, &every);
 }
 

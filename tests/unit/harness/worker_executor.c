@@ -31,7 +31,7 @@ struct fake {
 static struct {
     atomic_int begun, running;
     char dir[sizeof programs_launcher.dir];
-} * shared;
+} *shared;
 
 static void *pool;
 static struct job *jobs[FAKES_MAX];

@@ -40,9 +40,8 @@ static struct app_cluster_view cluster;
 static int64_t now_us, usual_gap_us;
 
 static void pass(struct link link, bool is_reply, uint8_t flags, size_t data_bytes) {
-    uint8_t frame[HEADER_BYTES + 1] = {
-        [0] = 2, [6] = 2, [12] = 8, [14] = 0x45, [23] = 6, [46] = 5 << 4, [47] = flags
-    };
+    uint8_t frame[HEADER_BYTES + 1] = { [0] = 2,  [6] = 2,       [12] = 8,    [14] = 0x45,
+                                        [23] = 6, [46] = 5 << 4, [47] = flags };
     frame[is_reply ? 5 : 11] = frame[is_reply ? 33 : 29] = (uint8_t)(link.client + 1);
     frame[is_reply ? 11 : 5] = frame[is_reply ? 29 : 33] = (uint8_t)(link.server + 1);
     frame[is_reply ? 36 : 34] = (uint8_t)(link.client_port >> 8);

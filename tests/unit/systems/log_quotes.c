@@ -61,7 +61,7 @@ static void check(bool is_met) {
 static struct event line_of(uint8_t node, enum match_class class, const char *text) {
     struct event event;
     system_event_init(&event, 0, SYSTEM_EVENT_LOG, node);
-    system_event(&event)->match_class = (uint8_t) class;
+    system_event(&event)->match_class = (uint8_t)class;
     system_event(&event)->line_count = 1;
     system_event(&event)->line_key = (uint32_t)hash_string(text);
     system_event(&event)->peer = NODE_NONE;

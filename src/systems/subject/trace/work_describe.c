@@ -114,9 +114,9 @@ void work_describe_method(const struct work *self, struct text *out) {
 }
 
 void work_describe_event(const struct event *event, struct text *out) {
-    static const char *const verbs[] = {
-        [WORK_PIECE] = "works", [WORK_BEGINS] = "begins to work", [WORK_ENDS] = "ends its work"
-    };
+    static const char *const verbs[] = { [WORK_PIECE] = "works",
+                                         [WORK_BEGINS] = "begins to work",
+                                         [WORK_ENDS] = "ends its work" };
     const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *payload = system_event(event);
     const char *node = node_name(event->node);
