@@ -27,4 +27,4 @@ $(call embed,systems/system_scenarios, assets/scenarios/systems/*.ring)
 $(call embed,logs/log_rules,           src/adapters/logs/*.logs)
 
 $(TABLES:%=$(BUILD)/%.o): %.o: %.c $(BUILD)/flags.list
-	$(call progress,CC,$<)$(compile) $(ALL_CFLAGS)
+	$(call progress,CC,$<)$(compile) $(ALL_CFLAGS) --embed-dir=.

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Print the C source of a table of `struct builtin` (runtime/io/builtin.h), with a row for each text file.
+# Compile it with --embed-dir set to the current directory.
 # Usage: embed.sh [OPTION] TABLE FILE...
 #   --below=DIR   a row's name is the whole path below that directory
 #   --classes        the files are Python modules.  A row has the `title` of the class, and no text.
@@ -23,9 +24,8 @@ printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=
         exit 1
     }
 
-    # Two question marks could begin a trigraph.
     function escaped(text) {
-        gsub(/[\\"?]/, "\\\\&", text)
+        gsub(/[\\"]/, "\\\\&", text)
         gsub(/\r/, "\\r", text)
         return text
     }
@@ -39,19 +39,16 @@ printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=
         return line
     }
 
-    function print_row(name, section, file, line, bytes, status) {
+    # Prints the array with the text of a file, and adds its row.
+    function add_row(name, section, file, array) {
         file = path[name]
-        print "{ \"" name "\", \"" escaped(title_of(file)) "\", \"\""
-        while ((status = (getline line < file)) > 0) {
-            print "\"" escaped(line) "\\n\""
-            bytes += length(line) + 1
-        }
-        if (status < 0) fail("cannot read " file)
-        close(file)
-        print ", " (bytes + 0) ", \"" escaped(section) "\" },"
+        array = "text_" (++arrays)
+        print "static const unsigned char " array "[] = {\n#embed <" file "> suffix(,)\n0 };"
+        rows = rows "{ \"" name "\", \"" escaped(title_of(file)) "\", (const char *)" array ", sizeof " array " - 1, \"" \
+            escaped(section) "\" },\n"
     }
 
-    function print_class(name, file, line, part) {
+    function add_class(name, file, line, part) {
         file = path[name]
         while ((getline line < file) > 0 && line !~ /^    title = "/) continue
         close(file)
@@ -59,10 +56,10 @@ printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=
 
         split(line, part, "\"")
         gsub(/_/, "-", name)
-        print "{ \"" name "\", \"" escaped(part[2]) "\", \"\", 0, \"\" },"
+        rows = rows "{ \"" name "\", \"" escaped(part[2]) "\", \"\", 0, \"\" },\n"
     }
 
-    function print_menu(line, section, name) {
+    function add_menu(line, section, name) {
         while ((getline line < menu) > 0) {
             if (line ~ /^#/ || line == "") continue
             if (line ~ /^\[/) {
@@ -70,7 +67,7 @@ printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=
                 continue
             }
             if (!(line in path)) fail(menu ": " line " has no file, or is named twice")
-            print_row(line, section)
+            add_row(line, section)
             delete path[line]
         }
         for (name in path) fail(menu ": " name " is missing")
@@ -81,11 +78,10 @@ printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=
 
     END {
         print "#include \"runtime/io/builtin.h\""
-        print "const struct builtin " table "[] = {"
-        if (menu != "") print_menu()
-        else if (classes) for (i = 1; i <= count; i++) print_class(names[i])
-        else for (i = 1; i <= count; i++) print_row(names[i], "")
-        print "{ NULL, NULL, NULL, 0, NULL } };"
+        if (menu != "") add_menu()
+        else if (classes) for (i = 1; i <= count; i++) add_class(names[i])
+        else for (i = 1; i <= count; i++) add_row(names[i], "")
+        print "const struct builtin " table "[] = {\n" rows "{} };"
 
         sub(/s$/, "", table)
         print "const int " table "_count = " (count + 0) ";"

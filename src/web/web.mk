@@ -46,5 +46,5 @@ $(WEB)/version.list: FORCE
 
 $(WEB)/%.table.o: $(BUILD)/%.table.c
 	@mkdir -p $(@D)
-	$(call progress,WASM,$<)$(web_compile)
+	$(call progress,WASM,$<)$(web_compile) --embed-dir=.
 -include $(wildcard $(WEB_OBJECTS:.o=.d))
