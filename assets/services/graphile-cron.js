@@ -2,7 +2,7 @@
 // lets only the first one do so. Any instance may then run it.
 //
 //     sudo apt install postgresql python3-psycopg2
-//     npm install graphile-worker@0.16.6
+//     npm install graphile-worker@0.18.1
 //     ringleader survey --store postgres --every 1m --begins 'begin report (?P<job>\S+)' \
 //         --ends 'end report (?P<job>\S+)' -- node graphile-cron.js
 const { setTimeout: sleep } = require('node:timers/promises');

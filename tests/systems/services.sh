@@ -50,7 +50,7 @@ prepare_service() {
     etcd-go) go_service ;;
     curator) java_service ;;
     redlock) node_service redlock.js @sesamecare-oss/redlock@latest ioredis@latest ;;
-    graphile) node_service graphile-cron.js graphile-worker@0.16.6 ;;
+    graphile) node_service graphile-cron.js graphile-worker@0.18.1 ;;
     apscheduler) python_service APScheduler $examples/apscheduler-shared-store.py ;;
     postgres) python_service psycopg2 $locks "$1" ;;
     mariadb) python_service PyMySQL $locks "$1" ;;
