@@ -70,7 +70,7 @@ LIBRARIES = {
 
 # These do no I/O.
 PURE = re.compile(r"core/|systems/subject/(trace|checker|scenario|describe)/|harness/random_faults/|harness/model_checker/(?!search)")
-PURE_HEADERS = re.compile(r"(std(arg|bool|int|def|io|lib)|string|ctype|errno|limits|inttypes|wchar)\.h")
+PURE_HEADERS = re.compile(r"(std(arg|ckdint|int|def|io|lib)|string|ctype|errno|limits|inttypes|wchar)\.h")
 PURE_SYMBOLS = re.compile("|".join([
     # what gcc and clang make of loops, wide division, counting bits and the stack protector
     r"mem(cpy|set|cmp|move)|bcmp|strlen|rawmemchr|__mem(cpy|set|move)_chk|__u?(div|mod)ti3",

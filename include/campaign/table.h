@@ -1,13 +1,12 @@
 /* Renders results as a table of metrics, with one row for each group of entries (see entry.group).
  * Call results_conclude() first.
  *
- *     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+ *     for (struct entry_group group = {}; table_next_group(results, &group);)
  *         entry_blocks_add(document, group.worst, audience);
  *     table_add(document, results, &(struct table_style){ .heading = "fault" });
  */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "campaign/results.h"

@@ -3,7 +3,6 @@
  * default_value. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -102,7 +101,7 @@ const char *property_choice(int i);
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
 
 enum { OPTION_CHOICES_MAX = 64 }; /* TAKES_CHOICES has a bit for each */
-_Static_assert((int)SETTING_CHOICES_MAX <= (int)OPTION_CHOICES_MAX, "a setting is an option, too");
+static_assert((int)SETTING_CHOICES_MAX <= (int)OPTION_CHOICES_MAX, "a setting is an option, too");
 
 /* Returns the row's prefix on the command line: "--" or "--set ". */
 const char *option_row_prefix(const struct option_row *row);

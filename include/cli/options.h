@@ -2,7 +2,6 @@
  * (cli/subcommands.h).  An option that the command does not have counts as not given. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/range.h"

@@ -1,7 +1,6 @@
 /* Subcommands and their options.  See cli/full/commands.h for how to add one. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cli/option_row.h"

@@ -1,8 +1,6 @@
 /* Records the user's command line, and formats variants of it that reproduce a run. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 
 struct settings;

@@ -1,7 +1,6 @@
 /* Writes reports to files.  The file's extension selects the format. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "core/base/error.h"

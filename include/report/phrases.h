@@ -1,8 +1,6 @@
 /* The report texts that depend on the subject (the system under test). */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"

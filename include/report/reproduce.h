@@ -2,7 +2,6 @@
  * here-document, since the reader of a report does not have the file. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

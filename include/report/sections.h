@@ -3,7 +3,6 @@
  * borrowed until the document is freed. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/election/rules.h"

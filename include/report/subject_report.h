@@ -2,7 +2,6 @@
  * result that `ringleader run` prints. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

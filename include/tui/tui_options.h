@@ -1,7 +1,6 @@
 /* The dashboard's options.  All pointers are borrowed, and NULL if the option was not given. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -220,7 +220,7 @@ static void add_job(struct scheduler *self, struct job *job) {
     *end = job;
     self->job_count++;
 
-    struct err_info info = { 0 };
+    struct err_info info = {};
     const enum err err =
         self->executor != NULL ? self->executor->add(self->executor_state, job, &info) : ERR_NONE;
     job->has_ended = err != ERR_NONE;
@@ -410,7 +410,7 @@ void campaign_execute(struct campaign *campaign, const struct campaign_limits *l
     if (limits->repeats == 0)
         self.limits.repeats = 1;
 
-    struct err_info info = { 0 };
+    struct err_info info = {};
     campaign->ending = ENDING_COMPLETE;
     if (campaign->start_us == 0)
         campaign->start_us = clock_now_us();

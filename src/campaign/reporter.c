@@ -51,8 +51,7 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
         return diagnostics_report(ERR_WRITE, &info);
 
     self->results.command_line = &self->request.report.line;
-    self->results.command =
-        results_format_command(&self->results, &(struct command_line_edits){ 0 });
+    self->results.command = results_format_command(&self->results, &(struct command_line_edits){});
     if (request->shard.count > 0)
         self->results.shard = request->shard;
 
@@ -79,7 +78,7 @@ static void print_document(struct reporter *self, struct document *document) {
 }
 
 void reporter_print_header(struct reporter *self) {
-    struct document document = { 0 };
+    struct document document = {};
     if (self->request.format == RESULTS_TEXT && self->results.kind->describe_header != NULL)
         self->results.kind->describe_header(&self->results, &document);
     print_document(self, &document);
@@ -92,7 +91,7 @@ static void print_entry(struct reporter *self, const struct entry *entry) {
     if (self->request.format != RESULTS_TEXT || results->kind->describe_entry == NULL)
         return;
 
-    struct document document = { 0 };
+    struct document document = {};
     results->kind->describe_entry(results, entry, self->request.audience, &document);
     print_document(self, &document);
 }
@@ -134,7 +133,7 @@ static void save_requested(struct reporter *self, struct entry *entry, struct ca
     const bool is_worst = results_is_worst_so_far(&self->results, entry);
     const bool has_failed = entry->exit_code == EXIT_VIOLATED && !entry->is_skipped;
     const bool had_record = entry->record != NULL;
-    struct err_info info = { 0 };
+    struct err_info info = {};
 
     if (self->request.save_path != NULL || (is_worst && has_failed))
         save_run(&self->save, &self->results, entry, run);
@@ -161,7 +160,7 @@ void reporter_add(struct reporter *self, struct entry *entry, struct campaign_ru
 static void print_results(struct reporter *self) {
     const struct results *results = &self->results;
     FILE *out = self->request.out;
-    struct document document = { 0 };
+    struct document document = {};
 
     switch (self->request.format) {
     case RESULTS_TEXT:
@@ -190,7 +189,7 @@ static void write_reports(struct reporter *self) {
     if (!has_dir && self->request.report.path_count == 0)
         return;
 
-    struct document report = { 0 };
+    struct document report = {};
     self->results.kind->describe(&self->results, FOR_REPORT, &report);
     self->write_error_exit = exit_code_most_severe(
         self->write_error_exit, report_files_write(&self->request.report, &report));

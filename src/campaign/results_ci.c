@@ -74,7 +74,7 @@ static void end_tag_with_time(FILE *out, int64_t us) {
 }
 
 static void begin_suite(FILE *out, const struct results *results) {
-    int count[JUNIT_RESULTS] = { 0 };
+    int count[JUNIT_RESULTS] = {};
     int64_t time_us = 0;
 
     for (size_t i = 0; i < results->count; i++) {

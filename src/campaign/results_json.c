@@ -77,7 +77,7 @@ static const struct saved_field head_fields[] = {
     { "notes", SAVED_LINES, IF_SET(results, notes) },
     { "saved", SAVED_LINES, IF_SET(results, saved_dirs) },
     { "show", SAVED_STRING, IF_SET(results, show_command) },
-    { 0 },
+    {},
 };
 
 static const struct saved_field entry_fields[] = {
@@ -98,7 +98,7 @@ static const struct saved_field entry_fields[] = {
     { "failure_kinds", SAVED_LINES, IF_SET(entry, failure_kinds) },
     { "expected_kinds", SAVED_LINES, IF_SET(entry, expected_kinds) },
     { "altered_settings", SAVED_LINES, IF_SET(entry, altered_settings) },
-    { 0 },
+    {},
 };
 
 /* The fields written by write_summary(). */
@@ -120,7 +120,7 @@ static const struct saved_field summary_fields[] = {
     { "downtime_is_upper_bound", SAVED_FLAG, IF_SET(summary, is_upper_bound) },
     { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, is_ongoing[SUMMARY_SPLIT_BRAIN]) },
     { "machine_busy", SAVED_FLAG, IF_SET(summary, machine_busy) },
-    { 0 },
+    {},
 };
 
 /* Additional fields needed to display a loaded summary or entry. */
@@ -142,12 +142,12 @@ static const struct saved_field display_summary_fields[] = {
     { "has_app_jobs", SAVED_FLAG, IF_SET(summary, app.has_jobs) },
     { "app_downtime_busy", SAVED_FLAG, IF_SET(summary, app.is_busy) },
     { "cpu_wait_us", SAVED_COUNT, IF_SET(summary, cpu_wait_us) },
-    { 0 },
+    {},
 };
 
 static const struct saved_field display_flags[] = {
     { "measured", SAVED_FLAG, IF_SET(entry, is_measured) },
-    { 0 },
+    {},
 };
 
 static const struct saved_field display_fields[] = {
@@ -159,7 +159,7 @@ static const struct saved_field display_fields[] = {
     { "log_advice", SAVED_LINES, IF_SET(entry, log_advice) },
     { "setup", SAVED_LINES, IF_SET(entry, setup) },
     { "lines", SAVED_LINES, IF_SET(entry, incident) },
-    { 0 },
+    {},
 };
 
 /* ---- writing ---- */
@@ -327,7 +327,7 @@ static void write_totals(struct writer *out, const struct results *results) {
 }
 
 static void write_counts(struct writer *out, const struct results *results) {
-    size_t counts[EXPECTATION_XFAIL + 1] = { 0 };
+    size_t counts[EXPECTATION_XFAIL + 1] = {};
     for (size_t i = 0; i < results->count; i++)
         counts[results->entries[i]->expectation]++;
 

@@ -368,7 +368,7 @@ static void execute_session(struct run *self) {
 static void recheck_recording(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct monitor *monitor = &self->session.monitor;
-    struct err_info info = { 0 };
+    struct err_info info = {};
 
     memset(&self->session, 0, sizeof self->session);
     monitor_init(monitor, &spec->header, &self->before_sink);

@@ -122,7 +122,7 @@ static void add_series(const struct results *results, struct document *out) {
     if (has_one_run_per_row(results))
         return;
 
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+    for (struct entry_group group = {}; table_next_group(results, &group);)
         add_series_verdict(results, &group, out);
 }
 
@@ -139,7 +139,7 @@ static bool needs_total(const struct results *results) {
     if (is_single(results))
         return results->exit_code != results->entries[0]->exit_code;
 
-    struct entry_group first = { 0 };
+    struct entry_group first = {};
     return !is_series(results) || has_one_run_per_row(results) || !results_are_complete(results) ||
            !table_next_group(results, &first) || first.count < results->count ||
            first.worst->exit_code != results->exit_code;
@@ -183,7 +183,7 @@ static void add_overview(const struct results *results, struct document *out) {
         }
     }
 
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+    for (struct entry_group group = {}; table_next_group(results, &group);)
         entry_blocks_add_section(out, results, group.worst, false);
 }
 

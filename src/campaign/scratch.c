@@ -20,9 +20,9 @@
 #include "runtime/session/subject_session.h"
 
 void scratch_reserve(struct scratch *self) {
-    _Static_assert(sizeof programs_launcher.dir + sizeof "/run-4294967295" <=
-                       sizeof self->path_prefix,
-                   "every scratch path fits");
+    static_assert(sizeof programs_launcher.dir + sizeof "/run-4294967295" <=
+                      sizeof self->path_prefix,
+                  "every scratch path fits");
     static unsigned count;
     struct err_info ignored;
 

@@ -188,7 +188,7 @@ static enum err join_line(struct buffer *joined, const char *line, const char *e
 }
 
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info) {
-    struct buffer joined = { 0 };
+    struct buffer joined = {};
     const char *line;
     size_t bytes;
     bool has_any = false;

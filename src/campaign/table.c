@@ -369,7 +369,7 @@ static void add_store_table(struct table_builder *self, const struct results *re
     self->visible_columns = measured_columns(self, results) | 1U << SUMMARY_LOST_WRITES;
 
     int rows = 0;
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         if (is_all_zero(self, &group))
             continue;
 
@@ -395,7 +395,7 @@ static bool begin_table(struct table_builder *self, const struct results *result
 /* Adds the rows with fewer than `runs` entries, then the store table and the legend. */
 static void finish_table(struct table_builder *self, const struct results *results, size_t runs,
                          struct document *document) {
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+    for (struct entry_group group = {}; table_next_group(results, &group);)
         add_rows(self, &group, group.count < runs ? document : NULL);
 
     if (has_column(self, APP_DOWNTIME_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
@@ -442,7 +442,7 @@ void table_stream_entry(struct document *document, const struct results *results
     }
 
     struct table_builder self;
-    struct entry_group group = { 0 };
+    struct entry_group group = {};
     if (row.count >= runs && table_next_group(&row, &group) &&
         row.entries[row.count - 1] == entry && begin_table(&self, &row, style, document)) {
         add_rows(&self, &group, document);

@@ -31,7 +31,7 @@ static const struct option_row dashboard_options[] = {
       .needs = NEEDS(NEW_RUN) | NEEDS(REAL_CLUSTER) },
     { "memory", "SIZE", "memory limit for the history, such as 512M or 4G", TAKES_BYTES,
       .is_setting = true, .default_value = STRINGIFY(HISTORY_DEFAULT_MIB) "M" },
-    { 0 },
+    {},
 };
 
 static const struct option_row shared_options[] = {
@@ -43,7 +43,7 @@ static const struct option_row shared_options[] = {
     { "progress", "FILE",
       "file that records finished lessons (default ~/.local/state/ringleader/done)",
       .is_setting = true },
-    { 0 },
+    {},
 };
 
 #define SIZE_TEXT(columns, rows) STRINGIFY(columns) "x" STRINGIFY(rows)
@@ -57,7 +57,7 @@ static const struct option_row screen_options[] = {
     { "ascii", "", .help = "use only ASCII characters" },
     { "theme", "NAME", NULL, TAKES_CHOICE, .choices = theme_names, .default_value = "neutral",
       .conflicts_with = "no-color" },
-    { 0 },
+    {},
 };
 
 static int run_demo(const struct options *options) {

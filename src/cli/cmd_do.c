@@ -16,7 +16,7 @@ static const struct option_row do_options[] = {
     RUN_OPTION,
     { "format", "FORMAT", NULL, TAKES_CHOICE, .choices = WORD_LIST("text", "json"),
       .default_value = "text" },
-    { 0 },
+    {},
 };
 
 /* Returns `value` if it is a string, and otherwise "-". */

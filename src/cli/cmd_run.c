@@ -49,7 +49,7 @@ static const struct option_row run_options[] = {
     QUIET_OPTION,
     { "verbose", "", "show verdict details; -vv prints every message", .letter = 'v',
       .needs = NEEDS(TEXT) },
-    { 0 },
+    {},
 };
 
 static bool is_series(const struct options *options) {

@@ -1,7 +1,6 @@
 /* Prints the events of a live or recorded run, one per line: `Node A: "I am the leader!"` */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -109,7 +109,7 @@ static bool mentions(const struct page_block *block, const char *query) {
 }
 
 bool sections_print_mentions(FILE *out, const struct builtin *page, const char *query) {
-    struct page_block heading = { 0 }; /* cleared once printed */
+    struct page_block heading = {}; /* cleared once printed */
     bool is_found = false;
 
     for (struct page_block block = { .end = page->contents }; next_block(page, &block);) {
@@ -129,7 +129,7 @@ bool sections_print_mentions(FILE *out, const struct builtin *page, const char *
         }
 
         print_lines_until(out, block.begin, block.end);
-        heading = (struct page_block){ 0 };
+        heading = (struct page_block){};
         is_found = true;
     }
 

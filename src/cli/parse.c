@@ -192,7 +192,7 @@ struct option_value options_value(const struct options *self, const char *name) 
 
     const struct option_row *row = subcommand_find_row(subcommand_find(self->command), name);
     if (row == NULL || row->default_value == NULL)
-        return (struct option_value){ 0 };
+        return (struct option_value){};
 
     const bool uses_program_default =
         row->program_default != NULL && settings_have_command(&self->settings);
@@ -475,7 +475,7 @@ static enum err parse_options(struct options *self, const struct subcommand *com
                               char **argv, struct err_info *info) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_get_options(command, rows);
-    struct option longs[OPTIONS_MAX + 1] = { 0 };
+    struct option longs[OPTIONS_MAX + 1] = {};
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
     text_append(&shorts, ":"); /* makes getopt distinguish a missing value from an unknown option */
 

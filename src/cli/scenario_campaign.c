@@ -173,7 +173,7 @@ static void align_timelines(struct results *results) {
         if (entry->record == NULL || entry->configuration == NULL)
             continue;
 
-        for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        for (struct entry_group group = {}; table_next_group(results, &group);) {
             const struct entry *other = group.worst;
             if (other->record != NULL && other->scenario == entry->scenario)
                 entry->min_timeline_us = time_max(entry->min_timeline_us, other->duration_us);

@@ -52,7 +52,7 @@ bool start_init_process(void) {
 
 int start_run_command(int argc, char **argv) {
     struct options options;
-    struct err_info info = { 0 };
+    struct err_info info = {};
     require_on_failure = on_require_failed;
 
     /* Make write() fail on a closed pipe or the file size limit, instead of raising a signal. */

@@ -1,8 +1,6 @@
 /* Startup code shared by the minimal and the full build. */
 #pragma once
 
-#include <stdbool.h>
-
 /* Sets the version and the locale, and opens /dev/null on any standard stream that is closed.
  * Returns false if that fails. */
 bool start_init_process(void);

@@ -136,5 +136,5 @@ void document_free(struct document *self) {
         self->first = next;
     }
 
-    *self = (struct document){ 0 };
+    *self = (struct document){};
 }

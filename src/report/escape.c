@@ -2,7 +2,6 @@
 #include "report/escape.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

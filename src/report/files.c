@@ -97,7 +97,7 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
 }
 
 int report_files_check(const struct report_request *request) {
-    struct err_info info = { 0 };
+    struct err_info info = {};
     enum err err = ERR_NONE;
 
     for (int i = 0; i < request->path_count && err == ERR_NONE; i++)
@@ -112,7 +112,7 @@ int report_files_write(const struct report_request *request, const struct docume
 
     for (int i = 0; i < request->path_count; i++) {
         const char *path = request->paths[i];
-        struct err_info info = { 0 };
+        struct err_info info = {};
 
         const enum err err = report_file_write(request->overwrite, path, document, &info);
         code = exit_code_most_severe(code, diagnostics_report(err, &info));

@@ -1,7 +1,6 @@
 /* Writes a document as HTML.  The style sheet is src/report/report.css. */
 #include "report/html.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -3,7 +3,6 @@
 #include "report/markdown.h"
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -213,7 +212,7 @@ static bool write_draft(struct draft *draft, const struct document *document,
 
 bool markdown_write(FILE *out, const struct document *document) {
     for (const struct detail *detail = details;; detail++) {
-        struct draft draft = { 0 };
+        struct draft draft = {};
         const bool has_memory = write_draft(&draft, document, detail);
         const bool fits = draft.fit_bytes == draft.bytes;
         const bool is_final = fits || detail == &details[COUNT_OF(details) - 1];

@@ -1,7 +1,6 @@
 /* Renders a report as GitHub Markdown, for an issue or a job summary. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "report/document.h"

@@ -128,7 +128,7 @@ static int64_t interval_end_us(const struct lane_cursor *cursor, int i) {
 static struct plot_segment column_content(struct lane_cursor *cursor, int64_t from_us,
                                           int64_t until_us) {
     const int64_t width_us = until_us - from_us, middle_us = from_us + width_us / 2;
-    struct plot_segment middle = { 0 }, brief = { 0 };
+    struct plot_segment middle = {}, brief = {};
     int64_t brief_sum_us = 0;
     int brief_count = 0;
     while (cursor->first < cursor->count && interval_end_us(cursor, cursor->first) <= from_us)
@@ -318,7 +318,7 @@ int64_t plot_bar_us(const struct plot *self, int columns) {
 struct plot_rate plot_write_rate(const struct plot *self, int64_t bar_us, int64_t t_us) {
     const struct timeline *timeline = self->window.timeline;
     const int64_t bins = bar_us / timeline->bin_us, first = t_us / bar_us * bins;
-    struct rate_bin sum = { 0 };
+    struct rate_bin sum = {};
     for (int64_t i = first; i < first + bins && i < TIMELINE_BINS; i++) {
         sum.acknowledged += timeline->bin[i].acknowledged;
         sum.lost += timeline->bin[i].lost;

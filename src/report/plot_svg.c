@@ -8,7 +8,6 @@
 #include "report/plot_svg.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
@@ -198,7 +197,7 @@ static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
 static int draw_marks(struct drawing *self, enum mark_layer layer) {
     int count;
     const struct timeline_mark *mark = timeline_marks(self->plot.window.timeline, &count);
-    struct label_rows rows = { 0 };
+    struct label_rows rows = {};
 
     for (int next = 0; next < count;) {
         const struct timeline_mark *first = &mark[next];
@@ -485,7 +484,7 @@ static void put_legend(FILE *out, const struct legend *legend) {
 }
 
 void plot_svg_write_figure(FILE *out, struct timeline_window window) {
-    struct legend legend = { 0 };
+    struct legend legend = {};
     struct plot plot;
     struct text caption = text_local(400);
     fputs("<figure>\n", out);

@@ -5,7 +5,6 @@
  */
 #include "report/plot_text.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>

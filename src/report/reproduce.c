@@ -41,7 +41,7 @@ struct code {
 };
 
 static bool code_open(struct code *self, struct document *document) {
-    *self = (struct code){ 0 };
+    *self = (struct code){};
     self->out = open_memstream(&self->text, &self->bytes);
     document->is_out_of_memory |= self->out == NULL;
     return self->out != NULL;
@@ -188,7 +188,7 @@ static void add_step(struct document *document, struct step_due due, const char 
 static void add_steps(struct document *document, const struct scenario *scenario,
                       const struct trace_header *header) {
     const struct timers *timers = &header->elect.timers;
-    struct step_due due = { 0 };
+    struct step_due due = {};
     document_add(document, BLOCK_PARAGRAPH, "Each step begins when the one before it is done.");
     document_add(document, BLOCK_LOG, ">When\tStep");
 
@@ -217,7 +217,7 @@ static void add_steps(struct document *document, const struct scenario *scenario
         append_statement(line, &written);
         event_append_statement(written.data, timers, &statement);
         add_step(document, due, statement.data);
-        due = (struct step_due){ 0 };
+        due = (struct step_due){};
     }
 
     if (due.at_us > 0 || due.later_us > 0)

@@ -1,7 +1,6 @@
 /* Renders a document as plain text.  Lines are counted by rendering without an output stream. */
 #include "report/terminal.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -87,7 +86,7 @@ struct table_layout {
 };
 
 static struct table_layout lay_out(const struct block *head) {
-    struct table_layout layout = { 0 };
+    struct table_layout layout = {};
     layout.columns = block_columns(head, layout.column);
 
     for (int i = 0; i < layout.columns; i++) {

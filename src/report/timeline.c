@@ -93,7 +93,7 @@ void timeline_begin_interval(struct timeline *self, int lane, struct lane_interv
         count = merge_short_intervals(all, count, grain_us);
     buffer->end = (size_t)count * sizeof interval;
 
-    const struct lane_interval last = count > 0 ? all[count - 1] : (struct lane_interval){ 0 };
+    const struct lane_interval last = count > 0 ? all[count - 1] : (struct lane_interval){};
     if (last.state != interval.state || last.detail != interval.detail)
         self->is_out_of_memory |= !buffer_add(buffer, &interval, sizeof interval);
 }
@@ -140,7 +140,7 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
 static void widen_bins(struct timeline *self) {
     for (int i = 0; i < TIMELINE_BINS; i++) {
         const struct rate_bin narrow = self->bin[i];
-        self->bin[i] = (struct rate_bin){ 0 };
+        self->bin[i] = (struct rate_bin){};
         self->bin[i / 2].acknowledged += narrow.acknowledged;
         self->bin[i / 2].lost += narrow.lost;
         for (enum app_series series = 0; series < SERIES_COUNT; series++)

@@ -98,8 +98,8 @@ static struct system *system_of(struct network *network) {
 /* has_event_space() checks that this step has capacity for the events of one more frame, line or
  * tick.  A tick emits the most: those of the clients, the comparison and the lags, plus at most 8
  * of its own. */
-_Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX,
-               "SERVICE_EVENTS_MAX must not exceed CLIENTS_EVENTS_MAX");
+static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX,
+              "SERVICE_EVENTS_MAX must not exceed CLIENTS_EVENTS_MAX");
 static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + 2 * NODES_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }

@@ -294,7 +294,7 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
 
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asciicast *cast) {
     const bool first = d->next_run->number == 1;
-    struct err_info info = { 0 };
+    struct err_info info = {};
     if (!d->is_live)
         open_trace(d, at_us);
     /* The caller prints the session's error and takes the exit code from it. */

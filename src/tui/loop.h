@@ -1,7 +1,6 @@
 /* The dashboard's main loop, which connects the model and the pages. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "runtime/session/session.h"

@@ -1,6 +1,5 @@
 /* Key scripts (--keys FILE): scripts that press keys and wait for text on the screen, for tests and
  * recordings. */
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/stat.h>

@@ -56,7 +56,7 @@ static bool reads_stdin(const struct tui_options *options) {
  * error. */
 static int reject_without_terminal(const struct tui_options *options, const char *stream) {
     struct trace_source source;
-    struct err_info info = { 0 };
+    struct err_info info = {};
     struct text alternative = text_local(220);
     if (options->is_replay) {
         /* Open the trace only to learn whether it can be read. */
@@ -112,7 +112,7 @@ static int open_outputs(const struct tui_options *options, struct asciicast *cas
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
         return diagnostics_usage_error("the dashboard uses stdout; specify a file instead of -");
-    if (record != NULL && screenshot_format_from_path(record, &(enum screenshot_format){ 0 }))
+    if (record != NULL && screenshot_format_from_path(record, &(enum screenshot_format){}))
         return diagnostics_usage_error("--record writes an asciicast; name it NAME.cast");
     if ((trace != NULL && output_check_overwrite(tui_options_overwrite_policy(options), trace,
                                                  OUTPUT_TRACE, &info) != ERR_NONE) ||
@@ -265,7 +265,7 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
 
     /* After a system error, such as a failed write, do not report a second one. */
     if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
-        struct err_info info = { 0 };
+        struct err_info info = {};
         const enum err err = output_close(cast->file, options->record_path, &info);
         code = exit_code_most_severe(code, diagnostics_report(err, &info));
     }

@@ -1,7 +1,6 @@
 /* The interface to the web page: functions imported from src/web/browser/system.js. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "runtime/io/writer.h"

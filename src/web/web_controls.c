@@ -221,7 +221,7 @@ static struct lesson_buttons adapt_to_lesson(const struct dashboard *d,
     if (page.awaits != PAGE_CHOICE)
         return (struct lesson_buttons){ .requested = -1 };
 
-    _Static_assert((int)CHOICES_MAX <= (int)BUTTON_COUNT, "a slot for each choice");
+    static_assert((int)CHOICES_MAX <= (int)BUTTON_COUNT, "a slot for each choice");
     for (int i = 0; i < BUTTON_COUNT; i++) {
         if (i < page.choice_count)
             shown[i] = (struct shown_button){ '1' + i, page.choice[i], true };

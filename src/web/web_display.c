@@ -324,5 +324,5 @@ void display_resume(void) {}
 void display_reopen_stdin(void) {}
 
 struct display_signals display_take_signals(void) {
-    return (struct display_signals){ 0 };
+    return (struct display_signals){};
 }

@@ -32,7 +32,7 @@ static void on_require_failed(const char *text) {
  * does not have, and defaults to the simulator, since there are no threads. */
 int main(int argc, char **argv) {
     struct options options;
-    struct err_info info = { 0 };
+    struct err_info info = {};
     subjects_register(subjects);
     command_set.list = commands;
     program_version = "ringleader " VERSION;

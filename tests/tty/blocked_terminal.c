@@ -57,7 +57,7 @@ static void ends(const char *how, int expected) {
 
 static void ctrl_s_does_not_stop_the_screen(void) {
     const char *const args[] = { NULL };
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(pty_wait_ready(&pty), "Ctrl-S: started");
     pty_type(&pty, "\023");
     pty_read_for(&pty, 100);

@@ -42,7 +42,7 @@ static void the_cursor_is_placed_again_after_foreign_text(void) {
     const char *const args[] = {
         "--engine", "sim", "--", "python3", "tests/data/speaks-many-languages.py", NULL
     };
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(pty_wait_ready(&pty) && pty_shows(&pty, "我是领导者"), "foreign text: wide characters");
     ok(pty_shows(&pty, "मैं"), "foreign text: combining marks follow their letter");
 
@@ -55,7 +55,7 @@ static void the_cursor_is_placed_again_after_foreign_text(void) {
 }
 
 static void the_palette_is_not_changed(void) {
-    pty_start(&pty, &(struct pty_options){ 0 }, plain);
+    pty_start(&pty, &(struct pty_options){}, plain);
     ok(pty_wait_ready(&pty), "palette: started");
 
     quit("palette");
@@ -68,7 +68,7 @@ static void a_small_file_size_limit_is_rejected(void) {
     struct rlimit saved;
     getrlimit(RLIMIT_FSIZE, &saved);
     setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 1024, saved.rlim_max });
-    pty_start(&pty, &(struct pty_options){ 0 }, plain);
+    pty_start(&pty, &(struct pty_options){}, plain);
     setrlimit(RLIMIT_FSIZE, &saved);
 
     const int status = pty_end(&pty);

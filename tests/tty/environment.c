@@ -105,16 +105,16 @@ static void appearances(void) {
     static const char *const ascii[] = { "--ascii", NULL };
     static const char *const mono[] = { "--no-color", NULL };
     static const char *const light[] = { "--theme", "light", NULL };
-    struct appearance appearance = assert_works(&(struct pty_options){ 0 }, plain, "plain");
+    struct appearance appearance = assert_works(&(struct pty_options){}, plain, "plain");
     ok(appearance.colours > 0 && appearance.beyond_ascii > 0, "plain: colours and line drawing");
     appearance = assert_works(&(struct pty_options){ .extra = "NO_COLOR=1" }, plain, "NO_COLOR=1");
     ok(appearance.colours == 0, "NO_COLOR=1: no colour (%d)", appearance.colours);
     appearance =
         assert_works(&(struct pty_options){ .extra = "NO_COLOR=" }, plain, "NO_COLOR empty");
     ok(appearance.colours > 0, "NO_COLOR empty: as if it were not set");
-    appearance = assert_works(&(struct pty_options){ 0 }, mono, "--no-color");
+    appearance = assert_works(&(struct pty_options){}, mono, "--no-color");
     ok(appearance.colours == 0, "--no-color: no colour (%d)", appearance.colours);
-    appearance = assert_works(&(struct pty_options){ 0 }, ascii, "--ascii");
+    appearance = assert_works(&(struct pty_options){}, ascii, "--ascii");
     ok(appearance.beyond_ascii == 0, "--ascii: nothing beyond (%d bytes)", appearance.beyond_ascii);
     appearance = assert_works(&(struct pty_options){ .locale = "C" }, plain, "LC_ALL=C");
     ok(appearance.beyond_ascii == 0, "LC_ALL=C: nothing beyond ASCII (%d bytes)",
@@ -122,7 +122,7 @@ static void appearances(void) {
     appearance =
         assert_works(&(struct pty_options){ .locale = "xx_YY.nonsense" }, plain, "LC_ALL=nonsense");
     ok(appearance.beyond_ascii == 0, "LC_ALL=nonsense: ASCII");
-    appearance = assert_works(&(struct pty_options){ 0 }, light, "--theme light");
+    appearance = assert_works(&(struct pty_options){}, light, "--theme light");
     ok(appearance.colours > 0, "--theme light: colours");
     assert_works(&(struct pty_options){ .extra = "LINES=999999999" }, plain,
                  "LINES beyond all sense");

@@ -23,7 +23,7 @@ int main(void) {
     snprintf(path, sizeof path, "%s/pipe", mkdtemp(dir));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;
     ok(write(pipe, trace, first) == (ssize_t)first, "the first part is written");
-    pty_start(&pty, &(struct pty_options){ 0 }, (const char *const[]){ path, NULL });
+    pty_start(&pty, &(struct pty_options){}, (const char *const[]){ path, NULL });
     ok(pty_shows(&pty, "A leads term 1"), "it is replayed");
     ok(pty_shows(&pty, "A is paused"), "to its end");
     pty_type(&pty, ">");

@@ -19,7 +19,7 @@ static void shows(const char *keys, const char *text, const char *claim) {
 
 static void escape_leaves_and_arrows_are_arrows(void) {
     const char *const args[] = { "-n", "3", NULL };
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(pty_wait_ready(&pty) && pty_shows(&pty, "leads"), "started, and a leader is elected");
     shows(":nonsense\r", "nonsense", "a prompt opens and keeps a bad statement");
     pty_type(&pty, "\033");
@@ -83,7 +83,7 @@ static bool falls_silent(void) {
 
 static void an_unchanged_screen_writes_nothing(void) {
     const char *const args[] = { NULL };
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     pty_type(&pty, " ");
     ok(pty_shows(&pty, "STOPPED") && falls_silent(), "paused: not a byte in two seconds");

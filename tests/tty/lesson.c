@@ -16,7 +16,7 @@ static void after(const char *page, const char *keys) {
 }
 
 int main(void) {
-    pty_start(&pty, &(struct pty_options){ 0 }, (const char *const[]){ "first-election", NULL });
+    pty_start(&pty, &(struct pty_options){}, (const char *const[]){ "first-election", NULL });
     when("Each box is a node", "k"); /* too early, so Enter undoes it */
     when("undoes your experiment", "\r");
     after("Each box is a node", "\r");

@@ -272,7 +272,7 @@ bool pty_shows(struct pty *self, const char *text) {
 /* ---- termination ---- */
 
 bool pty_is_alive(struct pty *self) {
-    siginfo_t info = { 0 };
+    siginfo_t info = {};
     if (self->child <= 0)
         return false;
     return waitid(P_PID, (id_t)self->child, &info, WEXITED | WNOHANG | WNOWAIT) == 0 &&

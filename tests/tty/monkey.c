@@ -202,7 +202,7 @@ static bool is_responsive(void) {
 
 static bool start(const char *engine, const char *nodes) {
     const char *const args[] = { "--engine", engine, "-n", nodes, "--seed", "1", NULL };
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     return pty_wait_ready(&pty);
 }
 

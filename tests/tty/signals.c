@@ -40,7 +40,7 @@ static void every_end_restores_the_terminal(void) {
     for (size_t i = 0; i < sizeof fatal_signals / sizeof fatal_signals[0]; i++) {
         const int number = fatal_signals[i];
         const char *name = strsignal(number);
-        pty_start(&pty, &(struct pty_options){ 0 }, five);
+        pty_start(&pty, &(struct pty_options){}, five);
         ok(pty_wait_ready(&pty) && pty_modes_raw(&pty), "%s: started", name);
         const size_t from = pty.length;
         kill(pty.child, number);
@@ -66,7 +66,7 @@ static void q_and_ctrl_c(void) {
                  { "\003", "Ctrl-C", 130 },
                  { ":quit\r", ":quit", 0 } };
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        pty_start(&pty, &(struct pty_options){ 0 }, five);
+        pty_start(&pty, &(struct pty_options){}, five);
         ok(pty_wait_ready(&pty), "%s: started", ways[i].name);
         const size_t from = pty.length;
         pty_type(&pty, ways[i].keys);
@@ -86,7 +86,7 @@ static void term_at_any_instant(void) {
     int ended = 0, restored = 0;
     srand(7);
     for (int i = 0; i < times; i++) {
-        pty_start(&pty, &(struct pty_options){ 0 }, five);
+        pty_start(&pty, &(struct pty_options){}, five);
         pty_read_for(&pty, 1 + rand() % 120);
         pty_type(&pty, "Kh");
         pty_resize(&pty, 10 + rand() % 40, 40 + rand() % 80);
@@ -106,7 +106,7 @@ static void the_trace_is_whole_after_a_signal(void) {
     char path[] = "/tmp/ringleader-tty-XXXXXX", line[8192], last[8192] = "";
     const int fd = mkstemp(path);
     const char *const args[] = { "--trace", path, NULL };
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "trace: started");
     pty_read_for(&pty, 500);
     kill(pty.child, SIGTERM);
@@ -134,7 +134,7 @@ static void a_slow_pipe_blocks_nothing(void) {
     const char *const args[] = { path, NULL };
     for (int i = 0; i < 2; i++) {
         ok(write(pipe, trace, length) == sizeof trace, "pipe: half a trace is written");
-        pty_start(&pty, &(struct pty_options){ 0 }, args);
+        pty_start(&pty, &(struct pty_options){}, args);
         ok(pty_wait_ready(&pty) && pty_wait_for(&pty, 0, "reading"), "pipe: it is shown");
         if (i == 0)
             pty_type(&pty, "q");

@@ -18,7 +18,7 @@ static bool draws_whole(const char *text) {
 static void every_small_size(const char *nodes) {
     const char *const args[] = { "-n", nodes, NULL };
     int sizes = 0;
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(pty_wait_ready(&pty), "%s nodes: started", nodes);
     for (int rows = 1; rows <= 30 && pty_is_alive(&pty); rows++) {
         for (int cols = 1; cols <= 100; cols += rows < 4 ? 1 : 7) {
@@ -40,7 +40,7 @@ static void random_resizes(void) {
     static const char *const keys[] = { "p", "f", ":ki", "/x", "?", "\033", "\r", "K", "h", "\t" };
     const char *const args[] = { NULL };
     srand(11);
-    pty_start(&pty, &(struct pty_options){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){}, args);
     ok(pty_wait_ready(&pty), "random: started");
     for (int i = 0; i < 300 && pty_is_alive(&pty); i++) {
         pty_resize(&pty, rand() % 120, rand() % 350);

@@ -46,7 +46,7 @@ static struct effects effects; /* of the last step */
 static struct rule_set tried_without;
 
 static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
-    config = config_of(nodes, policy, (struct timers){ 0 });
+    config = config_of(nodes, policy, (struct timers){});
     config.timers = (struct timers){ .hop_us = MS(1),                /* d */
                                      .hop_timeout_us = MS(10),       /* TH */
                                      .heartbeat_us = MS(100),        /* H */
@@ -407,7 +407,7 @@ static inline void step(const char *line, struct text *out) {
         config.broken_rules = rule_set_with(config.broken_rules, rule_by_name(line));
         tried_without.bits |= config.broken_rules.bits;
         apply(last, out);
-        config.broken_rules = (struct rule_set){ 0 };
+        config.broken_rules = (struct rule_set){};
     } else if (node_of(line) != NODE_NONE) {
         set_state(line);
     } else {

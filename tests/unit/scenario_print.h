@@ -2,8 +2,6 @@
  * comments.  Only tests need this: the program never prints a whole scenario. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"

@@ -153,7 +153,7 @@ static inline void prepare(struct elect_config config, uint64_t seed) {
 }
 
 static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
-    prepare(config_of(nodes, policy, (struct timers){ 0 }), 42);
+    prepare(config_of(nodes, policy, (struct timers){}), 42);
     sim_start(&sim, &sink);
 }
 

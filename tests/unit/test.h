@@ -13,7 +13,6 @@
 
 #include <setjmp.h>
 #include <stdarg.h> /* for cmocka.h */
-#include <stdbool.h>
 #include <stddef.h> /* for cmocka.h */
 #include <stdint.h> /* for cmocka.h */
 #include <stdio.h>

@@ -41,7 +41,7 @@ static int64_t skipped_us; /* total time excluded as suspension, including machi
 
 static inline void watch(const struct trace_header *header) {
     state_init(&ring, header);
-    event = (struct event){ 0 };
+    event = (struct event){};
     memset(counts, 0, sizeof counts);
     memset(drops, 0, sizeof drops);
     skipped_us = 0;
@@ -68,7 +68,7 @@ static inline void start_with(struct trace_header header) {
 }
 
 static inline void start(uint8_t nodes) {
-    start_with(header_of(nodes, QUORUM_ACTIVE, (struct timers){ 0 }));
+    start_with(header_of(nodes, QUORUM_ACTIVE, (struct timers){}));
 }
 
 /* Formats the latest event, as in "A start", "B send ping", "A error TEXT" or "kill B".  The result

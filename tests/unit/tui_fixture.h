@@ -94,7 +94,7 @@ static inline void open_ring(const char *settings) {
     clock_set_manual();
     settings_init(&none);
     assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
-    assert_true(run_header_build(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    assert_true(run_header_build(&none, &scenario, NULL, &header, &(struct diagnostics){}));
     const struct session_options opening = { .header = &header,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };

@@ -1,7 +1,6 @@
 /* The Gregorian calendar.  Times are microseconds since 1970, and may be negative. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

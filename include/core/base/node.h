@@ -5,7 +5,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum {
@@ -19,9 +18,9 @@ enum {
 struct node_set {
     uint16_t bits;
 };
-_Static_assert(NODES_MAX <= 16, "a node_set holds every node");
+static_assert(NODES_MAX <= 16, "a node_set holds every node");
 
-#define SET_EMPTY ((struct node_set){ 0 })
+#define SET_EMPTY ((struct node_set){})
 
 /* Returns the set containing only `node`.  Requires node < NODES_MAX. */
 static inline struct node_set set_of(uint8_t node) {

@@ -9,7 +9,7 @@
  * before any thread starts. */
 extern void (*require_on_failure)(const char *text);
 /* Reports a failed assertion and aborts.  Use the macros below instead. */
-_Noreturn void require_failed(const char *kind, const char *expr, const char *file, int line);
+[[noreturn]] void require_failed(const char *kind, const char *expr, const char *file, int line);
 
 #define REQUIRE_(kind, cond) ((cond) ? (void)0 : require_failed(kind, #cond, __FILE__, __LINE__))
 #define REQUIRE(cond) REQUIRE_("require", cond)

@@ -1,7 +1,6 @@
 /* The only source of random numbers, so that a seed determines a whole run. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* xoshiro256** 1.0, seeded through SplitMix64 (Blackman & Vigna, 2018; both in the public domain).

@@ -13,7 +13,6 @@
 #pragma once
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -67,13 +66,13 @@ bool text_format_exact(char *out, size_t bytes, const char *format, ...)
 /* Temporaries.  Their buffer lives until the end of the enclosing block, and the body of an `if` or
  * a loop is a block even without braces.  .ci/lint/strings.py rejects a temporary that is returned,
  * or assigned to anything declared outside that block. */
-#define text_local(size) text_init((char[size]){ 0 }, size)
-#define text_local_exact(size) text_init_exact((char[size]){ 0 }, size)
+#define text_local(size) text_init((char[size]){}, size)
+#define text_local_exact(size) text_init_exact((char[size]){}, size)
 /* Returns formatted display text. */
-#define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
+#define text_temp(...) text_format((char[512]){}, 512, __VA_ARGS__)
 /* Returns `string` as display text of at most `bytes` bytes, a constant.  This keeps a long
  * argument from displacing the rest of a message. */
-#define text_excerpt(string, bytes) text_format((char[(bytes) + 1]){ 0 }, (bytes) + 1, "%s", string)
+#define text_excerpt(string, bytes) text_format((char[(bytes) + 1]){}, (bytes) + 1, "%s", string)
 
 void text_append_int(struct text *self, int64_t value);
 /* Appends the separator before item `index` of `count`: nothing, ", ", or `last` (such as " and

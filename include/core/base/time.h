@@ -1,6 +1,7 @@
 /* Times and durations, in signed microseconds. */
 #pragma once
 
+#include <stdckdint.h>
 #include <stdint.h>
 
 /* Node-local time and cluster time both start near 0.  They are stored in different structs. */
@@ -13,19 +14,17 @@
 
 /* Returns a + b, saturating, because times from a trace can have any value. */
 static inline int64_t time_plus(int64_t a, int64_t b) {
-    if (b > 0 && a > INT64_MAX - b)
-        return INT64_MAX;
-    if (b < 0 && a < INT64_MIN - b)
-        return INT64_MIN;
-    return a + b;
+    int64_t sum;
+    if (ckd_add(&sum, a, b))
+        return b > 0 ? INT64_MAX : INT64_MIN;
+    return sum;
 }
 /* Returns a - b, saturating at TIME_DISTANT_PAST and TIME_NEVER. */
 static inline int64_t time_minus(int64_t a, int64_t b) {
-    if (b < 0 && a > INT64_MAX + b)
-        return INT64_MAX;
-    if (b > 0 && a < INT64_MIN + b)
-        return INT64_MIN;
-    return a - b;
+    int64_t difference;
+    if (ckd_sub(&difference, a, b))
+        return b < 0 ? INT64_MAX : INT64_MIN;
+    return difference;
 }
 
 static inline int64_t time_min(int64_t a, int64_t b) {

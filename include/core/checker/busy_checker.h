@@ -2,7 +2,6 @@
  * "certain" if machine load cannot explain it. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/trace/busy.h"

@@ -2,8 +2,6 @@
  * returns true if it wrote a hint. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 
 struct monitor;

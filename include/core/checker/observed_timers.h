@@ -1,7 +1,6 @@
 /* Estimates the heartbeat interval and election timeout of programs from their messages. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -2,7 +2,6 @@
  * roles, terms, leases and leaders that they report. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -1,7 +1,6 @@
 /* A set of recent terms. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A bitmap of the 64 terms up to `top`, which is bit 0.  A correct run never needs older terms. */

@@ -1,7 +1,6 @@
 /* The properties that a run could not check, with the reasons. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

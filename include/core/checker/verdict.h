@@ -2,7 +2,6 @@
  * assets/manual/results.md. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

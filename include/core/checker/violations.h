@@ -1,7 +1,6 @@
 /* The list in which the checkers collect property violations. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -3,8 +3,6 @@
  * and explanation_event.h for explanations. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/config.h"

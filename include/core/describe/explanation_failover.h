@@ -1,7 +1,6 @@
 /* Explains the cause of the latest failover, and why the new leader won. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -1,7 +1,6 @@
 /* Builds an explanation line by line. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/election/protocol.h"

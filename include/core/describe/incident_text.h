@@ -2,8 +2,6 @@
  * terminal. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/describe/incident.h"
 

@@ -1,7 +1,6 @@
 /* Short descriptions of the faults that a running node can have. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

@@ -1,8 +1,6 @@
 /* A short string that is passed by value, for composing the lines of an explanation. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/describe/explanation.h"
 
 /* In `phrase_format(...).data` the string lives only until the end of the statement; store the

@@ -1,7 +1,6 @@
 /* Summarizes the cluster's state in one sentence, for the status line. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

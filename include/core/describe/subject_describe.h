@@ -3,7 +3,6 @@
  * precedes the event. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

@@ -2,7 +2,6 @@
  * guarantees of each policy. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -2,8 +2,6 @@
  * explanations need not repeat the protocol's logic. */
 #pragma once
 
-#include <stdbool.h>
-
 /* Reasons for a pre-vote, role change, vote, lease, new leader or send.  Columns: symbol, rule
  * number (protocol.h), description. */
 #define REASONS(X)                                                                                 \

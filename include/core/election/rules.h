@@ -5,7 +5,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RULES(X)                                                                                   \
@@ -63,7 +62,7 @@ enum rule {
 #undef X
     RULE_COUNT
 };
-_Static_assert(RULE_COUNT <= 32, "a rule_set holds every rule");
+static_assert(RULE_COUNT <= 32, "a rule_set holds every rule");
 
 /* A set of broken rules; bit i is enum rule i.  Empty in the real protocol. */
 struct rule_set {

@@ -1,7 +1,6 @@
 /* Frames: messages in flight between nodes. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,7 +1,6 @@
 /* Evaluates the `ready` condition: whether nodes have fully rejoined the cluster. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -2,7 +2,6 @@
  * input that it waits for. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/scenario/runner.h"

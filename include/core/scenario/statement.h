@@ -3,7 +3,6 @@
  * Functions that take a `struct statement_error` fill it in when they return false. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

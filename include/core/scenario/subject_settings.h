@@ -2,7 +2,6 @@
  * subject is chosen, so those of all subjects are accepted. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

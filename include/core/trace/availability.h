@@ -1,7 +1,6 @@
 /* Availability accounting: outages, split brain time and failovers. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

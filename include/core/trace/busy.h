@@ -1,7 +1,6 @@
 /* Machine load: when, and for how long, a real-time run has waited for a CPU. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct event;

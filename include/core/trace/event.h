@@ -1,7 +1,6 @@
 /* Trace events.  Their JSON fields are listed in trace/jsonl.c. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"
@@ -214,7 +213,7 @@ struct event {
         char custom_name[EVENT_WORD_BYTES];  /* CUSTOM */
     };
 };
-_Static_assert(sizeof(struct event) <= 400, "a history holds millions of events: keep them small");
+static_assert(sizeof(struct event) <= 400, "a history holds millions of events: keep them small");
 
 /* Receives events in order. */
 struct event_sink {

@@ -2,7 +2,6 @@
  * a run is the system under test; see trace/subject.h. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -1,7 +1,6 @@
 /* The JSON Lines format of a trace: a header, the events and a verdict, one object per line. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/base/error.h"

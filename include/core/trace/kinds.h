@@ -3,7 +3,6 @@
  * never changes.  It is unrelated to struct node_kind. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,8 +5,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/election/quorum.h"
 #include "core/trace/subject.h"
 

@@ -1,7 +1,6 @@
 /* The faults that commands leave in the state: cuts, slow or lossy links, disks and clocks. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/trace/command.h"

@@ -10,7 +10,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { CUSTOM_PROPERTY_TABLES = 2 };
@@ -81,14 +80,14 @@ const struct subject *subject_by_name(const char *name);
 
 /* Declares a member `private_data` for subject-specific data.  It is zero-initialized and copied
  * with its struct, so it must not own memory. */
-#define PRIVATE_STORAGE(bytes) _Alignas(int64_t) unsigned char private_data[bytes]
+#define PRIVATE_STORAGE(bytes) alignas(int64_t) unsigned char private_data[bytes]
 /* Returns the private data of *holder as a pointer to `type`, const if *holder is.  Requires
  * -fno-strict-aliasing (src/DECISIONS.md). */
 #define PRIVATE_DATA(type, holder)                                                                 \
-    ((__typeof__(PRIVATE_DATA_POINTER(type, (holder)->private_data)))(holder)->private_data)
+    ((typeof(PRIVATE_DATA_POINTER(type, (holder)->private_data)))(holder)->private_data)
 #define PRIVATE_DATA_POINTER(type, bytes)                                                          \
     _Generic(&(bytes)[0], const unsigned char *: (const type *)0, default: (type *)0)
 /* Asserts at compile time that `type` fits into the private data of `holder_type`. */
 #define PRIVATE_DATA_FITS(type, holder_type)                                                       \
-    _Static_assert(sizeof(type) <= sizeof((holder_type *)0)->private_data,                         \
-                   #holder_type " needs more private storage")
+    static_assert(sizeof(type) <= sizeof((holder_type *)0)->private_data,                          \
+                  #holder_type " needs more private storage")

@@ -1,7 +1,6 @@
 /* The hooks through which a subject (system under test, subject.h) extends traces and the state. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/trace/command.h"

@@ -1,7 +1,6 @@
 /* The terms that programs report. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -1,8 +1,6 @@
 /* The options of a model check, independent of the number of nodes. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"

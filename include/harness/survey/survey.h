@@ -3,7 +3,6 @@
  * system for minutes. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/survey/survey_faults.h"

@@ -2,8 +2,6 @@
  * that compete for a lock). */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/scenario/faults.h"
 #include "core/scenario/scenario.h"

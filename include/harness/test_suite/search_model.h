@@ -1,7 +1,6 @@
 /* The model checker as one of the searches of `test`. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/test_suite/test_search.h"

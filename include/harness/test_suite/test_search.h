@@ -10,7 +10,6 @@
  * - results.ending, after it has printed an error or if requested seeds were not run. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "campaign/campaign.h"

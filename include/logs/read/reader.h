@@ -2,7 +2,6 @@
  * ERR_NO_MEMORY it can only be closed. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/base/error.h"

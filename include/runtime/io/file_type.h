@@ -1,8 +1,6 @@
 /* Detects from its first lines whether a file is a trace, JSON results or a log. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/error.h"
 #include "runtime/io/lines.h"
 

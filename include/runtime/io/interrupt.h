@@ -1,8 +1,6 @@
 /* Graceful shutdown on termination signals. */
 #pragma once
 
-#include <stdbool.h>
-
 /* Installs handlers for INT, TERM, HUP and QUIT that record the signal and interrupt blocking
  * calls.  Call before starting threads. */
 void signals_install(void);

@@ -1,7 +1,6 @@
 /* Reads a file line by line.  An overlong line is an error, and is never silently truncated. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -2,7 +2,6 @@
  * commands, or as Markdown for the man page. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -1,7 +1,6 @@
 /* Safe handling of output files and stdout. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <sys/types.h>
 

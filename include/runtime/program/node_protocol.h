@@ -3,7 +3,6 @@
  * addressed to `ringleader`: init_ok, state and store. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
  * directory, $NODE_DIR, and a log file that receives its stderr.  Not thread-safe. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -2,7 +2,6 @@
  * messages. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/election/elect.h"

@@ -1,7 +1,6 @@
 /* Reads a node program's responses, with timeouts. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

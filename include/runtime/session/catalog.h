@@ -2,7 +2,6 @@
  * Each entry is the embedded adapter of one system. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

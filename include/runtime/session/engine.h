@@ -2,7 +2,6 @@
  * or a trace file.  Commands go in, and events come out. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

@@ -2,7 +2,6 @@
  * "Why?" page. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

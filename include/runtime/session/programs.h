@@ -2,7 +2,6 @@
  * the programs of all runs, and main() closes it. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

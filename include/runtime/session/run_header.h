@@ -1,8 +1,6 @@
 /* Builds a run's header, which is its complete configuration, from a scenario and settings. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/error.h"
 #include "core/base/time.h"
 #include "core/scenario/scenario.h"

@@ -3,7 +3,6 @@
  * session, read its events with session_next(), and close it. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -1,7 +1,6 @@
 /* Describes what a real-time run is waiting for, and computes the timeouts of those waits. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

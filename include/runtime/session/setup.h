@@ -2,7 +2,6 @@
  * that take `diagnostics` clear them first. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/scenario/scenario.h"

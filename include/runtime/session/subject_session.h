@@ -2,7 +2,6 @@
  * setup and node startup.  See session/subject_builtin.c for a minimal example. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

@@ -1,7 +1,6 @@
 /* Reads a trace from a file or a pipe. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

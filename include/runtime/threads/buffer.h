@@ -1,7 +1,6 @@
 /* A growable byte queue, used for lines, events and commands.  Zero-initialize. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,7 +10,6 @@
 
 #include <poll.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

@@ -30,7 +30,7 @@ enum member_job {
 
 /* Creates the sandbox described by the environment and forks its init process.  Exits with the
  * status of JOB_START.  If it cannot start, the last line on stderr gives the reason. */
-_Noreturn void member_main(void);
+[[noreturn]] void member_main(void);
 
 /* Delay before a service instance that has exited is restarted. */
 #define MEMBER_RESTART_DELAY_US US_PER_S

@@ -5,7 +5,6 @@
  * text_columns(). */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

@@ -1,7 +1,6 @@
 /* Divides the screen into title, status, body, lesson, timeline, message and footer. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "tui/draw/cells.h"

@@ -1,7 +1,6 @@
 /* Saves the cell grid as a text, ANSI or SVG file. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

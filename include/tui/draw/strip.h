@@ -1,8 +1,6 @@
 /* A strip is a row of text items.  The least important items are dropped when space is short. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "tui/draw/style.h"
 

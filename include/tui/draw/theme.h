@@ -1,7 +1,6 @@
 /* Maps styles to colours and attributes, by theme and terminal colour depth. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "tui/draw/style.h"

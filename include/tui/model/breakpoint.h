@@ -1,5 +1,4 @@
 /* The breakpoint stops the clock or the playback when a condition becomes true. */
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 

@@ -1,5 +1,4 @@
 /* Logs all commands and their outcomes, for undo and `:save`. */
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <sys/stat.h>

@@ -2,8 +2,6 @@
  * scenario with pages of text. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 
 struct dashboard;

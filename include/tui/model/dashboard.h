@@ -6,7 +6,6 @@
  * file.  The cluster's state comes from `view`, which is computed from events, never from a node's
  * memory.  Single-threaded.
  */
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/stat.h>

@@ -2,8 +2,6 @@
  * return bool show an error and return false, and the current run continues. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"

@@ -1,6 +1,5 @@
 /* Automatic speed: slows the clock during an election, so that the user can follow each hop (a
  * message between two nodes).  Speeds are permille of real time. */
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 

@@ -1,7 +1,6 @@
 /* Faults that target the leader, queued until a leader exists. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

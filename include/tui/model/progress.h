@@ -5,8 +5,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
-
 #include "runtime/io/builtin.h"
 #include "tui/tui_options.h"
 

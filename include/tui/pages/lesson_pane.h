@@ -1,8 +1,6 @@
 /* The pane at the bottom of the screen that shows the current page of a lesson. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/scenario/runner_page.h"
 #include "tui/draw/cells.h"

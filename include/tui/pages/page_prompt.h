@@ -1,5 +1,4 @@
 /* The command prompt (`:`). */
-#include <stdbool.h>
 #include <sys/stat.h>
 
 #include "tui/model/dashboard.h"

@@ -1,8 +1,6 @@
 /* The search dialog, which filters the sheet (a scrollable overlay) below it. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "tui/model/dashboard.h"
 #include "tui/widgets/page.h"
 

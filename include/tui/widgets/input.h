@@ -1,8 +1,6 @@
 /* The text input dialog.  Only one line is edited at a time. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "tui/model/dashboard.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/line.h"

@@ -2,7 +2,6 @@
  * key_binding. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct dashboard;
@@ -50,7 +49,7 @@ enum key_condition {
     IF_NODE_PAUSED,
 };
 
-/* One key binding.  A table ends with { 0 }. */
+/* One key binding.  A table ends with {}. */
 struct key_binding {
     const char *label; /* key names, as in key scripts: "Z X", "Up Down", "1-9" */
     key_handler *press;

@@ -1,8 +1,6 @@
 /* Looks up a page's key bindings, and decides which to show. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "tui/model/dashboard.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"

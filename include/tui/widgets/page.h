@@ -2,7 +2,6 @@
  * and dialogs are overlays, which are drawn over it.  pages/pages.h shows how to add a page. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,8 +1,6 @@
 /* Adapts hints for a touch screen, which has buttons instead of keys. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 
 bool touch_is_enabled(void);

@@ -13,7 +13,7 @@
 
 static const struct option_row exec_options[] = {
     RUN_OPTION,
-    { 0 },
+    {},
 };
 
 /* Exits with the command's exit code. */
@@ -24,7 +24,7 @@ static int exec_main(const struct options *options) {
                                                                         : default_shell,
                             NULL };
 
-    struct exec_result result = { 0 };
+    struct exec_result result = {};
     struct err_info info;
     const enum err err =
         member_exec((long)options_number(options, "run", 0), options->operands[0],

@@ -37,7 +37,7 @@ static const struct option_row output_options[] = {
     QUIET_OPTION,
     { "verbose", "", "show all details; -vv prints every event of a trace", .letter = 'v',
       .needs = NEEDS(FILES), .conflicts_with = "quiet" },
-    { 0 },
+    {},
 };
 
 static const struct option_row trace_options[] = {
@@ -48,7 +48,7 @@ static const struct option_row trace_options[] = {
       .needs = NEEDS(TRACES), .conflicts_with = "event" },
     { "event", "N", "explain the event with sequence number N (`seq`)", TAKES_NUMBER,
       .is_setting = true, .min = 1, .max = UINT64_MAX, .needs = NEEDS(TRACES) },
-    { 0 },
+    {},
 };
 
 static const struct option_row log_options[] = {
@@ -59,7 +59,7 @@ static const struct option_row log_options[] = {
     { "rules", "FILE", .help = "load custom log rules (ringleader help log-rules)",
       .needs = NEEDS(LOGS) },
     { "line", "LINE", .help = "show how one log line is parsed" },
-    { 0 },
+    {},
 };
 
 /* ---- logs ---- */
@@ -73,7 +73,7 @@ static int explain_line(const struct options *options) {
         return EXIT_USAGE;
 
     struct log_reader *reader;
-    struct err_info info = { 0 };
+    struct err_info info = {};
     enum err err = logs_load(&reader, options_text(options, "rules"), &info);
     if (err == ERR_NONE)
         err = one_line_explain(reader, options_text(options, "line"), &info);
@@ -89,7 +89,7 @@ static enum err print_analysis(const struct analysis *analysis, const struct opt
         return ERR_NONE;
     }
 
-    struct document document = { 0 };
+    struct document document = {};
     log_report_add(&document, analysis, detail, NULL);
 
     const enum err err = document.is_out_of_memory ? ERR_NO_MEMORY : ERR_NONE;
@@ -102,10 +102,10 @@ static enum err print_analysis(const struct analysis *analysis, const struct opt
 static int write_analysis_report(const struct analysis *analysis,
                                  const struct report_request *request) {
     struct text command = text_local(COMMAND_LINE_BYTES);
-    command_line_format(&request->line, &(struct command_line_edits){ 0 }, &command);
+    command_line_format(&request->line, &(struct command_line_edits){}, &command);
 
-    struct document report = { 0 };
-    struct timeline timeline = { 0 };
+    struct document report = {};
+    struct timeline timeline = {};
     sections_add_title(&report, text_temp("Log analysis of %s", log_report_title(analysis)), "");
     log_report_add(&report, analysis, LOG_REPORT_ALL, &timeline);
     document_add(&report, BLOCK_HEADING, "How to repeat it");
@@ -182,7 +182,7 @@ static int describe_input(struct explain_input *input, const struct options *opt
 }
 
 static int explain_main(const struct options *options) {
-    struct err_info info = { 0 };
+    struct err_info info = {};
     if (options_has(options, "line"))
         return explain_line(options);
     if (options->operand_count == 0)

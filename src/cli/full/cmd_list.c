@@ -202,7 +202,7 @@ static const struct list {
     { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
     { "completion-fish", .help = "for fish: `ringleader list completion-fish | source`" },
     { "completion-zsh", .help = "for zsh, after compinit: `. <(ringleader list completion-zsh)`" },
-    { 0 },
+    {},
 };
 
 /* Gets the name and summary of lists[index].  Returns false past the last list. */

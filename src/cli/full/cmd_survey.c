@@ -19,7 +19,7 @@
 
 enum { LINKS_MAX = NODES_MAX * NODES_MAX };
 
-_Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names each fault");
+static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names each fault");
 
 static const struct option_row survey_options[] = {
     { "fault-time", "DUR", "minimum duration of each fault, and of a service's long baselines",
@@ -43,7 +43,7 @@ static const struct option_row survey_options[] = {
     { "quiet", "", "do not show progress", .letter = 'q' },
     { "verbose", "", "show each row's details and the evidence for each phase", .letter = 'v',
       .needs = NEEDS(TEXT) },
-    { 0 },
+    {},
 };
 
 /* This function and the following ones return EXIT_PASS, or print an error and return its exit

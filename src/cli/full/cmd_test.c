@@ -77,7 +77,7 @@ static const struct option_row test_options[] = {
     QUIET_OPTION,
     { "verbose", "", "show worst-case metrics and coverage gaps", .letter = 'v',
       .needs = NEEDS(TEXT) },
-    { 0 },
+    {},
 };
 
 static bool is_real_time(const struct options *options) {
@@ -161,7 +161,7 @@ static int check_trace(const struct options *options) {
     if (path == NULL || text_equal(path, "-") || strchr(path, '%') != NULL)
         return EXIT_PASS;
 
-    struct err_info info = { 0 };
+    struct err_info info = {};
     enum err err =
         output_check_overwrite(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     if (err == ERR_NONE)

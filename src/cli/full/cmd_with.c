@@ -57,7 +57,7 @@ static const struct option_row with_options[] = {
     REPORT_OPTION,
     { "keep", "DIR", .help = "save the trace, logs and report in DIR, even if COMMAND succeeds" },
     FORCE_OPTION,
-    { 0 },
+    {},
 };
 
 /* ---- the cluster's process ---- */
@@ -167,7 +167,7 @@ static struct entry *add_entry(const struct cluster_process *self, struct result
 
     results->subject = results_copy_string(results, phrases_of(&run->spec.header).name);
     results->totals[SCENARIO_REAL_RUNS] = run->result.has_started;
-    entry->repeat_command = results_format_command(results, &(struct command_line_edits){ 0 });
+    entry->repeat_command = results_format_command(results, &(struct command_line_edits){});
     if (self->command.status != NO_STATUS)
         entry->reason = results_copy_string(
             results, text_temp("`%s` exited with %d", text_excerpt(self->options->program[0], 100),
@@ -238,7 +238,7 @@ static long await_cluster(int socket_fd) {
 
 /* Runs the command, sends its status to the cluster, and returns the exit code of `with`. */
 static int run_command(char *const *command, long id, int socket_fd) {
-    struct exec_result result = { 0 };
+    struct exec_result result = {};
     struct err_info info;
     if (member_exec(id, APP_NAME, command, &result, &info) != ERR_NONE || result.was_ended) {
         (void)diagnostics_report(ERR_UNSUPPORTED, &info);
@@ -264,7 +264,7 @@ static bool check_options(const struct options *options) {
 }
 
 static int with_main(const struct options *options) {
-    struct err_info info = { 0 };
+    struct err_info info = {};
     int fds[2];
     pid_t init;
     if (!check_options(options))

@@ -19,7 +19,7 @@
  *     static int head_main(const struct options *options) {
  *         struct trace_source trace;
  *         struct event event;
- *         struct err_info info = { 0 };
+ *         struct err_info info = {};
  *         uint64_t left = options_value(options, "limit").number;
  *
  *         enum err err = trace_source_open(&trace, options->operands[0], &info);

@@ -2,8 +2,6 @@
  * steps. */
 #include "cli/full/explain_incident.h"
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/describe/incident.h"
 #include "core/describe/incident_steps.h"

@@ -124,7 +124,7 @@ enum err explain_input_open_next_trace(struct explain_input *self, struct trace_
     *name = text_equal(path, "-") ? "stdin" : path;
 
     const struct lines pipe = self->pipe;
-    self->pipe = (struct lines){ 0 };
+    self->pipe = (struct lines){};
     return pipe.path != NULL ? trace_source_adopt(out, pipe, info)
                              : trace_source_open(out, path, info);
 }

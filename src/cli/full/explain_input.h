@@ -1,7 +1,6 @@
 /* The input of `explain`: traces, saved results or log files, detected by content. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "harness/survey/survey_comparison.h"

@@ -2,7 +2,6 @@
  * dashboard's "Why?" page. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

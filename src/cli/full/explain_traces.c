@@ -164,7 +164,7 @@ static int64_t find_focus_us(const struct run_result *result) {
 /* Returns how many lines of the brief output remain for the incident summary. */
 static int count_free_lines(struct trace_check *self, const struct entry *entry) {
     enum { SETUP_AND_BUSY_LINES = 2 };
-    struct document document = { 0 };
+    struct document document = {};
     entry_blocks_add(&document, entry, FOR_TERMINAL);
 
     const int lines = SHORT_REPORT_LINES_MAX - SETUP_AND_BUSY_LINES - self->tolerated_count -
@@ -229,7 +229,7 @@ static enum err report_trace(struct trace_check *self, struct reporter *reporter
     if (result->cause == CAUSE_ERROR)
         (void)diagnostics_report(result->err, &result->info);
     if (has_details)
-        result->details.incident = (struct incident_summary){ 0 };
+        result->details.incident = (struct incident_summary){};
 
     struct entry *entry = run_entry_add(self->results, &self->run, self->run.name);
     if (entry == NULL)
@@ -265,7 +265,7 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
     run->spec.header.subject = &subject_builtin; /* fallback if the header is unreadable */
 
     struct trace_source trace;
-    struct err_info open_error = { 0 };
+    struct err_info open_error = {};
     enum err err =
         explain_input_open_next_trace(input, &trace, &run->spec.source_name, &open_error);
     text_copy(run->name, sizeof run->name, run->spec.source_name);
@@ -293,7 +293,7 @@ int explain_traces(struct explain_input *input, const struct traces_request *req
     if (code != EXIT_PASS)
         return code;
 
-    struct err_info info = { 0 };
+    struct err_info info = {};
     enum err err = ERR_NONE;
     while (err == ERR_NONE && explain_input_has_trace(input))
         err = explain_next(input, request, &reporter, &info);

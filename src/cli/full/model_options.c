@@ -74,7 +74,7 @@ const struct option_row model_options[] = {
     SETTING("states", "MAX", "stop after this many states",
             TAKES_NUMBER, .min = 1, .max = STATES_MAX),
     SETTING("memory", "SIZE", "memory limit", TAKES_BYTES, .default_value = "4G"),
-    { 0 },
+    {},
     /* clang-format on */
 };
 
@@ -173,7 +173,7 @@ int model_options_read(const struct options *options, const struct test_request 
     if (test->spec.header.subject->runs_command)
         return read_for_programs(options, test, &out->config);
 
-    struct err_info info = { 0 };
+    struct err_info info = {};
     const int code = read_for_election(options, test, &out->config);
     return code != EXIT_PASS ? code
                              : diagnostics_report(model_request_configure(out, &info), &info);

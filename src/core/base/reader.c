@@ -346,7 +346,7 @@ static bool read_duration(struct reader *self, size_t skip, bool allow_timer_uni
 }
 
 bool reader_duration(struct reader *self, int64_t *out_us) {
-    struct duration duration = { 0 };
+    struct duration duration = {};
     if (!read_duration(self, 0, false, "a duration such as 200ms or 1.5s", &duration))
         return false;
     *out_us = duration.amount;

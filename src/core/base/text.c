@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -715,10 +716,8 @@ bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
             return false;
 
         const int digit = isdigit(c) ? c - '0' : c - 'a' + 10;
-        if (value > (UINT64_MAX - (uint64_t)digit) / base)
+        if (ckd_mul(&value, value, base) || ckd_add(&value, value, digit))
             return false;
-
-        value = value * base + (uint64_t)digit;
     }
 
     *out = value;
@@ -764,7 +763,7 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
 
 bool text_parse_symbolic_duration(const char *string, size_t length, struct duration *out) {
     if (length == 1 && string[0] == '0') {
-        *out = (struct duration){ 0 };
+        *out = (struct duration){};
         return true;
     }
 

@@ -42,7 +42,7 @@ bool monitor_has_sent(const struct monitor *self, const char *type) {
 static void sink_put(struct event_sink *sink, const struct event *event) {
     monitor_handle_event((struct monitor *)sink, event);
 }
-_Static_assert(offsetof(struct monitor, sink) == 0, "sink_put() finds the monitor from its sink");
+static_assert(offsetof(struct monitor, sink) == 0, "sink_put() finds the monitor from its sink");
 
 void monitor_init(struct monitor *self, const struct trace_header *header,
                   struct event_sink *downstream) {

@@ -168,7 +168,7 @@ void program_checker_handle_data_loss(struct monitor *monitor, uint8_t node_id) 
         if (i != node_id && monitor->state.node[i].role == ROLE_LEADER)
             continue;
 
-        monitor->safety.node[i].led_terms = (struct term_set){ 0 };
+        monitor->safety.node[i].led_terms = (struct term_set){};
         self->node[i].maybe_led_any_term |= self->node[i].ever_led;
     }
 }

@@ -2,7 +2,6 @@
  * protocol rule tests.  A what-if is a change that would have led to another outcome. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -35,9 +35,9 @@
 const struct incident_step_info incident_step_info[INCIDENT_CUSTOM] = { INCIDENT_KINDS(X) };
 #undef X
 
-_Static_assert(offsetof(struct incident_step, text) + INCIDENT_TEXT_BYTES ==
-                   sizeof(struct incident_step),
-               "a step is compared as bytes, so it must not end with padding");
+static_assert(offsetof(struct incident_step, text) + INCIDENT_TEXT_BYTES ==
+                  sizeof(struct incident_step),
+              "a step is compared as bytes, so it must not end with padding");
 
 bool incident_step_equal(const struct incident_step *one, const struct incident_step *other) {
     /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): steps are created fully zeroed */

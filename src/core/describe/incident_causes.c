@@ -311,7 +311,7 @@ static void revert_repair(struct incident *self, enum incident_step_kind repair,
 static struct directed_links discarded_links(struct incident *self, const struct cuts *before,
                                              const struct cuts *after, int64_t t_us) {
     const struct incident_step *release = find_step_at_instant(self, INCIDENT_RELEASE, t_us);
-    struct directed_links lost = { 0 };
+    struct directed_links lost = {};
 
     for (uint8_t from = 0; from < after->node_count; from++) {
         for (uint8_t to = 0; to < after->node_count; to++) {

@@ -152,7 +152,7 @@ struct links {
 };
 
 static struct links links_of(const struct incident_step *step) {
-    struct links links = { 0 };
+    struct links links = {};
     for (uint8_t from = 0; from < step->node_count; from++) {
         for (uint8_t to = 0; to < step->node_count; to++) {
             const bool is_one_way = !set_has(step->link[to], from);

@@ -168,7 +168,7 @@ static void remove_pending_hop(struct elect *self, int index) {
     for (int i = index; i + 1 < self->pending_hop_count; i++)
         self->pending_hops[i] = self->pending_hops[i + 1];
     self->pending_hop_count--;
-    self->pending_hops[self->pending_hop_count] = (struct pending_hop){ 0 };
+    self->pending_hops[self->pending_hop_count] = (struct pending_hop){};
 }
 
 /* Sends a message to `to` with a new hop number and starts the hop timeout. */

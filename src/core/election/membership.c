@@ -28,7 +28,7 @@ static void pending_remove(struct membership_manager *self, int index) {
     for (int i = index; i + 1 < self->pending_count; i++)
         self->pending[i] = self->pending[i + 1];
     self->pending_count--;
-    self->pending[self->pending_count] = (struct membership_change){ 0 };
+    self->pending[self->pending_count] = (struct membership_change){};
 }
 
 /* Queues a change unless it is a duplicate or a no-op.  Opposite changes for one node cancel

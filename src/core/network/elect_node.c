@@ -286,9 +286,9 @@ static void reemit_deadlines(struct network *self, uint8_t node) {
     if (!state->alive || state->elect.hard_state.voted_for == NODE_NONE)
         return;
     if (!elect_can_vote(&state->elect, local_us))
-        emit_effect(self, node, &vote, (struct envelope){ 0 });
+        emit_effect(self, node, &vote, (struct envelope){});
     if (elect_is_leader(&state->elect, local_us))
-        emit_effect(self, node, &lease, (struct envelope){ 0 });
+        emit_effect(self, node, &lease, (struct envelope){});
 }
 
 /* Applies the election's part of a command.  A node paused before a write sends that write when it

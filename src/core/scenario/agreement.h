@@ -1,7 +1,6 @@
 /* Evaluates the `agreement` condition: whether all running nodes follow the same leader. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

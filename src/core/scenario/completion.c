@@ -53,7 +53,7 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
 
     /* Only the expected tokens matter, so the parse results are discarded. */
     if (settings)
-        (void)settings_read(&(struct settings){ 0 }, &in, 1);
+        (void)settings_read(&(struct settings){}, &in, 1);
     else if (syntax == SYNTAX_STATEMENT)
         (void)statement_read(&in, &statement);
     else if (condition_read(&in, CONDITION_IN_WAIT, &statement.condition))

@@ -169,7 +169,8 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case ARGUMENTS_NOTHING:
         return true;
     case ARGUMENTS_LEADER:
-        (void)read_who(in, false, out); /* fall through */
+        (void)read_who(in, false, out);
+        [[fallthrough]];
     case ARGUMENTS_GROUP:
         if (!reader_word(in, "in"))
             return true;
@@ -419,7 +420,7 @@ void condition_handle_event(struct condition_watch *self, const struct state *st
 
 void condition_reset_outages(struct condition_watch *self, int64_t from_us) {
     self->outages_from_us = from_us;
-    self->outage = (struct outage){ 0 };
+    self->outage = (struct outage){};
 }
 
 /* Returns the context for resolving selectors.  `leader` is the current leader; `next`, `others`

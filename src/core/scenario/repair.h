@@ -1,8 +1,6 @@
 /* Chooses the commands of the `repair` statement, which ends every fault. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 

@@ -156,7 +156,7 @@ static uint8_t find_implicit_group(const struct command *command, struct node_se
 }
 
 static struct unresolved_args selectors_of(const struct roles *roles) {
-    struct unresolved_args selectors = { .selectors = { 0 } };
+    struct unresolved_args selectors = { .selectors = {} };
     for (int i = 0; i < NODES_MAX; i++)
         selectors.selectors[i] = roles->selectors[i];
     return selectors;
@@ -237,7 +237,7 @@ struct roles role_tracker_handle_event(struct role_tracker *self, const struct e
 void roles_print(const struct roles *self, const struct command *command,
                  const struct trace_header *header, struct text *out) {
     struct command nameless = without_names(command);
-    struct unresolved_args selectors = { .selectors = { 0 } };
+    struct unresolved_args selectors = { .selectors = {} };
     int count = 0;
     for (int i = 0; i < NODES_MAX; i++) {
         if (self->selectors[i] != 0)

@@ -640,7 +640,8 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
         break;
     case STATEMENT_CHOICE:
         self->first_choice = self->line_index;
-        self->user_choice = 0; /* fall through */
+        self->user_choice = 0;
+        [[fallthrough]];
     case STATEMENT_KEY:
         self->stage = statement->kind == STATEMENT_KEY ? STAGE_KEY : STAGE_CHOICE;
         if (!self->is_interactive)

@@ -164,7 +164,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
 
         self->break_none |= choice == RULE_COUNT; /* `none` comes after the rules */
         if (choice == RULE_COUNT)
-            self->broken_rules = (struct rule_set){ 0 };
+            self->broken_rules = (struct rule_set){};
         else
             self->broken_rules = rule_set_with(self->broken_rules, (enum rule)choice);
         if (!reader_has_word(in))

@@ -111,7 +111,7 @@ bool statement_fail_if(struct statement_error *error, const char *message) {
 /* Returns true if the next word is a node name or a selector. */
 static bool is_followed_by_nodes(const struct reader *in) {
     struct reader ahead = *in;
-    struct unresolved_args selectors = { 0 };
+    struct unresolved_args selectors = {};
     struct node_set names;
     const char *skipped;
 
@@ -255,8 +255,8 @@ static bool has_selector(uint16_t selectors, enum selector selector) {
 
 /* Returns the selector for nodes of `kind`, which must not be KIND_MEMBER. */
 static enum selector selector_of_kind(enum kind kind) {
-    _Static_assert(SELECTOR_PROXY - SELECTOR_WITNESS == KIND_PROXY - KIND_WITNESS,
-                   "each kind has a selector");
+    static_assert(SELECTOR_PROXY - SELECTOR_WITNESS == KIND_PROXY - KIND_WITNESS,
+                  "each kind has a selector");
     return (enum selector)(SELECTOR_WITNESS + (kind - KIND_WITNESS));
 }
 

@@ -122,7 +122,7 @@ void command_print_nodes(const struct command *command, const struct unresolved_
 }
 
 void command_print(const struct command *command, struct text *out) {
-    command_print_unresolved(command, &(struct unresolved_args){ 0 }, out);
+    command_print_unresolved(command, &(struct unresolved_args){}, out);
 }
 
 void command_print_unresolved(const struct command *command,

@@ -920,7 +920,7 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
     } else if (text_equal(type, "verdict")) {
         out->kind = LINE_VERDICT;
         parser.record = "verdict";
-        out->verdict = (struct trace_verdict){ 0 };
+        out->verdict = (struct trace_verdict){};
         read_object(&parser, line, verdict_fields[subject->has_message_types], &out->verdict);
     } else {
         parser.record = NULL;

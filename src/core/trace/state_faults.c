@@ -166,4 +166,4 @@ void state_apply_command(struct state *self, const struct command *command) {
         }
     }
 }
-_Static_assert(COMMAND_REORDER < 32, "link_faults has a bit for each fault of a link");
+static_assert(COMMAND_REORDER < 32, "link_faults has a bit for each fault of a link");

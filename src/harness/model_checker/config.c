@@ -6,6 +6,7 @@
  */
 #include "harness/model_checker/config.h"
 
+#include <stdckdint.h>
 #include <stddef.h>
 
 #include "harness/model_checker/explore_state.h"
@@ -154,9 +155,8 @@ uint64_t explore_initial_state_count(const struct explore_config *config) {
     const uint64_t choices = count_local_states(config).all;
     uint64_t count = config->has_drift ? UINT64_C(1) << config->elect.nodes : 1;
     for (int i = 0; config->has_arbitrary_start && i < config->elect.nodes; i++) {
-        if (count > UINT64_MAX / choices)
+        if (ckd_mul(&count, count, choices))
             return UINT64_MAX;
-        count *= choices;
     }
 
     return count;

@@ -99,7 +99,7 @@ static void add_cuts(struct move_list *moves, bool due) {
     const uint8_t nodes = self->config->elect.nodes;
     const bool every = !due || !has_reduction(self->config, REDUCE_CUTS);
     /* A link is busy if a message is in flight on it, or will be acknowledged over it. */
-    struct node_set busy[EXPLORE_NODES_MAX] = { 0 }; /* [from] */
+    struct node_set busy[EXPLORE_NODES_MAX] = {}; /* [from] */
     for (int i = 0; i < self->inflight_count; i++) {
         const struct message *message = &self->inflight[i].message;
         const uint8_t from = message->from, to = self->inflight[i].to;

@@ -2,7 +2,6 @@
  * a tick or a fault. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/model_checker/config.h"

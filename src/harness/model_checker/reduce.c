@@ -273,7 +273,7 @@ void reduce_safe_hops(struct explore_state *self) {
         /* The list has no order, so the last hop fills the gap.  Its unused entries must be
          * zero. */
         elect->pending_hops[at] = elect->pending_hops[--elect->pending_hop_count];
-        elect->pending_hops[elect->pending_hop_count] = (struct pending_hop){ 0 };
+        elect->pending_hops[elect->pending_hop_count] = (struct pending_hop){};
     }
 
     /* Without slow hops there are no backoffs or send times to discard.  While any fault remains, a
@@ -312,7 +312,7 @@ struct message_digest reduce_message_digest(const struct explore_state *state,
         origin->role != ROLE_FOLLOWER && origin->hard_state.term == message->term;
     /* A broken rule may let the origin return to that term; then the heartbeat still matters. */
     if (!may_grant && has_monotonic_terms(config))
-        return (struct message_digest){ 0 };
+        return (struct message_digest){};
 
     /* A lease counts from the sending of its heartbeat (sent_us), on the clock of its origin. */
     const int64_t left_us =
@@ -333,7 +333,7 @@ struct message_digest reduce_inflight_digest(const struct explore_state *state,
     const struct explore_config *config = state->config;
     const struct message *message = &flight->message;
     const uint8_t sender = hop_sender(flight);
-    struct message_digest digest = { 0 };
+    struct message_digest digest = {};
     if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
         digest = reduce_message_digest(state, message);
 

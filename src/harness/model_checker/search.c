@@ -34,7 +34,7 @@ enum {
 };
 
 struct search_worker {
-    _Alignas(64) struct search *search; /* aligned to avoid false sharing */
+    alignas(64) struct search *search; /* aligned to avoid false sharing */
     struct successors batch;
     size_t batch_max;   /* less than BATCH_SIZE when the limit on states is near */
     size_t model_bytes; /* as last seen */
@@ -579,7 +579,7 @@ struct search *search_run(const struct model *model, const struct search_limits 
     if (self == NULL)
         return NULL;
 
-    struct search_worker workers[SEARCH_JOBS_MAX] = { 0 };
+    struct search_worker workers[SEARCH_JOBS_MAX] = {};
     *self = (struct search){
         .model = model, .limits = limits, .workers = workers, .pages_max = (uint32_t)pages
     };

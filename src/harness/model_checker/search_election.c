@@ -205,7 +205,7 @@ static bool check_liveness(struct search *search, struct explore_result *out) {
 
     out->is_violated = true;
 
-    struct violations violations = { 0 };
+    struct violations violations = {};
     struct text text = violations_add(&violations, PROPERTY_RECOVERY, "without any further fault ");
     /* A path that was truncated at EXPLORE_PATH_MAX steps may have lost its loop. */
     path->loop_start = livelock.loop_start < path->length ? livelock.loop_start : -1;

@@ -1,7 +1,6 @@
 /* Model checking of the built-in election: the search, and its counterexamples. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/model_checker/config.h"

@@ -99,7 +99,7 @@ static void visit_from(struct search *self, uint32_t root) {
         /* Mark the state as on the stack.  After the loop, `status` is 0 only if an edge leads to
          * an unvisited state. */
         uint32_t status = *status_of(self, frame->state) = frame->lowlink;
-        struct edge edge = { 0 };
+        struct edge edge = {};
 
         for (; frame->next_edge < liveness->edge_count; frame->next_edge++) {
             edge = edge_of(self, liveness, frame->next_edge);

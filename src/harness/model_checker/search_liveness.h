@@ -2,7 +2,6 @@
  * stop, the nodes agree on a leader within a time bound. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/model_checker/search.h"

@@ -2,8 +2,6 @@
  * states for the liveness check. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 #include "core/checker/safety_checker.h"

@@ -80,7 +80,7 @@ static bool misses_recovery_deadline(struct recovery_deadline *self,
     if (now_us <= self->until_us)
         return false;
 
-    struct violations violations = { 0 };
+    struct violations violations = {};
     (void)violations_add(
         &violations, PROPERTY_RECOVERY,
         "without any further fault agreement is still missing after %d ticks; the bound is %d",

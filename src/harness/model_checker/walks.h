@@ -1,7 +1,6 @@
 /* Random walks that look for deep violations alongside the search, like TLC's simulation mode. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/model_checker/search.h"

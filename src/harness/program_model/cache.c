@@ -43,8 +43,8 @@ enum { SEED_UNIT = 18018000, SEEDS_PER_NODE = 23 };
  * all nodes would become candidates simultaneously, and the search would not get past the
  * interleavings.  The random runs cover that case. */
 enum { SEED_STAGGER = 50 };
-_Static_assert(1LL * SEED_UNIT * SEEDS_PER_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
-               "a seed is an int");
+static_assert(1LL * SEED_UNIT * SEEDS_PER_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
+              "a seed is an int");
 
 uint16_t cache_set_error(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE)

@@ -108,7 +108,7 @@ static struct lost_sends enqueue_sends(const struct explorer *self, uint16_t *st
                                        const struct action *action) {
     const struct cached_step *step = &self->cache.step[action->step];
     const uint64_t done = step->outcome[action->outcome].done_mask;
-    struct lost_sends lost = { 0 };
+    struct lost_sends lost = {};
 
     for (const struct step_send *send = step->send; send < step->send + step->send_count; send++) {
         if ((done >> send->bit & 1) == 0)
@@ -137,7 +137,7 @@ static struct lost_sends enqueue_sends(const struct explorer *self, uint16_t *st
 
 struct lost_sends model_lost_sends(const struct explorer *self, const uint16_t *before,
                                    struct action action) {
-    uint16_t state[STATE_LENGTH_MAX] = { 0 };
+    uint16_t state[STATE_LENGTH_MAX] = {};
     if (before != NULL)
         memcpy(state, before, (size_t)self->state_length * sizeof *state);
     /* The delivered message makes space first; a duplicated one stays on its link. */

@@ -8,7 +8,6 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -33,7 +32,7 @@ enum {
     FOLLOWED_SHIFT = 2 * EXPLORE_NODES_MAX, /* followed in the term before having led */
     NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1,
 };
-_Static_assert(FOLLOWED_SHIFT + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
+static_assert(FOLLOWED_SHIFT + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
 struct action {
     enum {

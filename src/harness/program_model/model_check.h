@@ -2,7 +2,6 @@
  * counterexample, and replay it. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/program_model/model_request.h"

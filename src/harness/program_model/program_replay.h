@@ -1,8 +1,6 @@
 /* Replays the counterexample of a program check as the events of a run. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "harness/program_model/program_check.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"

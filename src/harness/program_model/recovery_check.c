@@ -182,7 +182,7 @@ uint32_t recovery_check_find_stuck_state(struct explorer *self,
     for (uint32_t i = 1; i <= cache->local_count; i++)
         timers |= cache->local[i].has_timer;
 
-    struct index tried = { 0 }; /* keyed by the local states, which determine the future */
+    struct index tried = {}; /* keyed by the local states, which determine the future */
     enum search_limit *limit = &self->check->stats.limit_reached;
     uint32_t stuck = STATE_NONE, suspects = 0;
 

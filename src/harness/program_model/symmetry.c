@@ -46,7 +46,7 @@ void symmetry_open(struct explorer *self) {
 
     /* Enumerate all tuples of nodes in lexicographic order, and keep the permutations. */
     for (size_t tuple = 0; symmetry != NULL && tuple < tuples; tuple++) {
-        struct permutation p = { .to = { 0 } };
+        struct permutation p = { .to = {} };
         size_t digits = tuple;
 
         /* Read `tuple` as a number in base `nodes`: each digit is a node's new place. */

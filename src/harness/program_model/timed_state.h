@@ -2,7 +2,6 @@
  * then includes a clock, and timers fire when they are due. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/program_model/cache.h"

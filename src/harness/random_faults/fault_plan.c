@@ -251,7 +251,7 @@ struct trace_header plan_trace_header(const struct fault_plan *self, const char 
     if (self->programs != NULL) {
         /* The policy and the broken rules belong to the built-in election. */
         header.elect.policy = QUORUM_NONE;
-        header.elect.broken_rules = (struct rule_set){ 0 };
+        header.elect.broken_rules = (struct rule_set){};
         header.subject = &subject_program;
         header.programs = *self->programs;
     }

@@ -239,7 +239,7 @@ static int draw_template(struct rng *rng, const struct schedule_generator *gener
 #undef X
     const int family = draw_weighted(rng, family_weights, FAMILY_COUNT, families);
 
-    uint8_t weights[GENERATOR_TEMPLATES_MAX] = { 0 };
+    uint8_t weights[GENERATOR_TEMPLATES_MAX] = {};
     for (int i = 0; i < generator->template_count; i++)
         weights[i] = (int)generator->templates[i]->family == family && generator->targets[i] != 0;
     return draw_weighted(rng, weights, generator->template_count, UINT64_MAX);
@@ -516,7 +516,7 @@ static uint8_t permanent_weight(const struct fault_template *definition) {
 
 static const struct fault_template *draw_template_for(struct stage_builder *self,
                                                       enum template_use use) {
-    uint8_t weights[GENERATOR_TEMPLATES_MAX] = { 0 };
+    uint8_t weights[GENERATOR_TEMPLATES_MAX] = {};
     for (int i = 0; i < self->generator->template_count; i++) {
         const struct fault_template *definition = self->generator->templates[i];
         if (self->generator->targets[i] == 0)

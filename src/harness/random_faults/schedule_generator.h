@@ -1,7 +1,6 @@
 /* Generates random fault schedules that a correct cluster survives without an operator. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/random_faults/schedule.h"

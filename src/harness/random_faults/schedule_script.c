@@ -26,8 +26,7 @@ static int64_t failover_tenths_us(const struct trace_header *header, int tenths)
 
 static void append_injection(const struct scheduled_fault *fault, const struct trace_header *header,
                              const char *separator, struct text *out) {
-    fault_format_injection(fault, (struct fault_params){ 0 }, &header->elect.timers, separator,
-                           out);
+    fault_format_injection(fault, (struct fault_params){}, &header->elect.timers, separator, out);
 }
 
 /* ---- the scenario ---- */

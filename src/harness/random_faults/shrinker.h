@@ -7,7 +7,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { ITEM_WORDS = 3, ITEMS_MAX = 64 * ITEM_WORDS, SHRINKER_CANDIDATES_MAX = 64 };

@@ -3,7 +3,6 @@
  * situations that never occurred. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"
@@ -56,7 +55,7 @@ enum sometimes_kind {
 #undef X
     SOMETIMES_COUNT
 };
-_Static_assert(SOMETIMES_COUNT <= 64, "`seen` has a bit for each");
+static_assert(SOMETIMES_COUNT <= 64, "`seen` has a bit for each");
 
 extern const struct sometimes_info {
     const char *description;

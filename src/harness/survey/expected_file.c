@@ -163,7 +163,7 @@ static bool read_term(const struct expected_file *self, struct reader *reader,
 
 /* Adds the row of a line, if it has one.  On an error, sets reader->failed. */
 static void read_row(struct expected_file *self, struct reader *reader, uint32_t line) {
-    struct expected_row row = { 0 };
+    struct expected_row row = {};
     if (!reader_has_word(reader) || !read_name(self, reader, &row))
         return;
 

@@ -165,7 +165,7 @@ static void update_line(struct update *self, const struct expected_row *old,
 /* Updates the row on `line` of the file, or appends all new rows if `line` is 0. */
 static void update_rows(struct update *self, uint32_t line, const struct results *results,
                         size_t repeats) {
-    for (struct entry_group runs = { 0 }; table_next_group(results, &runs);) {
+    for (struct entry_group runs = {}; table_next_group(results, &runs);) {
         const struct expected_row old = expected_file_find(self->file, runs.worst->group);
         if (old.line == line && !runs.worst->is_skipped && is_conclusive(&runs, repeats))
             update_line(self, &old, &runs);
@@ -174,7 +174,7 @@ static void update_rows(struct update *self, uint32_t line, const struct results
 
 static void describe_undecided(const struct results *results, size_t repeats, struct text *out) {
     int count = 0;
-    for (struct entry_group runs = { 0 }; table_next_group(results, &runs);) {
+    for (struct entry_group runs = {}; table_next_group(results, &runs);) {
         if (!runs.worst->is_skipped && !is_conclusive(&runs, repeats))
             text_appendf(out, "%s%s",
                          count++ == 0 ? "Not updated, for lack of a full result: " : ", ",

@@ -1,7 +1,6 @@
 /* Implements `survey --update`, which writes measured results to the --expected file. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "harness/survey/expected_file.h"

@@ -1,8 +1,6 @@
 /* Applies a line of the --expected file to the runs of its row. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "harness/survey/expected_file.h"
 #include "campaign/campaign.h"
 #include "campaign/results.h"

@@ -9,7 +9,7 @@
  * steps down after 1 to 3 s, and acknowledges 30 to 130 writes meanwhile. */
 enum { MARGIN_S = 3, MARGIN_WRITES = 100, MARGIN_JOBS = 10 };
 
-_Static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
+static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
 
 const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
     [CHECK_NO_FAILOVER] = { "no-failover", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },

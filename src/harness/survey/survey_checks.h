@@ -2,7 +2,6 @@
  * limit.  The file of --expected uses these names; see assets/manual/ci.md. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "campaign/results.h"

@@ -203,7 +203,7 @@ static bool next_row(const struct results *results, struct entry_group *row) {
 }
 
 static bool find_row(const struct results *results, const char *name, struct entry_group *out) {
-    for (*out = (struct entry_group){ 0 }; next_row(results, out);) {
+    for (*out = (struct entry_group){}; next_row(results, out);) {
         if (text_equal(out->worst->group, name))
             return true;
     }
@@ -217,7 +217,7 @@ static bool next_unmatched_row(const struct survey_comparison *self, enum survey
     const struct results *other =
         &self->surveys[side == SIDE_BEFORE ? SIDE_AFTER : SIDE_BEFORE].results;
     while (next_row(&self->surveys[side].results, row)) {
-        if (!find_row(other, row->worst->group, &(struct entry_group){ 0 }))
+        if (!find_row(other, row->worst->group, &(struct entry_group){}))
             return true;
     }
 
@@ -308,7 +308,7 @@ static void add_rows(const struct survey_comparison *self, struct document *out)
 static void add_unmatched_rows(const struct survey_comparison *self, struct document *out) {
     for (enum survey_side side = 0; side < SIDE_COUNT; side++) {
         struct text names = text_local(LINE_BYTES);
-        for (struct entry_group row = { 0 }; next_unmatched_row(self, side, &row);)
+        for (struct entry_group row = {}; next_unmatched_row(self, side, &row);)
             text_appendf(&names, "%s%s (%s)", names.length > 0 ? ", " : "", row.worst->group,
                          entry_verdict_word(row.worst));
         if (names.length > 0)
@@ -394,7 +394,7 @@ static void write_survey(const struct survey_comparison *self, enum survey_side 
     writer_put(out, "complete", results_are_complete(results));
 
     writer_begin(out, "unmatched_rows", '[');
-    for (struct entry_group row = { 0 }; next_unmatched_row(self, side, &row);)
+    for (struct entry_group row = {}; next_unmatched_row(self, side, &row);)
         writer_put(out, NULL, row.worst->group);
     writer_end(out);
     writer_end(out);
@@ -449,7 +449,7 @@ static void write_json(const struct survey_comparison *self, FILE *file) {
 /* ---- output ---- */
 
 static int print_all(const struct survey_comparison *self, const struct reporter_request *request) {
-    struct document document = { 0 };
+    struct document document = {};
     if (request->format == RESULTS_TEXT)
         describe(self, request->audience, &document);
 

@@ -3,8 +3,6 @@
  * can be compared. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "campaign/results.h"
 #include "core/base/error.h"
 #include "core/trace/header.h"

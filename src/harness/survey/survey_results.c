@@ -113,7 +113,7 @@ static void describe_rows(const struct results *results, int exit_code, const ch
                           size_t total, struct text *out) {
     struct text names = text_local(ROW_BYTES);
     size_t count = 0;
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         if (is_problem(group.worst) && group.worst->exit_code == exit_code)
             text_appendf(&names, "%s%s", count++ > 0 ? ", " : "", group.worst->group);
     }
@@ -127,7 +127,7 @@ static void describe_rows(const struct results *results, int exit_code, const ch
 
 static int conclude(const struct results *results, struct text *reason) {
     size_t tested = 0, xfailed = 0;
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         tested += !group.worst->is_skipped && !table_group_is_interrupted(&group);
         xfailed += group.worst->expectation == EXPECTATION_XFAIL;
     }
@@ -182,7 +182,7 @@ static void append_row_name(const struct entry_group *group, struct text *out) {
 /* Appends the names of the later rows that are like `row`.  Returns false if an earlier one is. */
 static bool list_alike_rows(const struct results *results, const struct entry_group *row,
                             struct text *out) {
-    for (struct entry_group other = { 0 }; table_next_group(results, &other);) {
+    for (struct entry_group other = {}; table_next_group(results, &other);) {
         if (other.entries == row->entries || !is_alike(row->worst, other.worst))
             continue;
         if (other.entries < row->entries)
@@ -206,7 +206,7 @@ static void add_each(struct document *out, enum block_kind kind, const char *pre
 /* Explains each row together with those that are like it.  -v explains each by itself, in full. */
 static void add_explanations(const struct results *results, enum audience audience, int quotes_max,
                              struct document *out) {
-    for (struct entry_group row = { 0 }; table_next_group(results, &row);) {
+    for (struct entry_group row = {}; table_next_group(results, &row);) {
         const struct entry *entry = row.worst;
         struct text name = text_local(ROW_BYTES), alike = text_local(ROW_BYTES);
         if (!needs_explanation(entry) ||
@@ -233,7 +233,7 @@ static void add_explanations(const struct results *results, enum audience audien
  * since nothing else hints at its cause. */
 static int fitting_quote_count(const struct results *results) {
     for (int count = QUOTES_MAX;; count--) {
-        struct document draft = { 0 };
+        struct document draft = {};
         add_explanations(results, FOR_TERMINAL, count, &draft);
         const bool fits = terminal_count_lines(&draft) <= EXPLANATION_LINES_MAX;
         document_free(&draft);
@@ -256,7 +256,7 @@ static void append_sentences(const char *lines, struct text *out) {
 /* Adds what the explanations leave out, for every row. */
 static void add_details(const struct results *results, enum audience audience,
                         struct document *out) {
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         const struct entry *entry = group.worst;
         struct text text = text_local(ROW_BYTES);
         if (entry->is_skipped || entry->expectation != EXPECTATION_NONE)
@@ -284,7 +284,7 @@ static bool has_several_outages(const struct entry *entry) {
 static void add_legend(const struct results *results, struct document *out) {
     bool has_sum = false, has_skip = false, has_unexecuted = false;
     struct text interrupted = text_local(ROW_BYTES);
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         has_sum |= has_several_outages(group.worst);
         has_skip |= group.worst->is_skipped && group.worst->is_measured;
         has_unexecuted |= group.worst->is_skipped && !group.worst->is_measured;
@@ -308,7 +308,7 @@ static void add_legend(const struct results *results, struct document *out) {
 /* Names the accepted failures that no run of their row has had. */
 static void add_unexpected_passes(const struct results *results, struct document *out) {
     struct text rows = text_local(ROW_BYTES);
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         uint32_t absent = group.worst->exit_code == EXIT_PASS
                               ? survey_checks_parse(group.worst->expected_kinds)
                               : 0;
@@ -364,7 +364,7 @@ static void add_runs(const struct results *results, struct document *out) {
         full = NULL;
 
     bool has_definitions = false;
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+    for (struct entry_group group = {}; table_next_group(results, &group);) {
         if (group.worst->record == NULL || group.worst->is_skipped)
             continue;
 

@@ -484,7 +484,7 @@ static bool check_baseline(const struct row_step *self) {
 
 /* Returns the names of `nodes` as they appear in a statement. */
 static struct short_text node_list(struct node_set nodes) {
-    struct short_text names = { 0 };
+    struct short_text names = {};
     struct text out = text_init(names.data, sizeof names.data);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(nodes, node))
@@ -826,7 +826,7 @@ static bool check_last_step(const struct row_step *self) {
         return true;
 
     observe_service(self, phase);
-    if (!await_goal(self, phase, (struct phase_goal){ 0 }))
+    if (!await_goal(self, phase, (struct phase_goal){}))
         return false;
 
     if (phase->result == PHASE_PASSED && was_fault_too_short(self)) {
@@ -851,7 +851,7 @@ static bool repeat_if(const struct row_step *self, bool has_next_round) {
 /* Discards the evidence of the previous fault, which must not count for the next. */
 static void clear_evidence(struct survey_row *row) {
     row->repair_us = TIME_NEVER;
-    row->impacts = (struct impacts){ 0 };
+    row->impacts = (struct impacts){};
     row->election_count = 0;
     row->phase[PHASE_FAULT] = row->phase[PHASE_FAILOVER] = row->phase[PHASE_RECOVERY] =
         (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };

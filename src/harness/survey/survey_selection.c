@@ -189,7 +189,7 @@ void survey_selection_describe_skipped(const struct survey_selection *self, stru
     const struct survey_request *request = self->request;
     for (int first = 0; first < request->fault_count; first++) {
         const char *reason = self->skip_reason[first];
-        int positions[SURVEY_FAULTS_MAX] = { 0 }, count = 0;
+        int positions[SURVEY_FAULTS_MAX] = {}, count = 0;
         bool concerns_shard = false;
         for (int i = 0; i < request->fault_count && reason[0] != '\0'; i++) {
             if (text_equal(self->skip_reason[i], reason)) {

@@ -2,8 +2,6 @@
  * line and the machine, so it is known before any cluster starts. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "harness/survey/survey.h"
 #include "harness/survey/survey_faults.h"
 #include "core/base/reader.h"

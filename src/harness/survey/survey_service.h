@@ -3,7 +3,6 @@
  * time. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/trace/command.h"

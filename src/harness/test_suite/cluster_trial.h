@@ -1,8 +1,6 @@
 /* Executes a fault schedule on a real cluster, and stops early once the outcome is known. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "harness/random_faults/schedule.h"
 #include "campaign/run.h"
 #include "core/trace/header.h"

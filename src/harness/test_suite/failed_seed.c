@@ -59,7 +59,7 @@ static struct rerun rerun_execute(const struct failed_seed *self, const struct t
 
     const struct run_spec spec = { rerun_header(trial), rerun.scenario, .observes_last_fault = true,
                                    .collects_details = true };
-    rerun.run = campaign_execute_one(&(struct campaign){ 0 }, &spec);
+    rerun.run = campaign_execute_one(&(struct campaign){}, &spec);
     self->reporter->results.is_out_of_memory |= rerun.run == NULL;
     return rerun;
 }

@@ -3,7 +3,6 @@
 #include "harness/test_suite/search_clusters.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "harness/random_faults/schedule.h"

@@ -166,7 +166,7 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
     const struct model_search *self = campaign->context;
     const struct model_check *check = run->private_data;
     struct run_result *result = &run->result;
-    struct err_info info = { 0 };
+    struct err_info info = {};
 
     const enum err err = run_checks(self, run, &info);
     if (err != ERR_NONE) {

@@ -206,9 +206,9 @@ static void copy_plan(struct fault_plan *destination, const struct fault_plan *f
     memcpy(destination, from,
            offsetof(struct fault_plan, commands) + from->command_count * sizeof from->commands[0]);
 }
-_Static_assert(sizeof(struct fault_plan) == offsetof(struct fault_plan, commands) +
-                                                PLAN_COMMANDS_MAX * sizeof(struct planned_command),
-               "the commands are the last member of a plan");
+static_assert(sizeof(struct fault_plan) == offsetof(struct fault_plan, commands) +
+                                               PLAN_COMMANDS_MAX * sizeof(struct planned_command),
+              "the commands are the last member of a plan");
 
 void trial_execute(struct trial *self, const struct fault_plan *plan, const struct run_spec *spec,
                    struct event_sink *sink, struct run_result *result) {

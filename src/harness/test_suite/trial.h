@@ -1,7 +1,6 @@
 /* A trial: one simulated run of a fault plan (fault_plan.h), up to its first violation. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/random_faults/fault_plan.h"

@@ -14,7 +14,7 @@
 /* Attempts per subset of scheduled faults, since removing faults changes the timing of races. */
 enum { VARIATIONS = 3 };
 
-_Static_assert((int)PLAN_COMMANDS_MAX <= (int)ITEMS_MAX, "each command is an item");
+static_assert((int)PLAN_COMMANDS_MAX <= (int)ITEMS_MAX, "each command is an item");
 
 struct shrink_state {
     const struct run_spec *spec;

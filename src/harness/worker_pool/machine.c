@@ -3,7 +3,6 @@
 #include "harness/worker_pool/machine.h"
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>

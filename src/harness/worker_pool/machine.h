@@ -2,7 +2,6 @@
  * of a container or a Slurm job. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "systems/subject/trace/setup.h"

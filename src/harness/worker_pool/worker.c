@@ -75,7 +75,7 @@ static void execute_job(struct job *job) {
     shared_page->has_run = true;
 }
 
-static _Noreturn void worker_main(const struct worker *self, struct job *job, pid_t parent) {
+[[noreturn]] static void worker_main(const struct worker *self, struct job *job, pid_t parent) {
 #ifdef __linux__
     (void)prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L);
 #endif
@@ -207,7 +207,7 @@ void worker_free(struct worker *self) {
     close_files(self);
     free(self->text[WORKER_STDOUT]);
     free(self->text[WORKER_STDERR]);
-    *self = (struct worker){ 0 };
+    *self = (struct worker){};
 }
 
 const char *worker_phase(const struct worker *self) {
@@ -240,5 +240,5 @@ void worker_transfer_result(struct worker *self, struct job *job) {
     job->has_result = true;
     job->run = self->page->run;
     memcpy(job->private_data, self->page->private_data, job->campaign->private_data_bytes);
-    self->page->run.scratch = (struct scratch){ 0 };
+    self->page->run.scratch = (struct scratch){};
 }

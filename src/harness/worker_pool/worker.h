@@ -1,7 +1,6 @@
 /* A worker: a forked process that executes one run of a campaign (a struct job). */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <sys/types.h>

@@ -58,7 +58,7 @@ static bool add_entry(struct analysis *self, struct active_changes *active_chang
 
 void changes_find(struct analysis *analysis) {
     /* A node may run a server and a Sentinel. */
-    struct active_changes by_process[LOG_NODES_MAX][2] = { 0 };
+    struct active_changes by_process[LOG_NODES_MAX][2] = {};
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         if (entry->node == LOG_NODE_NONE || !entry_has_meaning(entry, MEANS_CHANGE) ||
             !analysis_includes(analysis, entry))

@@ -55,7 +55,7 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
 /* Sets the group of each entry to its shard.  If `requested` names a node, returns that node's
  * shard, otherwise `requested`. */
 static const char *assign_shard_groups(struct analysis *self, const char *requested) {
-    uint8_t shard_of[LOG_NODES_MAX] = { 0 };
+    uint8_t shard_of[LOG_NODES_MAX] = {};
     find_shards(self, shard_of);
     LIST_EACH (struct log_entry, entry, &self->entries) {
         if (entry->node != LOG_NODE_NONE)
@@ -159,7 +159,7 @@ enum err groups_choose(struct analysis *analysis, const char *requested, struct 
     if (analysis->system->has_shards)
         requested = assign_shard_groups(analysis, requested);
 
-    group_list groups = { 0 };
+    group_list groups = {};
     const enum err err =
         list_groups(analysis, &groups) ? choose(analysis, &groups, requested, info) : ERR_NO_MEMORY;
     free(groups.data);

@@ -1,8 +1,6 @@
 /* Classifies and compares node names.  A node may have one name of each kind. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "logs/read/slice.h"
 
 enum name_kind { NAME_NUMBER, NAME_ID, NAME_LOOPBACK, NAME_ADDRESS, NAME_HOST };

@@ -197,7 +197,7 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
 
 enum err system_choose(struct analysis *analysis, const char *requested, struct err_info *info) {
     const struct facts *facts = analysis->facts;
-    score_list scores = { 0 };
+    score_list scores = {};
     bool ok = true;
     for (size_t i = 0; ok && i < facts->log_count; i++)
         ok = count_log(&scores, &facts->logs[i]);

@@ -164,7 +164,7 @@ static bool add_self_name(const struct analysis *self, struct self_names *names,
 /* Marks the logs that mix several nodes.  Their lines are attributed only if they name their own
  * writer. */
 static void find_mixed_logs(struct analysis *self) {
-    struct self_names names = { 0 };
+    struct self_names names = {};
     LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (entry->node != LOG_NODE_NONE && !self->nodes[entry->node].is_mixed &&
             name_is_specific(self_name_of(entry)) && !add_self_name(self, &names, entry)) {

@@ -1,7 +1,6 @@
 /* Builds a `struct log` (fact.h) from the lines that one process wrote into one file. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "logs/read/fact.h"

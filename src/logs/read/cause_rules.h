@@ -9,8 +9,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "logs/read/rules.h"

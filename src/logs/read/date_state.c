@@ -330,7 +330,7 @@ bool date_state_resolve(struct date_state *self, const struct timestamp *timesta
         self->has_year = true;
     }
 
-    struct resolved_time resolved_times[TIMESTAMPS_MAX] = { 0 };
+    struct resolved_time resolved_times[TIMESTAMPS_MAX] = {};
     for (int i = 0; i < count; i++) {
         const struct timestamp *timestamp = &timestamps[i];
         resolved_times[i] =

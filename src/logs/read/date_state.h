@@ -2,7 +2,6 @@
  * zone. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "logs/read/fact.h"

@@ -117,8 +117,8 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
         }
 
         if (tries > 0) {
-            part = (struct slice){ 0 };
-            source = (struct slice){ 0 };
+            part = (struct slice){};
+            source = (struct slice){};
         }
     }
 

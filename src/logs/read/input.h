@@ -1,7 +1,6 @@
 /* One input of a log reader: a file whose bytes are fed incrementally. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

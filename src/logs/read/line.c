@@ -453,7 +453,7 @@ static void unwrap(struct parser *self, const struct record *record) {
         to = append(to, slice_of(": "), 2);
     const struct slice line =
         sanitize(to, append(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)), true);
-    self->before = (struct slice){ 0 };
+    self->before = (struct slice){};
     self->after_timestamp = start;
     self->at = to;
     self->end = line.data + line.length;
@@ -464,7 +464,7 @@ static void unwrap(struct parser *self, const struct record *record) {
 static struct slice next_header_field(const char **at) {
     const char *word = skip_blanks(*at);
     *at = word + strcspn(word, " ");
-    return slice_equals_string(slice_between(word, *at), "-") ? (struct slice){ 0 }
+    return slice_equals_string(slice_between(word, *at), "-") ? (struct slice){}
                                                               : slice_between(word, *at);
 }
 
@@ -479,7 +479,7 @@ static bool unwrap_rfc5424(struct parser *self) {
         return false;
 
     const char *at = self->at;
-    struct record record = { 0 };
+    struct record record = {};
     record.host = next_header_field(&at);
     record.tag = next_header_field(&at);
     record.pid = next_header_field(&at);
@@ -601,7 +601,7 @@ static struct slice collector_source(struct slice pairs) {
         return slice_between(value, blank != NULL ? blank : end);
     }
 
-    return (struct slice){ 0 };
+    return (struct slice){};
 }
 
 /* Detects a collector's record and takes the writer from its fields.  A program's own record may
@@ -649,7 +649,7 @@ static bool flatten_record(struct parser *self, const char *start) {
 
     if (record.has_timestamp && out->timestamp_count < TIMESTAMPS_MAX)
         out->timestamps[out->timestamp_count++] = record.timestamp;
-    out->plain = (struct slice){ 0 };
+    out->plain = (struct slice){};
     if (!self->is_unwrapped)
         detect_collector(&record);
     if (record.is_wrapper && !self->is_unwrapped) {
@@ -697,10 +697,10 @@ static bool strip_wrappers(struct parser *self) {
 
 void line_parse(struct line_buffers *buffers, const char *writer_keys, struct slice line,
                 struct log_line *out) {
-    out->file_label = (struct slice){ 0 };
-    out->source = (struct slice){ 0 };
-    out->rest = (struct slice){ 0 };
-    out->timestamp_text = (struct slice){ 0 };
+    out->file_label = (struct slice){};
+    out->source = (struct slice){};
+    out->rest = (struct slice){};
+    out->timestamp_text = (struct slice){};
     out->timestamp_count = 0;
     out->is_damaged = false;
     out->separator_offset = SIZE_MAX;

@@ -2,7 +2,6 @@
  * its message. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "logs/read/fact.h"

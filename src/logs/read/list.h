@@ -1,7 +1,6 @@
 /* Growable arrays of any type. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>

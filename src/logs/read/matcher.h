@@ -1,7 +1,6 @@
 /* Matches a line against the rules of all systems at once. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/base/error.h"

@@ -35,7 +35,7 @@ static bool is_literal(const struct pattern_token *token) {
 static struct slice next_choice(const struct pattern_token *token, struct slice *rest) {
     const struct slice all = *rest;
     const char *bar = token->shape == SHAPE_CHOICE ? memchr(all.data, '|', all.length) : NULL;
-    *rest = bar != NULL ? slice_between(bar + 1, all.data + all.length) : (struct slice){ 0 };
+    *rest = bar != NULL ? slice_between(bar + 1, all.data + all.length) : (struct slice){};
     return bar != NULL ? slice_between(all.data, bar) : all;
 }
 
@@ -45,13 +45,13 @@ static struct slice next_choice(const struct pattern_token *token, struct slice 
  * closed. */
 static struct slice in_braces(struct slice text, size_t at) {
     if (text.data[at] != '{')
-        return (struct slice){ 0 };
+        return (struct slice){};
 
     size_t end = at + 1;
     while (end < text.length && text.data[end] != '{' && text.data[end] != '}')
         end++;
     if (end == text.length || text.data[end] != '}')
-        return (struct slice){ 0 };
+        return (struct slice){};
 
     return (struct slice){ text.data + at + 1, end - at - 1 };
 }
@@ -164,7 +164,7 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
 
 bool pattern_parse(struct pattern *self, struct slice text, size_t *error_offset,
                    struct text *message) {
-    *self = (struct pattern){ 0 };
+    *self = (struct pattern){};
     *error_offset = 0;
     if (text.length > PATTERN_BYTES_MAX) {
         text_appendf(message, "pattern is longer than %d bytes", PATTERN_BYTES_MAX);
@@ -240,7 +240,7 @@ struct slice pattern_narrow_search(const struct pattern *self, struct slice line
 
         at = find_literal(&self->tokens[i], slice_between(at, end));
         if (at == NULL)
-            return (struct slice){ 0 };
+            return (struct slice){};
         if (i == 0)
             line = slice_between(at, end);
     }

@@ -3,7 +3,6 @@
  * assets/manual/log-rules.md. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -38,7 +38,7 @@ struct literal {
  * by 2^40 divided by the golden ratio (Fibonacci hashing). */
 static uint32_t hash_at(const char *at) {
     uint64_t bytes;
-    _Static_assert(sizeof bytes <= LOG_PADDING_BYTES, "hash_at() reads past the end of an n-gram");
+    static_assert(sizeof bytes <= LOG_PADDING_BYTES, "hash_at() reads past the end of an n-gram");
     memcpy(&bytes, at, sizeof bytes);
 #if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
     bytes = __builtin_bswap64(bytes);
@@ -50,7 +50,7 @@ static uint32_t hash_at(const char *at) {
 
 /* Hashes one gram of a literal.  The gram is copied because the literal has no padding. */
 static uint32_t hash_of(const struct literal *literal, unsigned gram) {
-    char bytes[sizeof(uint64_t)] = { 0 };
+    char bytes[sizeof(uint64_t)] = {};
     memcpy(bytes, literal->text + literal->offset + gram, GRAM);
     return hash_at(bytes);
 }
@@ -199,8 +199,8 @@ static bool has_gram(const struct prefilter *self, const char *at) {
 /* Returns the next position whose gram may be in the table, or a position past the last gram. */
 static size_t next_hit(const struct prefilter *self, struct slice line, size_t at) {
     enum { UNROLLED = 4 };
-    _Static_assert(UNROLLED * STRIDE + sizeof(uint64_t) <= LOG_PADDING_BYTES,
-                   "next_hit() reads past the end of the line");
+    static_assert(UNROLLED * STRIDE + sizeof(uint64_t) <= LOG_PADDING_BYTES,
+                  "next_hit() reads past the end of the line");
 
     while (at + GRAM <= line.length) {
         for (int i = 0; i < UNROLLED; i++, at += STRIDE) {

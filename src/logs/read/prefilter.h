@@ -1,7 +1,6 @@
 /* An n-gram index that finds the few rules that a line may match.  Rules are numbered from 0. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -288,7 +288,7 @@ static bool read_members(struct json_line_parser *self, int depth) {
 void record_parse(const char *at, const char *writer_keys, struct record_buffers *buffers,
                   struct record *out) {
     struct json_line_parser json_parser = { at + 1, buffers->pairs, buffers, out, writer_keys };
-    *out = (struct record){ 0 };
+    *out = (struct record){};
     if (read_members(&json_parser, 1))
         out->end = json_parser.at;
     out->pairs = slice_between(buffers->pairs, json_parser.to);

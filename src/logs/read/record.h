@@ -1,8 +1,6 @@
 /* Parses a record, which is a log line in JSON, into its message, its time and its other fields. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "logs/read/line_limits.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"

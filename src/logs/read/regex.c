@@ -2,7 +2,6 @@
  */
 #include "logs/read/regex.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 
@@ -31,7 +30,7 @@ struct regex {
 
 /* ---- translating ----------------------------------------------------------------------------- */
 
-_Static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below hard-code this limit");
+static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below hard-code this limit");
 
 /* A host name, an address, or a URL, in which stars may have replaced a password. */
 #define NAME "(?!\\*)[\\w.:@/*-]{0,254}\\w"
@@ -188,7 +187,7 @@ enum regex_result regex_find(struct regex *self, struct slice line, struct match
     out->whole = group_in(line, offsets, 0);
     for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
         const size_t group = self->group_of[field];
-        out->field[field] = group != 0 ? group_in(line, offsets, group) : (struct slice){ 0 };
+        out->field[field] = group != 0 ? group_in(line, offsets, group) : (struct slice){};
     }
 
     return REGEX_FOUND;

@@ -2,7 +2,6 @@
 #include "logs/read/secrets.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>

@@ -1,7 +1,6 @@
 /* String slices (borrowed text) and ASCII character classes. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -49,7 +49,7 @@ static struct slice address_in(const char *name) {
     const char *at = name;
     for (int i = 0; i < 4; i++) {
         if ((i > 0 && *at++ != '.') || !is_digit(*at))
-            return (struct slice){ 0 };
+            return (struct slice){};
         at = skip_digits(at);
     }
 
@@ -95,7 +95,7 @@ static struct slice pod_of(const char *path) {
                *last = memrchr(pod.data, '_', pod.length);
     /* The file's name must be a number, and the pod lies between two underscores. */
     if (skip_digits(name.data) != name.data + name.length || first == NULL || last - first < 2)
-        return (struct slice){ 0 };
+        return (struct slice){};
 
     return slice_between(first + 1, last);
 }

@@ -2,7 +2,6 @@
  * the node: `a` in a/etcd.log. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "logs/read/slice.h"

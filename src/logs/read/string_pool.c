@@ -90,5 +90,5 @@ void pool_free(struct pool *self) {
     }
 
     free(self->names);
-    *self = (struct pool){ 0 };
+    *self = (struct pool){};
 }

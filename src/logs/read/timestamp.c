@@ -356,7 +356,7 @@ const char *timestamp_parse(const char *at, struct timestamp *out) {
     if (!is_digit(*at) && !is_upper(*at))
         return NULL;
 
-    *out = (struct timestamp){ 0 };
+    *out = (struct timestamp){};
     const bool weekday = is_upper(*at) && consume_weekday(&at);
     if (is_upper(*at) && !is_digit(at[1]))
         return read_month_first(at, out);

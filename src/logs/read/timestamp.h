@@ -1,7 +1,6 @@
 /* Parses timestamps, which may lack a year, a date or a time zone. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "logs/read/slice.h"

@@ -106,7 +106,7 @@ struct node_pairs {
 
 static struct node_pairs find_pairs(const struct log_formatter *formatter,
                                     bool (*predicate)(const struct analysis *, uint8_t, uint8_t)) {
-    struct node_pairs pairs = { 0 };
+    struct node_pairs pairs = {};
     for (uint8_t b = 0; b < formatter->analysis->node_count; b++) {
         for (uint8_t a = 0; a < b; a++) {
             if (predicate(formatter->analysis, a, b) && pairs.count++ == 0) {

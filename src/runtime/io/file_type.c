@@ -113,7 +113,7 @@ bool file_type_detect(const char *path, enum file_type *out) {
     if (text_equal(path, "-") || (stat(path, &status) == 0 && !S_ISREG(status.st_mode)))
         return true;
 
-    const enum err err = file_type_peek(&file, path, out, &(struct err_info){ 0 });
+    const enum err err = file_type_peek(&file, path, out, &(struct err_info){});
     lines_close(&file);
     return err != ERR_NO_MEMORY;
 }

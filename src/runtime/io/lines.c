@@ -37,7 +37,7 @@ struct wait_handle lines_begin_waiting(const char *path) {
     const bool is_stdin = text_equal(path, "-");
     if ((is_stdin ? fstat(STDIN_FILENO, &status) : stat(path, &status)) != 0 ||
         S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))
-        return (struct wait_handle){ 0 };
+        return (struct wait_handle){};
 
     return waiting_begin(text_temp("input from %s", text_excerpt(is_stdin ? "stdin" : path, 200)),
                          TIME_NEVER);
@@ -95,7 +95,7 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
     if (!buffer_reserve(&self->unread, READ_BYTES))
         return ERR_NO_MEMORY;
 
-    struct wait_handle waiting = { 0 };
+    struct wait_handle waiting = {};
     if (self->file_bytes == 0)
         waiting =
             waiting_begin(text_temp("input from %s", text_excerpt(self->path, 200)), TIME_NEVER);

@@ -190,7 +190,7 @@ FILE *output_open(struct overwrite_policy policy, const char *path, enum output_
 
     /* Opening a named pipe waits for its reader. */
     struct stat status;
-    struct wait_handle waiting = { 0 };
+    struct wait_handle waiting = {};
     if (stat(path, &status) == 0 && S_ISFIFO(status.st_mode))
         waiting = waiting_begin(text_temp("a reader of %s", text_excerpt(path, 200)), TIME_NEVER);
 

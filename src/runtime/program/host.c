@@ -223,7 +223,7 @@ static bool transmit(struct network *network, const struct frame *frame) {
     queued.body = &copy->body;
     return sim_enqueue(network, &queued);
 }
-_Static_assert(offsetof(struct host, sim.network) == 0, "the network is cast to its host");
+static_assert(offsetof(struct host, sim.network) == 0, "the network is cast to its host");
 
 /* Sends `node` the Maelstrom error reply to a failed request.  The reply arrives one hop later.
  * `msg_id` is that of the request, or -1.  Maelstrom's `code` 1 is "node not found", and 11 is

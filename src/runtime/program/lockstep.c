@@ -67,7 +67,7 @@ struct lockstep {
     struct process shadow[NODES_MAX];
     char shadow_line[2 * HOST_LINE_BYTES + 1];
 };
-_Static_assert(offsetof(struct lockstep, host) == 0, "the network is cast to its lockstep engine");
+static_assert(offsetof(struct lockstep, host) == 0, "the network is cast to its lockstep engine");
 
 /* Returns true, and ends the run, if the machine was too busy for a node to respond. */
 static bool check_starved(struct host *host, uint8_t node, enum response_status status) {

@@ -7,8 +7,6 @@
  */
 #include "runtime/program/program_clock.h"
 
-#include <stdbool.h>
-
 #include "core/base/time.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/cpu_meter.h"

@@ -1,7 +1,6 @@
 /* The transcript of one incarnation of a node: each line sent to its program, with the response. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -266,7 +266,7 @@ void control_receive(struct control *self, const struct engine *engine) {
 }
 
 struct wake_fds control_wake_fds(const struct control *self) {
-    struct wake_fds wake = { 0 };
+    struct wake_fds wake = {};
     if (self == NULL)
         return wake;
 

@@ -74,7 +74,7 @@ static int prepare(int fd) {
 /* Returns true if the other end has our user ID.  Sets *pid to its process ID, or 0. */
 static bool is_same_user(int fd, pid_t *pid) {
 #ifdef __linux__
-    struct ucred peer = { 0 };
+    struct ucred peer = {};
     const bool is_known =
         getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){ sizeof peer }) == 0;
     *pid = peer.pid;

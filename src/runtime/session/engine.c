@@ -163,7 +163,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
 }
 
 enum err engine_open_trace(struct engine *self, const char *path, struct trace_header *header) {
-    *self = (struct engine){ 0 };
+    *self = (struct engine){};
     self->trace_source = calloc(1, sizeof *self->trace_source);
     if (self->trace_source == NULL)
         return ERR_NO_MEMORY;

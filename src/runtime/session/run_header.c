@@ -204,7 +204,7 @@ static void drop_unsupported(struct run_draft *draft, const struct subject *subj
 
     /* The subject's quorum is unknown, and the other timers serve only as units for scenarios. */
     all->quorum = QUORUM_NONE;
-    all->broken_rules = (struct rule_set){ 0 };
+    all->broken_rules = (struct rule_set){};
     all->timers =
         (struct timers){ .hop_us = all->timers.hop_us,
                          .drift_ppm = all->timers.drift_ppm,

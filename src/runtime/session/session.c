@@ -192,7 +192,7 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
         text_append(&text, " (too many expectations are pending)");
         action.line = action.background->line;
         action.is_met = action.is_unexecutable = false;
-        action.interval = (struct condition_interval){ 0 };
+        action.interval = (struct condition_interval){};
     }
 
     report_expectation(self, &action);
@@ -456,7 +456,7 @@ bool session_start_expectation(struct session *self, const struct statement *sta
     /* An interactive expectation is not part of the scenario.  It covers the whole run: outages
      * count from time 0, including the longest so far.  Then register its expected violations and
      * exits with the monitor. */
-    expect->watch.anchor = (struct anchor){ 0 };
+    expect->watch.anchor = (struct anchor){};
     condition_reset_outages(&expect->watch, 0);
     expect->watch.outage = self->monitor.state.availability.longest_outage;
     self->monitor.expected_violations |= condition_expected_violations(&statement->condition);

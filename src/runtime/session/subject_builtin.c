@@ -54,7 +54,7 @@ static const struct fault_template faults[] = {
     { "few-duplicates", "duplicate 10", "duplicate 0", .family = FAMILY_NETWORK,
       .classes = SURVIVES(DUPLICATE), .traits = TRAIT_FIXED_TARGET | TRAIT_MILD,
       .companion_weight = { 4, 4 } },
-    { 0 },
+    {},
 };
 
 static const struct subject_scenario scenario = {

@@ -90,7 +90,7 @@ static bool is_dir(const char *path) {
 }
 
 enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info) {
-    *self = (struct trace_source){ 0 };
+    *self = (struct trace_source){};
     struct lines file;
     enum file_type type;
     enum err err = file_type_peek(&file, path, &type, info);

@@ -37,7 +37,7 @@ enum err cluster_out_of_memory_error(struct err_info *info) {
 
 enum err cluster_descriptor_error(struct err_info *info, const char *name) {
     const char *reason = strerror(errno);
-    struct rlimit limit = { 0 };
+    struct rlimit limit = {};
     (void)getrlimit(RLIMIT_NOFILE, &limit);
     return err_describe(info, ERR_NO_FD,
                         "no file descriptor left for %s: %s (up to %d are needed, the limit is "

@@ -296,7 +296,7 @@ static struct process_stat read_threads(struct cpu_meter *self, int64_t elapsed_
     if (thread_count(&self->threads) == out->first)
         read_new_threads(self, elapsed_ns, out);
     if (thread_count(&self->threads) == out->first)
-        return (struct process_stat){ 0 };
+        return (struct process_stat){};
 
     struct metered_thread *first = thread_at(&self->threads, out->first);
     const size_t count = thread_count(&self->threads) - out->first;
@@ -444,7 +444,7 @@ void cpu_meter_close(struct cpu_meter *self) {
     clear_threads(&self->threads);
     free(self->threads.data);
     free(self->previous_threads.data);
-    *self = (struct cpu_meter){ 0 };
+    *self = (struct cpu_meter){};
 }
 
 void cpu_meter_add_lateness(struct cpu_meter *self, int64_t late_ns) {

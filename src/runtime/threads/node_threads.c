@@ -38,7 +38,7 @@ enum {
     INBOX_MAX = 1024, /* frames that can wait for one node */
     READ_FRAMES = 56, /* frames in one read() */
 };
-_Static_assert(sizeof(struct frame) <= 512, "POSIX guarantees whole writes only up to 512 bytes");
+static_assert(sizeof(struct frame) <= 512, "POSIX guarantees whole writes only up to 512 bytes");
 
 struct channel {
     int pipe[2];    /* carries struct frame; any thread may write, without blocking */

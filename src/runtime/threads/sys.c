@@ -35,7 +35,7 @@ int64_t sys_now_ns(void) {
 }
 
 int64_t sys_wall_clock_us(void) {
-    struct timespec now = { 0 };
+    struct timespec now = {};
     (void)clock_gettime(CLOCK_REALTIME, &now);
     return now.tv_sec * US_PER_S + now.tv_nsec / 1000;
 }

@@ -2,7 +2,6 @@
  * as reading it, so the descriptors can be cached. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum thread_file {

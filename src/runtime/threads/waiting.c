@@ -316,7 +316,7 @@ int64_t waiting_display_delay_us(void) {
 }
 
 struct wait_handle waiting_begin(const char *description, int64_t limit_us) {
-    struct wait_handle self = { 0 };
+    struct wait_handle self = {};
     pthread_mutex_lock(&lock);
 
     for (int i = 0; is_on && i < WAITS_MAX && self.slot == 0; i++) {

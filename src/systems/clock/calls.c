@@ -157,7 +157,7 @@ static void emit_call_filter(struct filter *self, uint32_t index) {
 }
 
 bool clock_calls_intercept(void) {
-    struct filter filter = { 0 };
+    struct filter filter = {};
     for (uint32_t index = 0; index < COUNT_OF(timed_calls); index++)
         emit_call_filter(&filter, index);
     emit(&filter, BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
@@ -350,7 +350,7 @@ static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
 }
 
 bool clock_calls_handle_entry(struct clock_calls *self, struct clock_task *task) {
-    struct user_regs_struct registers = { 0 };
+    struct user_regs_struct registers = {};
     unsigned long event_message = 0;
     if (task->addresses.offset_address == 0)
         return true;
@@ -384,7 +384,7 @@ static void convert_result(const struct clock_calls *self, const struct clock_ta
     }
 
     const int64_t unit_ns = task->call->kind == READS_US ? 1000 : 1;
-    int64_t time[2] = { 0 }; /* seconds, and the rest */
+    int64_t time[2] = {}; /* seconds, and the rest */
     if (!tracee_read(task->id, task->time_argument, time, sizeof time))
         return;
 
@@ -395,7 +395,7 @@ static void convert_result(const struct clock_calls *self, const struct clock_ta
 }
 
 void clock_calls_handle_exit(const struct clock_calls *self, struct clock_task *task) {
-    struct user_regs_struct registers = { 0 };
+    struct user_regs_struct registers = {};
     const struct timed_call *call = task->call;
     if (call == NULL || !tracee_exchange(PTRACE_GETREGS, task->id, &registers)) {
         task->call = NULL;

@@ -55,8 +55,8 @@ static int64_t receive_number(int socket) {
 
 /* Signals that it is running, waits for the step, and sends the time according to the vDSO and to
  * the kernel. */
-static _Noreturn void probe_main(void) {
-    struct timespec kernel_time = { 0 };
+[[noreturn]] static void probe_main(void) {
+    struct timespec kernel_time = {};
     (void)send_number(STDIN_FILENO, 0);
     (void)receive_number(STDIN_FILENO);
 
@@ -190,7 +190,7 @@ pid_t member_clock_fork(pid_t opener, int *error) {
 
 #else
 bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info) {
-    *self = (struct member_clock){ 0 };
+    *self = (struct member_clock){};
     return value[0] == '\0' ||
            err_describe(info, false, UNSUPPORTED_PREFIX "it requires Linux on an x86-64 processor");
 }

@@ -1,7 +1,6 @@
 /* Accesses the memory and registers of a task (thread) that this process traces with ptrace(2). */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -174,8 +174,8 @@ static bool find_addresses(pid_t task, uint64_t stack_at, struct clock_addresses
 }
 
 bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_addresses *out) {
-    struct user_regs_struct registers = { 0 };
-    struct clock_addresses addresses = { 0 };
+    struct user_regs_struct registers = {};
+    struct clock_addresses addresses = {};
     *out = addresses;
     if (!tracee_exchange(PTRACE_GETREGS, task, &registers))
         return false;

@@ -4,7 +4,6 @@
 #ifdef __linux__
 #include <dirent.h>
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -73,7 +72,7 @@ static bool has_shared_mapping(pid_t pid, const char *dir) {
 }
 
 struct disk_bypasses disk_find_bypasses(const char *dir) {
-    struct disk_bypasses found = { 0 };
+    struct disk_bypasses found = {};
     char own_pid[2];
     DIR *proc = readlink("/proc/self", own_pid, sizeof own_pid) == 1 ? opendir("/proc") : NULL;
     if (proc == NULL)

@@ -85,8 +85,8 @@ struct intercepted_call {
 
 size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]) {
     enum { LOW_HALF = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? 4 : 0, OPEN_CALLS = 2 };
-    _Static_assert(2 * COUNT_OF(syscalls) + 3 * (size_t)OPEN_CALLS <= FULL_DISK_FILTER_MAX,
-                   "the filter fits");
+    static_assert(2 * COUNT_OF(syscalls) + 3 * (size_t)OPEN_CALLS <= FULL_DISK_FILTER_MAX,
+                  "the filter fits");
     const struct sock_filter notify = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
     size_t count = 0;
 

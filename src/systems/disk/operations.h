@@ -7,7 +7,6 @@
 
 #ifdef __linux__
 #include <linux/seccomp.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct disk_operation {

@@ -83,7 +83,7 @@ static void parse_socket(struct socket_search *self, const char *bytes, size_t l
             continue;
 
         /* The struct grows from one version of Linux to the next. */
-        struct tcp_info tcp = { 0 };
+        struct tcp_info tcp = {};
         const size_t attribute_bytes = head.nla_len - sizeof head;
         memcpy(&tcp, bytes + at + sizeof head,
                attribute_bytes < sizeof tcp ? attribute_bytes : sizeof tcp);

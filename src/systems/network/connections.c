@@ -100,7 +100,7 @@ static void put_ethernet_address(uint8_t *at, uint8_t node) {
  * that has only sent its SYN would otherwise ignore it. */
 static void send_reset(struct connections *self, const struct tcp_endpoint *from,
                        const struct tcp_endpoint *to) {
-    uint8_t frame[ETHERNET_BYTES + IP_BYTES + TCP_BYTES] = { 0 };
+    uint8_t frame[ETHERNET_BYTES + IP_BYTES + TCP_BYTES] = {};
     uint8_t *ip = frame + ETHERNET_BYTES, *tcp = ip + IP_BYTES;
     put_ethernet_address(frame, to->node);
     put_ethernet_address(frame + ETHERNET_SOURCE, from->node);

@@ -2,7 +2,6 @@
  * firewall on each link, and can reset them at both ends. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -221,7 +221,7 @@ static bool forward(struct forwarding *self) {
 /* Raises the limit on descriptors as far as allowed, and returns how many connections fit. */
 static size_t find_connection_limit(void) {
     enum { OTHER_FDS = LISTENERS_MAX + 16 };
-    struct rlimit limit = { 0 };
+    struct rlimit limit = {};
     (void)getrlimit(RLIMIT_NOFILE, &limit);
     if (setrlimit(RLIMIT_NOFILE, &(struct rlimit){ limit.rlim_max, limit.rlim_max }) == 0)
         limit.rlim_cur = limit.rlim_max;
@@ -230,7 +230,8 @@ static size_t find_connection_limit(void) {
     return fitting < CONNECTIONS_MAX ? (size_t)fitting : CONNECTIONS_MAX;
 }
 
-static _Noreturn void forwarder_main(struct forwarding *self, const struct port_list *host_ports) {
+[[noreturn]] static void forwarder_main(struct forwarding *self,
+                                        const struct port_list *host_ports) {
     (void)prctl(PR_SET_NAME, "ringleader-port");
     /* These are the sandbox's connections to ringleader. */
     close(STDIN_FILENO);

@@ -3,7 +3,6 @@
  * database driver. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "systems/subject/trace/app_connections.h"

@@ -3,7 +3,6 @@
 
 #ifdef __linux__
 #include <linux/rtnetlink.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -38,7 +38,7 @@ static bool find_socket(struct sockaddr_in local, struct sockaddr_in remote,
     struct {
         struct nlmsghdr head;
         struct inet_diag_msg body;
-    } reply = { 0 };
+    } reply = {};
 
     const int kernel = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     if (kernel < 0)
@@ -54,7 +54,7 @@ static bool find_socket(struct sockaddr_in local, struct sockaddr_in remote,
 }
 
 bool peer_owner_is_us(int fd) {
-    struct sockaddr_in ours = { 0 }, theirs = { 0 };
+    struct sockaddr_in ours = {}, theirs = {};
     struct inet_diag_msg peer;
     if (getsockname(fd, (struct sockaddr *)&ours, &(socklen_t){ sizeof ours }) != 0 ||
         getpeername(fd, (struct sockaddr *)&theirs, &(socklen_t){ sizeof theirs }) != 0)

@@ -1,8 +1,6 @@
 /* Finds out which user has opened a TCP connection over the loopback interface.  Linux only. */
 #pragma once
 
-#include <stdbool.h>
-
 /* Returns false if our user ID is also the one that stands for all users without an ID in this user
  * namespace.  peer_owner_is_us() must not be trusted then. */
 bool peer_owner_is_distinct(void);

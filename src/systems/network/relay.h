@@ -3,7 +3,6 @@
 #pragma once
 
 #include <poll.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 enum { RELAY_CLIENT, RELAY_SERVER, RELAY_SIDES };

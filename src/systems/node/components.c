@@ -73,7 +73,7 @@ static bool read_command_line(pid_t pid, struct buffer *line) {
 }
 
 static bool is_alive(pid_t pid) {
-    struct buffer line = { 0 };
+    struct buffer line = {};
     const bool has_line = read_command_line(pid, &line);
     free(line.data);
     return has_line;
@@ -81,7 +81,7 @@ static bool is_alive(pid_t pid) {
 
 /* Returns the first component whose text a process has in its command line, or COMPONENT_COUNT. */
 static enum component component_of(const struct components *self, pid_t pid) {
-    struct buffer line = { 0 };
+    struct buffer line = {};
     enum component component = read_command_line(pid, &line) ? 0 : COMPONENT_COUNT;
     while (component < COMPONENT_COUNT &&
            (self->command_substring[component][0] == '\0' ||

@@ -2,8 +2,6 @@
  * the command line. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/trace/header.h"
 #include "runtime/program/launcher.h"
 #include "systems/node/member.h"

@@ -23,7 +23,7 @@ static bool detach(void) {
            dup2(STDERR_FILENO, STDOUT_FILENO) >= 0 && close(null_fd) == 0;
 }
 
-static _Noreturn void run_init(int (*run)(void *context), void *context, int child_fd) {
+[[noreturn]] static void run_init(int (*run)(void *context), void *context, int child_fd) {
     const char *advice = sandbox_permission_advice();
     if (!sandbox_mount_own_proc())
         sandbox_io_fail("ringleader: cannot mount /proc for the cluster ",

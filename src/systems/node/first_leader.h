@@ -2,7 +2,6 @@
  * they form, and a scenario must not begin during that. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

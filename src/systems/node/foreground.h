@@ -3,7 +3,6 @@
 #pragma once
 
 #include <signal.h>
-#include <stdbool.h>
 #include <sys/types.h>
 #include <termios.h>
 
@@ -22,11 +21,11 @@ struct foreground {
 bool foreground_prepare(struct foreground *self);
 
 /* Ends the child with `code`, without having executed the command. */
-_Noreturn void foreground_abort(const struct foreground *self, int code);
+[[noreturn]] void foreground_abort(const struct foreground *self, int code);
 
 /* Executes `command` in the child.  If that fails, prints why, and aborts with 127 or 126 as a
  * shell does. */
-_Noreturn void foreground_exec(const struct foreground *self, char *const *command);
+[[noreturn]] void foreground_exec(const struct foreground *self, char *const *command);
 
 /* Waits for the child, and returns its status as a shell reports it.  Forwards the signals that
  * other processes send.  The terminal sends its own to the child directly.

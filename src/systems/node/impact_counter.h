@@ -2,7 +2,6 @@
  * rate-limited events: the first immediately, then one per second. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

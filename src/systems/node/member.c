@@ -566,7 +566,7 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
 
 /* Kills everything in the sandbox, and exits.  If we only exited, the kernel would close our
  * pipes first, and the log would end with errors about that. */
-static _Noreturn void power_off(int status) {
+[[noreturn]] static void power_off(int status) {
     (void)kill(-1, SIGKILL);
     _exit(status);
 }
@@ -786,7 +786,7 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
                 return;
         }
 
-        struct seccomp_notif call = { 0 };
+        struct seccomp_notif call = {};
         /* An event other than POLLIN on the listener is a hang-up.  There is space for one more
          * call: serve() leaves the listener out while the array is full, and this loop ends as
          * soon as one is added. */
@@ -826,7 +826,7 @@ static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
 
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
  * when ringleader closes our stdin. */
-static _Noreturn void serve(struct member_process *self) {
+[[noreturn]] static void serve(struct member_process *self) {
     struct pollfd fds[WATCH_COUNT] = { [WATCH_ERRORS + JOB_START] = { .fd = -1 },
                                        [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
@@ -892,7 +892,7 @@ static _Noreturn void serve(struct member_process *self) {
 }
 
 /* The main loop of the application's sandbox.  It exits when ringleader closes our stdin. */
-static _Noreturn void serve_app(struct member_process *self) {
+[[noreturn]] static void serve_app(struct member_process *self) {
     struct pollfd fds[2 + APP_STREAMS_MAX] = { { STDIN_FILENO, POLLIN, 0 } };
     const unsigned watched = 2 + app_processes_fill_pollfds(&self->app, fds + 2);
     struct text line = text_local(200);

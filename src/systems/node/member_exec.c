@@ -108,7 +108,7 @@ static bool has_started(const char *reply) {
 /* Returns the string that the cluster's reply has under `name` for a node, or NULL. */
 static const char *find_node_string(const char *reply, uint8_t node, const char *name) {
     const char *cursor = json_find(reply, "nodes");
-    struct json_member item = { 0 };
+    struct json_member item = {};
     if (cursor == NULL || json_type_of(cursor) != JSON_ARRAY)
         return NULL;
 

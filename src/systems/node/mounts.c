@@ -172,7 +172,7 @@ static bool read_environment(struct buffer *out) {
 /* Restores the entries of a covered directory that are needed: all, if it is the current directory.
  */
 static bool restore_needed(DIR *host_dir, const char *dir) {
-    struct buffer needed = { 0 };
+    struct buffer needed = {};
     const bool ok = buffer_add_line(&needed, current.path, strlen(current.path)) &&
                     read_environment(&needed) && buffer_add(&needed, "", 1);
 

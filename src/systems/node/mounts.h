@@ -3,7 +3,6 @@
  * it by mounting. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "core/base/error.h"

@@ -269,7 +269,7 @@ static struct sockaddr address(const char *numbers) {
 }
 
 static bool make_interfaces(uint8_t node) {
-    const struct ifinfomsg link = { 0 };
+    const struct ifinfomsg link = {};
     const uint32_t mtu = SANDBOX_MTU_BYTES;
     const struct sockaddr hardware = hardware_address(node);
     struct netlink_request request;
@@ -586,7 +586,7 @@ struct fd_message {
     struct msghdr head;
     struct iovec data;
     char bytes[SANDBOX_MESSAGE_BYTES];
-    _Alignas(struct cmsghdr) char control[64];
+    alignas(struct cmsghdr) char control[64];
 };
 
 /* Prepares a message for sending or receiving.  Returns the place for the descriptors. */

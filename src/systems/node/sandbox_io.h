@@ -3,7 +3,6 @@
  * process, and their stderr is the node's log. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -31,12 +30,12 @@ void sandbox_io_report(const char *prefix, const char *rest);
 void sandbox_io_report_impact(enum impact impact, uint64_t count);
 
 /* Writes `context` and `reason` to the log as one line, and exits. */
-_Noreturn void sandbox_io_fail(const char *context, const char *reason);
+[[noreturn]] void sandbox_io_fail(const char *context, const char *reason);
 
 /* Execs a shell that runs `command` with `verb` (may be NULL) as "$1".  The descriptors become its
  * stdin, stdout and stderr.  An `input` of -1 means /dev/null. */
-_Noreturn void sandbox_io_exec_shell(const char *command, const char *verb, int input, int output,
-                                     int errors);
+[[noreturn]] void sandbox_io_exec_shell(const char *command, const char *verb, int input,
+                                        int output, int errors);
 
 /* Waits for a child to exit, and returns its status as a shell reports it. */
 int sandbox_io_wait(pid_t pid);

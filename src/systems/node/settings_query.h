@@ -3,7 +3,6 @@
  * measured from the start of the run. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

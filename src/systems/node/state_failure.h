@@ -6,8 +6,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
-
 /* Initialize to zero. */
 struct state_failure {
     int count;             /* failures since the command last printed a state */

@@ -3,7 +3,6 @@
  * the cluster's lock. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

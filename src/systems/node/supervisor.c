@@ -216,7 +216,7 @@ static void release_action(struct supervisor *self) {
     }
 
     sys_close(&self->action_output_fd);
-    self->action = (struct child){ 0 };
+    self->action = (struct child){};
 }
 
 static void poll_action(struct supervisor *self) {

@@ -50,4 +50,4 @@ static inline enum component supervisor_parse_component(const char *line) {
 
 /* Runs the supervisor in this process, which must have no threads.  Forwards SIGTERM, and exits
  * with the status of the start command.  Linux only. */
-_Noreturn void supervisor_main(struct supervisor_commands commands);
+[[noreturn]] void supervisor_main(struct supervisor_commands commands);

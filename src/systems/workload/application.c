@@ -84,7 +84,7 @@ static void flush(struct application *self, enum system_event_kind kind, bool is
         }
 
         emit(self, &event, is_ready);
-        *pending = (struct pending_count){ 0 };
+        *pending = (struct pending_count){};
     }
 }
 

@@ -18,8 +18,8 @@
 
 #define BATCH_US US_PER_S
 #define REPLICATION_US US_PER_S /* younger writes are left to the next read */
-_Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US,
-               "a longer delay would look like a gap in the writes");
+static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US,
+              "a longer delay would look like a gap in the writes");
 
 /* ---- events ----------------------------------------------------------------------------- */
 
@@ -400,7 +400,7 @@ static bool report_lost(struct clients *self, struct node_set readers) {
 }
 
 static struct missing_writes missing_writes(const struct clients *self, uint8_t client) {
-    struct missing_writes missing = { 0 };
+    struct missing_writes missing = {};
     for (size_t i = 0; i < self->count; i++) {
         const struct write_record *write = &self->writes[i];
         if (write->acknowledged_us > self->read_round.until_us || set_has(write->found_by, client))

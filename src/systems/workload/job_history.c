@@ -2,8 +2,6 @@
  * overwritten. */
 #include "systems/workload/job_history.h"
 
-#include <stdbool.h>
-
 #include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/text.h"

@@ -245,7 +245,7 @@ enum err patterns_check(struct system_setup *setup, struct err_info *info) {
             err_describe(info, ERR_USAGE, "%s `%s` matches even an empty line",
                          patterns_option_name(match.kind), text_excerpt(sources[match.kind], 100));
 
-    setup->groups = (struct pattern_groups){ 0 };
+    setup->groups = (struct pattern_groups){};
     for (int i = 0; i < patterns->count && err == ERR_NONE; i++)
         err = add_groups(setup, patterns->items[i].kind, patterns->items[i].code, info);
 

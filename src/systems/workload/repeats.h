@@ -3,7 +3,6 @@
  * not errors. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { REPEATS_ENTRIES_MAX = 32, REPEATS_LINE_BYTES = 160 };

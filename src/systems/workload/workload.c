@@ -73,7 +73,7 @@ static struct node_set data_members(const struct host *host) {
 void workload_handle_node_down(struct workload *self, uint8_t id) {
     clients_handle_node_down(clients_of(self), id);
     comparison_handle_node_down(&self->comparison, id);
-    lag_meter_record(&self->lag_meter, id, (struct lag_report){ 0 }, self->clients.now_us);
+    lag_meter_record(&self->lag_meter, id, (struct lag_report){}, self->clients.now_us);
     self->client_error[id][0] = '\0';
 }
 

@@ -2,7 +2,6 @@
  * collects the results, which clients.h interprets.  All calls need the cluster's lock. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

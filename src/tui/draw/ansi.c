@@ -15,8 +15,8 @@
 #include "tui/themes.h"
 
 enum { GAP_MAX = 4 }; /* up to this many unchanged cells are cheaper to rewrite than to skip */
-_Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
-_Static_assert(2 * STYLE_COUNT <= 64, "a set of style keys fits into 64 bits");
+static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
+static_assert(2 * STYLE_COUNT <= 64, "a set of style keys fits into 64 bits");
 
 /* Appends the sequence that selects the cell's attributes and colours (SGR). */
 static void append_sgr(struct text *out, const struct cell *cell, enum theme theme) {
@@ -129,7 +129,7 @@ static void clear_screen(struct asciicast *self, const struct cells *cells, enum
 static void update_screen(struct asciicast *self, const struct cells *cells, struct text *out) {
     const int rows = self->rows, cols = self->cols;
     const size_t row_bytes = (size_t)cols * sizeof(struct cell);
-    uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* per row, a bit for each style key with changes */
+    uint64_t changed[CELLS_ROWS_MAX] = {}; /* per row, a bit for each style key with changes */
     for (int row = 0; row < rows; row++) {
         if (memcmp(cells->cell[row], self->cell[row], row_bytes) == 0)
             continue;

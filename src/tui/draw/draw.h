@@ -1,7 +1,6 @@
 /* Draws borders, bars, and wrapped or truncated text.  Positions and clipping are as in cells.h. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "tui/draw/cells.h"

@@ -200,9 +200,9 @@ void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
     out->nodes = nodes;
-    out->headline = (struct rect){ 0 };
-    out->incident = (struct rect){ 0 };
-    out->events = (struct rect){ 0 };
+    out->headline = (struct rect){};
+    out->incident = (struct rect){};
+    out->events = (struct rect){};
     out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, full_rows, cols, rows, true, &shape)) ||
                 shape_fits(nodes, full_rows, cols, rows, false, &shape);
     if (!out->fits)
@@ -347,7 +347,7 @@ void ring_layout_route_direct(const struct ring_layout *self, int from, int to,
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 
     const bool forward = from < to; /* both directions take the same line */
-    struct ring_layout_cell best[2] = { 0 };
+    struct ring_layout_cell best[2] = {};
     int best_cost = INT32_MAX;
 
     for (int i = 0; i < ANCHORS * ANCHORS; i++) {

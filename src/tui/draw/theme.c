@@ -1,7 +1,6 @@
 /* The style table, and ASCII replacements for glyphs. */
 #include "tui/draw/theme.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdlib.h>
 

@@ -1,7 +1,6 @@
 /* Submits the user's commands to the cluster. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/trace/command.h"

@@ -355,7 +355,7 @@ static void write_wait_for_violation(const struct command_log *self, const struc
 static struct saved_run_params describe_saved(const struct trace_header *header,
                                               const struct state *state) {
     const struct subject_tui *tui = subject_tui_of(header->subject);
-    struct saved_run_params saved = { 0 };
+    struct saved_run_params saved = {};
     if (tui->describe_saved_run != NULL) {
         tui->describe_saved_run(state, &saved);
         return saved;

@@ -2,8 +2,6 @@
  * but has different settings, such as another quorum policy or program. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/scenario/setting.h"
 #include "runtime/session/comparison.h"
 

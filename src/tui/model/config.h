@@ -3,7 +3,6 @@
  * The lines are `theme NAME` and `speed X`, as at the dashboard's `:` prompt.  Runs with scripted
  * key presses (--keys) ignore the file, so that their output is the same for every user.
  */
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/stat.h>

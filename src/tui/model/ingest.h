@@ -1,8 +1,6 @@
 /* Feeds the session's new events into the dashboard's model. */
 #pragma once
 
-#include <stdbool.h>
-
 struct dashboard;
 
 /* Consumes a bounded batch of events, and updates the lesson, speed, view and breakpoint. */

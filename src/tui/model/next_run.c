@@ -98,7 +98,7 @@ static void adapt_to_example(struct settings *settings, const struct scenario *s
 
     if (needs_specific_nodes || scenario_validate(scenario, &run, &error, 1) > 0) {
         settings->specified_mask &= ~SETTINGS_OF_NODES;
-        settings->programs = (struct program_config){ 0 };
+        settings->programs = (struct program_config){};
     }
 
     /* The majority is only for the built-in election, and only if the scenario sets no quorum. */

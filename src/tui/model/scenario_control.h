@@ -1,8 +1,6 @@
 /* Starts and stops a scenario on the running cluster. */
 #pragma once
 
-#include <stdbool.h>
-
 struct dashboard;
 
 /* Returns the name of built-in scenario `i`, or NULL past the last. */

@@ -2,7 +2,6 @@
  * permille of real time. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

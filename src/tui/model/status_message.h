@@ -1,7 +1,6 @@
 /* The status message: the line that shows the result of the last key or command. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

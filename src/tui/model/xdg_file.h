@@ -2,7 +2,6 @@
 #pragma once
 
 #include <limits.h>
-#include <stdbool.h>
 
 enum { XDG_FILE_BYTES_MAX = 1 << 16 };
 

@@ -139,7 +139,7 @@ static void add_lines(char *text, enum style style, struct strip *out) {
 void headline_describe(const struct scene *self, struct strip *out) {
     enum { ALARM_PRIORITY = 17 }; /* of the leader, an outage and the like */
     /* Compare mode has no status line, so the headline begins with its most important items. */
-    struct strip status = { 0 };
+    struct strip status = {};
     if (self->d->comparison != NULL)
         status_add_cluster(self->d, self->view, self->now_us, &status);
     for (const struct strip_item *item = status.item; item < status.item + status.count; item++) {

@@ -64,7 +64,7 @@ const struct key_binding key_bindings_full[] = {
     { "Enter", course_handle_unclaimed_enter_key, .rank = 8 },
     { "y", key_toggle_page, "why?", "show a real node's log", .rank = 2,
       .availability = IF_POLLED },
-    { 0 },
+    {},
 };
 
 const struct key_binding key_bindings_global[] = {
@@ -75,5 +75,5 @@ const struct key_binding key_bindings_global[] = {
     { "F10", key_quit, .flags = KEY_NEEDS_SHELL },
     { "^L", key_redraw, .aliases = "Resize", .rank = 9 },
     { "^Z", suspend_handle_key, .rank = 9, KEY_NEEDS_SHELL },
-    { 0 },
+    {},
 };

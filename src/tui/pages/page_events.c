@@ -226,7 +226,7 @@ static const struct key_binding keys[] = {
     { "/", search_open, "filter", .help = "show only matching lines" },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .aliases = KEYS_SCROLL_ALIASES },
-    { 0 },
+    {},
 };
 
 const struct page events_page = {

@@ -282,7 +282,7 @@ static const struct key_binding keys[] = {
       "previous or next event; , and . also stop at each message", .aliases = ", .",
       .availability = IF_NOT_POLLED },
     { "Tab 1-9", step_node, "node", "explain another node", .aliases = "0 S-Tab" },
-    { 0 },
+    {},
 };
 
 const struct page explanation_page = {

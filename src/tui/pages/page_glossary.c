@@ -174,7 +174,7 @@ bool glossary_open(struct dashboard *d, const char *search) {
 
 static const struct key_binding keys[] = {
     { "/", search_open, "search", .help = "show only matching lines" },
-    { 0 },
+    {},
 };
 
 const struct page glossary_page = {

@@ -1,8 +1,6 @@
 /* The `:help` page, a glossary of terms, commands and statements. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "tui/model/dashboard.h"
 
 /* Opens the glossary, filtered by `search`.  Always returns true, so that it can serve as a prompt

@@ -125,7 +125,7 @@ static void add_key(struct sheet *sheet, const struct key_binding *key) {
 static void add_section(const struct page *page, const char *heading, const struct key_list *keys,
                         struct sheet *sheet) {
     const bool has_columns = page->kind == PAGE_FULL && sheet->outer.cols == HELP_COLS;
-    struct key_list shared = { 0 };
+    struct key_list shared = {};
     sheet_add_line(sheet, STYLE_TITLE, heading);
     for (int i = 0; i < keys->count; i++) {
         if (has_columns && group_of(keys->key[i]) != GROUP_PAGE_KEYS)
@@ -175,7 +175,7 @@ static void add_access(const struct dashboard *d, struct sheet *sheet) {
 
 /* Adds the keys that work on `page`: those of its footer, then the others by group. */
 static void add_keys(const struct dashboard *d, const struct page *page, struct sheet *sheet) {
-    struct key_list all, essential, others = { 0 };
+    struct key_list all, essential, others = {};
     all.count = keymap_list_keys(d->page_set, page, all.key);
     for (enum key_group group = 0; group < GROUPS; group++) {
         for (int i = 0; i < all.count; i++) {
@@ -237,7 +237,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 static const struct key_binding keys[] = {
     { "?", page_close, .aliases = "F1 Enter" },
-    { 0 },
+    {},
 };
 
 const struct page help_page = {

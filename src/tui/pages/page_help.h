@@ -1,8 +1,6 @@
 /* The dashboard's help page, and access to its text. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "runtime/io/builtin.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"

@@ -2,8 +2,6 @@
  * system under test) provides this as a struct node_job. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "tui/model/dashboard.h"
 
 /* Starts the command in `line`, which has the form "NODE COMMAND".  The subject must have a

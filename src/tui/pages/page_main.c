@@ -358,7 +358,7 @@ static const struct key_binding main_keys[] = {
       .is_useful = course_is_next_ready },
     { "Esc", handle_escape_key, .help = "leave the past or a lesson", .aliases = "^G", .rank = 9 },
     { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_NEEDS_SHELL },
-    { 0 },
+    {},
 };
 
 const struct page main_page = {

@@ -279,7 +279,7 @@ static const struct key_binding keys[] = {
     { "Up Down", move_cursor, "move", "move the cursor",
       .aliases = "Tab S-Tab " KEYS_SCROLL_ALIASES },
     { "/", search, "search", "examples: show only matching rows", .is_useful = is_searchable },
-    { 0 },
+    {},
 };
 
 const struct page menu_page = {

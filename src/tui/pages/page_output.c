@@ -126,7 +126,7 @@ static bool open_output(struct dashboard *d) {
 
 static const struct key_binding keys[] = {
     { "Tab S-Tab", key_select, .help = "another node (also 1-9)", "0-9" },
-    { 0 },
+    {},
 };
 
 const struct page output_page = {

@@ -1,7 +1,6 @@
 /* The page that shows a node's stderr or log. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "tui/draw/style.h"

@@ -194,7 +194,7 @@ static const struct key_binding partition_keys[] = {
     { "n", move_to_new_group, "new group",
       .help = "put the selected node into a group of its own" },
     { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
-    { 0 },
+    {},
 };
 
 const struct page partition_page = {

@@ -1,8 +1,6 @@
 /* The dialog that partitions the network. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/trace/command.h"
 #include "tui/model/dashboard.h"
 

@@ -570,7 +570,7 @@ static const struct key_binding keys[] = {
     { "Enter", submit_line, "run", .help = "run the line" },
     { "Tab", complete, "complete", .help = "complete the word" },
     { "Up Down", recall_history, "history", "earlier and later statements", .aliases = "^P ^N" },
-    { 0 },
+    {},
 };
 
 const struct page prompt_page = {

@@ -48,7 +48,7 @@ static void forward_key(struct dashboard *d) {
 static const struct key_binding keys[] = {
     { "Up Down", forward_key, "move", .is_useful = is_on_menu },
     { "Enter", forward_key, "apply", .help = "keep the filter; in a menu: choose the row" },
-    { 0 },
+    {},
 };
 
 const struct page search_page = {

@@ -590,7 +590,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram_fill(&diagram, &d->playhead->history, dashboard_shown_event_count(d), d->page_cursor);
 
     const struct event event =
-        state.has_selection ? dashboard_event(d, state.pick) : (struct event){ 0 };
+        state.has_selection ? dashboard_event(d, state.pick) : (struct event){};
     const struct arrow *message = state.has_selection ? diagram_find_arrow(&diagram, &event) : NULL;
 
     text_appendf(&heading, "%s a row", short_duration(canvas.row_us).data);
@@ -783,7 +783,7 @@ static const struct key_binding keys[] = {
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
       .footer_condition = IF_BUILTIN },
     { "a", toggle_acks, "routine", .footer_condition = IF_PACKETS },
-    { 0 },
+    {},
 };
 
 const struct page space_time_page = {

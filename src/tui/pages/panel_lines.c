@@ -320,7 +320,7 @@ static void add_report(struct panel *panel) {
         panel_add_line(panel, STYLE_PLAIN, report->reason);
     else
         panel_add_line(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
-                       quote_of_program(panel, (char[32]){ 0 }));
+                       quote_of_program(panel, (char[32]){}));
 }
 
 /* Adds a program's last stderr line (available only for the main cluster in the present), or else

@@ -177,7 +177,7 @@ static bool write_new(const struct dashboard *d, const struct document *document
 }
 
 static bool write_files(struct dashboard *d, const char *file, const char *second) {
-    struct document document = { 0 };
+    struct document document = {};
     struct err_info info;
     struct run_record *record = record_history(d);
     if (record == NULL)

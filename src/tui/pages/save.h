@@ -3,8 +3,6 @@
  * shows an error and returns false. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "tui/model/dashboard.h"
 
 /* Saves the run so far as a scenario that reproduces it. */

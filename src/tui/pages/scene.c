@@ -63,7 +63,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
     for (uint8_t i = 0; i < view->node_count; i++)
         out->status[i] = subject_node_appearance(view->state, i, out->now_us).status;
 
-    out->bars = (struct bars){ 0 };
+    out->bars = (struct bars){};
     if (out->tui->describe_bars != NULL)
         out->tui->describe_bars(view, &out->bars);
     divide_rows(out, rect);

@@ -1,6 +1,5 @@
 /* A scene is the data needed to draw one cluster on the main page.  panel_draw.c draws the nodes,
  * main_ring.c the links and messages, and page_main.c the rest.  Compare mode has two scenes. */
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 

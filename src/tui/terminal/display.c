@@ -216,7 +216,7 @@ void display_invalidate(void) {
 }
 
 struct display_traits display_traits(void) {
-    return (struct display_traits){ 0 };
+    return (struct display_traits){};
 }
 
 void display_get_size(int *rows, int *cols) {

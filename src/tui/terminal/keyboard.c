@@ -3,7 +3,6 @@
 
 #include <curses.h>
 #include <poll.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "core/base/macros.h"

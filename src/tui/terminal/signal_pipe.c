@@ -93,7 +93,7 @@ int signal_pipe_fd(void) {
 }
 
 struct display_signals signal_pipe_take(void) {
-    struct display_signals signals = { 0 };
+    struct display_signals signals = {};
     for (unsigned char number; read(signal_pipe[0], &number, 1) == 1;) {
         if (number == SIGTSTP)
             signals.stop = true;

@@ -1,8 +1,6 @@
 /* Starts curses for $TERM, and queries the terminal's capabilities. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/error.h"
 #include "tui/draw/theme.h"
 

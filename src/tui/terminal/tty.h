@@ -2,8 +2,6 @@
  * these, because it writes to the output queue instead (output_queue.h). */
 #pragma once
 
-#include <stdbool.h>
-
 /* Saves the terminal modes of stdin without changing them.  `leave_sequence` restores the screen,
  * and is borrowed until tty_close().  Returns false if stdin is not a terminal. */
 bool tty_open(const char *leave_sequence);

@@ -89,5 +89,5 @@ const struct key_binding input_keys[] = {
     { "Backspace", edit, .help = "delete a character (also Delete); ^W a word, ^U the line",
       "Delete ^H ^D ^W ^U" },
     { "Esc", edit, "cancel", "cancel", .aliases = "^G", .rank = 9, KEY_PINNED },
-    { 0 },
+    {},
 };

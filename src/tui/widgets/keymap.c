@@ -28,12 +28,12 @@ static void scroll(struct dashboard *d) {
 static const struct key_binding scroll_keys[] = {
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .aliases = KEYS_SCROLL_ALIASES },
-    { 0 },
+    {},
 };
 
 static const struct key_binding dialog_keys[] = {
     { "Esc", page_close, "cancel", .aliases = "^G", .rank = 9, KEY_PINNED },
-    { 0 },
+    {},
 };
 
 /* ---- the keys of a page ---------------------------------------------------------------------- */

@@ -56,7 +56,7 @@ void page_close(struct dashboard *d) {
     if (d->overlay_count == 0)
         return;
     const struct page *page = d->overlays[--d->overlay_count];
-    sheets[d->overlay_count] = (struct sheet_state){ 0 };
+    sheets[d->overlay_count] = (struct sheet_state){};
     if (page->close != NULL)
         page->close();
 }

@@ -1,7 +1,6 @@
 /* A sheet is a bordered overlay of wrapped, scrolling text. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/base/text.h"

@@ -133,7 +133,7 @@ static void limit_states(uint64_t usual) {
 }
 
 static struct decision decision_after(const struct explore_state *state, int ticks) {
-    struct decision decision = { 0 };
+    struct decision decision = {};
     const struct elect *all[REFERENCE_NODES_MAX];
     const int64_t then_us = state->now_us + ticks * checker_config.tick_us;
     for (int k = 0; k < BOUND_COUNT; k++)
@@ -195,7 +195,7 @@ static struct search_result run_model_checker(const char *name, const char *opti
     checker_config.checks_liveness = false;
     struct model model = election_model(&checker_config);
     model.expand = collect;
-    collected = (struct decisions){ 0 };
+    collected = (struct decisions){};
     search_close(search_run(&model, &limits, &result.stats));
     search_result.is_stopped = result.stats.limit_reached != LIMIT_NONE;
     search_result.decisions = collected;
@@ -309,10 +309,10 @@ static bool is_subset(const struct search_result *self, const struct search_resu
  * 997).  This hides no violation. */
 static void clear_plans(struct search_result *self) {
     struct decisions all = self->decisions;
-    self->decisions = (struct decisions){ 0 };
+    self->decisions = (struct decisions){};
     for (size_t k = 0; k < all.count; k++) {
         for (int i = 0; i < REFERENCE_NODES_MAX; i++)
-            all.v[k].node[i].plan = (struct plan){ 0 };
+            all.v[k].node[i].plan = (struct plan){};
         decisions_add(&self->decisions, all.v[k]);
     }
     free(all.v);
@@ -409,7 +409,7 @@ static struct outcome compare_random_election(uint64_t seed) {
 }
 
 static void compare_random_elections(uint64_t first, uint64_t last) {
-    uint64_t verdicts[PROPERTY_COUNT + 1] = { 0 }, kinds = 0;
+    uint64_t verdicts[PROPERTY_COUNT + 1] = {}, kinds = 0;
     limit_states(4000);
     for (uint64_t seed = first; seed <= last; seed++)
         verdicts[compare_random_election(seed).violated]++;
@@ -629,7 +629,7 @@ static enum result follow_a_walk(uint64_t seed) {
 }
 
 static void follow_walks(const char *ring, uint64_t first, uint64_t last) {
-    uint64_t results[AGREE + 1] = { 0 };
+    uint64_t results[AGREE + 1] = {};
     fixed_ring = ring;
     limit_states(1000);
     for (uint64_t seed = first; seed <= last && results[DIFFER] < 5; seed++)

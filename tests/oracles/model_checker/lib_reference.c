@@ -79,7 +79,7 @@ static bool leads(const struct cluster *w, uint8_t i) {
 }
 
 static struct decision decision_of(const struct cluster *w) {
-    struct decision decision = { 0 };
+    struct decision decision = {};
     const struct elect *all[N];
     memcpy(decision.left, w->left, sizeof decision.left);
     EACH_NODE(i) all[i] = &w->node[i].elect;
@@ -764,7 +764,7 @@ static void init_search(const struct reference_query *requested, bool is_walk) {
     nodes = requested->config.nodes;
     if (nodes > N || timers->stagger_us != 0)
         abort();
-    result = (struct reference_result){ 0 };
+    result = (struct reference_result){};
     walk.is_on = is_walk;
     clocks = requested->drift ? 1u << nodes : 1;
     starts = requested->init_nodes != NULL ? (uint32_t)requested->starts : 1;

@@ -19,7 +19,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -81,7 +80,7 @@ struct decision {
 void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
                        const struct elect_config *config, int64_t now, int64_t unit);
 
-/* A sorted set.  Initialize with { 0 }, and free `v` after use. */
+/* A sorted set.  Initialize with {}, and free `v` after use. */
 struct decisions {
     size_t count;
     struct decision *v;

@@ -99,7 +99,7 @@ void append_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, stru
                                                    QUORUM_ACTIVE, QUORUM_NONE };
     const enum quorum_policy policy = policies[rng_below(c, COUNT_OF(policies))];
     text_appendf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
-    uint8_t bound[BOUND_COUNT] = { 0 };
+    uint8_t bound[BOUND_COUNT] = {};
     for (uint32_t left = 1 + rng_below(c, faults_max); left > 0; left--)
         bound[rng_below(c, 4) == 0 ? BOUND_KILLS : rng_below(c, BOUND_COUNT)]++;
     for (int k = 0; k < BOUND_COUNT; k++) {

@@ -2,7 +2,6 @@
  * additional timers in ticks. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "harness/model_checker/config.h"

@@ -141,7 +141,7 @@ static void print_tail(const struct chaos *self) {
         const struct event *event = &self->tail[i % TAIL_EVENTS];
         char line[512];
         struct text text = text_init(line, sizeof line);
-        event_describe(event, &(struct elect_config){ 0 }, &text);
+        event_describe(event, &(struct elect_config){}, &text);
         printf("#   %10" PRId64 " us %-8s %s\n", event->t_us, event_name(event), line);
     }
 }

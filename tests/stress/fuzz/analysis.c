@@ -111,9 +111,9 @@ static void add_rules(struct log_reader *reader, uint8_t choice) {
 
 static void add_lines(struct log_reader *reader, const uint8_t *data, size_t size) {
     static const char *const paths[MEMBERS] = { "a.log", "b.log", "c.log", "d.log" };
-    struct log_input *inputs[MEMBERS] = { 0 };
+    struct log_input *inputs[MEMBERS] = {};
     struct err_info info;
-    long now_ms = 12 * 3600 * 1000, ahead_ms[MEMBERS] = { 0 };
+    long now_ms = 12 * 3600 * 1000, ahead_ms[MEMBERS] = {};
     int term = 1;
     for (const uint8_t *at = data + 1; at + 3 <= data + size; at += 3) {
         const int me = at[0] % MEMBERS, step = at[2] % 64;
@@ -201,8 +201,8 @@ static void check_analysis(const struct analysis *analysis) {
 }
 
 static void check_log_report(const struct analysis *analysis, enum log_report_detail extent) {
-    struct document document = { 0 };
-    struct timeline picture = { 0 };
+    struct document document = {};
+    struct timeline picture = {};
     log_report_add(&document, analysis, extent, extent == LOG_REPORT_ALL ? &picture : NULL);
 
     must(terminal_count_lines(&document) > 0, "the report is empty");
@@ -222,8 +222,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct err_info info;
     add_rules(reader, data[0]);
     add_lines(reader, data, size);
-    if (analysis_new(&analysis, log_reader_finish(reader), &(struct analysis_options){ 0 },
-                     &info) == ERR_NONE) {
+    if (analysis_new(&analysis, log_reader_finish(reader), &(struct analysis_options){}, &info) ==
+        ERR_NONE) {
         check_analysis(analysis);
         check_log_report(analysis, LOG_REPORT_BRIEF);
         check_log_report(analysis, LOG_REPORT_ALL);

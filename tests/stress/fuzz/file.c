@@ -16,7 +16,7 @@
 
 static int run_command(int (*command)(const struct options *), char **argv) {
     struct options options;
-    struct err_info info = { 0 };
+    struct err_info info = {};
     int count = 0;
     while (argv[count] != NULL)
         count++;

@@ -21,7 +21,7 @@
 #include "stress/fuzz/fuzz.h"
 
 static void write_report(struct results *results, FILE *out) {
-    struct document report = { 0 };
+    struct document report = {};
     results_conclude(results, 0);
     results->kind->describe(results, FOR_REPORT, &report);
     ENSURE(document_write(&report, DOCUMENT_MARKDOWN, out));
@@ -60,7 +60,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     bool is_read = file_type_detect(path, &content) && content == FILE_TYPE_RESULTS;
     for (enum results_format format = 0; is_read && format <= RESULTS_TAP; format++) {
         struct explain_input input;
-        is_read = explain_input_open(&input, &request, &(struct err_info){ 0 }) == ERR_NONE;
+        is_read = explain_input_open(&input, &request, &(struct err_info){}) == ERR_NONE;
         if (is_read && (!input.has_surveys || format <= RESULTS_JSON))
             print_in_format(&input, format);
         explain_input_close(&input);

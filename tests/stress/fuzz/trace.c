@@ -45,7 +45,7 @@ static void read_trace(const uint8_t *data, size_t size, struct run_record **run
     struct trace_header header = { .subject = &subject_builtin, .elect.nodes = 0 };
     int64_t t_us = 0;
     for (size_t at = 0, end; at < size; at = end + 1) {
-        struct err_info info = { 0 };
+        struct err_info info = {};
         int column;
         for (end = at; end < size && data[end] != '\n';)
             end++;

@@ -14,7 +14,6 @@
 #include <errno.h>
 #include <execinfo.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -14,7 +14,6 @@
  * mutants fail to compile and are counted separately.
  */
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

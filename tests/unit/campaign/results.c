@@ -51,7 +51,7 @@ static void save_and_read(struct results *results) {
 }
 
 static void write_table(const struct results *results, FILE *out) {
-    struct document document = { 0 };
+    struct document document = {};
 
     table_add(&document, results,
               &(struct table_style){ .heading = "fault", .has_verdicts = true });

@@ -248,8 +248,7 @@ static void run_with(const char *line, struct text *out) {
     assert_int_equal(scenario_parse(text, strlen(text), "t", &scenario, &error, 1), 0);
     const struct scenario *file = consume(&line, "FILE") ? &scenario : NULL;
     accept(text_temp("run x %s", line));
-    assert_true(
-        run_header_build(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
+    assert_true(run_header_build(&options.settings, file, "t", &header, &(struct diagnostics){}));
     const struct elect_config *elect = &header.elect;
     text_appendf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
                  quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),

@@ -22,7 +22,7 @@ static void start_with(struct elect_config config) {
 }
 
 static void ring_of(uint8_t nodes, enum quorum_policy policy) {
-    start_with(config_of(nodes, policy, (struct timers){ 0 }));
+    start_with(config_of(nodes, policy, (struct timers){}));
 }
 
 /* All three follow A from 20 on. */
@@ -47,7 +47,7 @@ TEST(first_election_is_due_two_rounds_after_the_start_and_recovery_much_later) {
 }
 
 TEST(first_election_is_checked_while_recovery_has_no_deadline) {
-    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){ 0 }), put_to_monitor);
+    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){}), put_to_monitor);
     check_from_start(LIVENESS);
     SCRIPT(check_line, "0 A starts\n"
                        "62\n"

@@ -27,7 +27,7 @@ static void pass(struct event_sink *sink, const struct event *event) {
 
 static void monitor_of(enum engine_kind engine) {
     static struct event_sink sink = { pass };
-    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){ 0 }), put_to_monitor);
+    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){}), put_to_monitor);
     trace.header.engine = engine;
     memset(&monitor, 0x55, sizeof monitor);
     monitor_init(&monitor, &trace.header, &sink);

@@ -10,7 +10,7 @@
 #include "unit/checker_fixture.h"
 
 static void ring_of(uint8_t nodes, enum quorum_policy policy) {
-    trace_begin(config_of(nodes, policy, (struct timers){ 0 }), put_to_monitor);
+    trace_begin(config_of(nodes, policy, (struct timers){}), put_to_monitor);
     check_from_start(~LIVENESS);
 }
 

@@ -22,9 +22,9 @@ static void forbid_leases_of_b(struct monitor *self, const struct event *event,
 
 static const struct property_info toy_properties[] = {
     { "T1", "modesty", "modesty", "B has led", "B never leads", 0, forbid_leases_of_b },
-    { 0 },
+    {},
 };
-static const struct property_info other_properties[] = { { .name = "thrift" }, { 0 } };
+static const struct property_info other_properties[] = { { .name = "thrift" }, {} };
 
 static const struct subject toy = { .exempt_properties = ~PROPERTY_BIT(SINGLE_LEADER),
                                     .has_known_rules = true,
@@ -38,7 +38,7 @@ static void begin(const struct subject *subject) {
     static const struct subject *const list[] = { &bare, &other, &toy, &twin, NULL };
     subjects_register(list);
 
-    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){ 0 }), put_to_monitor);
+    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){}), put_to_monitor);
     trace.header.subject = subject;
     check_from_start(UINT32_MAX);
 }

@@ -37,7 +37,7 @@ static void fold(const struct event *event) {
 }
 
 static void unstarted(uint8_t nodes, enum quorum_policy policy) {
-    trace_begin(config_of(nodes, policy, (struct timers){ 0 }), fold);
+    trace_begin(config_of(nodes, policy, (struct timers){}), fold);
     state_init(&cluster_state, &trace.header);
 }
 

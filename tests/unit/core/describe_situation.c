@@ -77,7 +77,7 @@ static void step(const char *line, struct text *out) {
 }
 
 TEST(without_a_quorum_the_summary_counts_the_votes_and_gives_advice) {
-    unstarted(config_of(5, QUORUM_MAJORITY, (struct timers){ 0 }));
+    unstarted(config_of(5, QUORUM_MAJORITY, (struct timers){}));
     SCRIPT(step,
            "summary => the nodes are starting\n"
            "ABCDE start\n"

@@ -28,7 +28,7 @@ static void list_of(uint8_t nodes, struct rule_set broken) {
     memset(&space, 0xa5, sizeof space);
     membership_init(&space.list, nodes, &config.timers, broken);
 }
-#define INTACT ((struct rule_set){ 0 })
+#define INTACT ((struct rule_set){})
 
 /* Takes a time and optionally `kill XY` or `revive XY`.  Prints the list after all changes that are
  * due. */
@@ -376,7 +376,7 @@ TEST(an_inequality_is_rejected_at_its_bound_with_the_numbers) {
     assert_int_equal(COUNT_OF(rows), INEQUALITY_COUNT);
     for (size_t i = 0; i < INEQUALITY_COUNT; i++) {
         char buffer[256];
-        struct timers t = config_of(5, QUORUM_MAJORITY, (struct timers){ 0 }).timers;
+        struct timers t = config_of(5, QUORUM_MAJORITY, (struct timers){}).timers;
         int64_t *const field = (int64_t *)(void *)((char *)&t + rows[i].field);
         assert_int_equal(rows[i].inequality, i);
         *field = rows[i].holds_us;
@@ -408,7 +408,7 @@ static struct write_schedule write_schedule;
 
 /* Takes a node state, a time, or `deadline` and a time. */
 static void work(const char *line, struct text *out) {
-    struct leader_write write = { 0 };
+    struct leader_write write = {};
     if (node_of(line) != NODE_NONE) {
         set_state(line);
     } else if (consume(&line, "deadline")) {
@@ -445,7 +445,7 @@ TEST(a_leader_writes_at_intervals_while_its_lease_runs_and_shows_the_term_of_tha
 }
 
 TEST(the_fence_refuses_a_token_below_the_highest) {
-    struct fence fence = { 0 };
+    struct fence fence = {};
     assert_true(fence_try_write(&fence, 1));
     assert_true(fence_try_write(&fence, 1));
     assert_true(fence_try_write(&fence, 4));

@@ -802,7 +802,7 @@ TEST(broken_rules_of_campaigning) {
 TEST(a_broken_rule_changes_nothing_where_it_does_not_apply) {
     ring_of(3, QUORUM_MAJORITY);
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        config.broken_rules = rule_set_with((struct rule_set){ 0 }, rule);
+        config.broken_rules = rule_set_with((struct rule_set){}, rule);
         SCRIPT(step, "B follower, term 1, voted A, follows, bound 300, tried 9\n"
                      "20\n"
                      "B follower, tried 9\n"

@@ -622,7 +622,7 @@ TEST(expect_wait_and_breakpoints_give_the_same_errors) {
 static void breakpoint(const char *line, struct text *out) {
     const uint8_t nodes = consume_nodes(&line);
     struct statement_error error;
-    assert_false(condition_parse(line, nodes, &(struct condition){ 0 }, &error));
+    assert_false(condition_parse(line, nodes, &(struct condition){}, &error));
     text_appendf(out, "%u: %s", error.column, error.message);
 }
 

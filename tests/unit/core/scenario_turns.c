@@ -95,7 +95,7 @@ static void record_fault(struct drawn *self, const struct schedule_generator *ge
 }
 
 static struct drawn draw_many(struct schedule_generator generator) {
-    struct drawn drawn = { 0 };
+    struct drawn drawn = {};
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_generate(&generator, seed);
         assert_uint_in_range(schedule.count, 1, SCHEDULE_CAPACITY);

@@ -30,8 +30,8 @@ static const struct timers *const timers = &sim.network.config.timers;
 
 /* Creates a ring with the nodes in random order. */
 static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed) {
-    struct elect_config config = config_of(nodes, policy, (struct timers){ 0 });
-    uint8_t order[NODES_MAX] = { 0 };
+    struct elect_config config = config_of(nodes, policy, (struct timers){});
+    uint8_t order[NODES_MAX] = {};
     for (uint8_t i = 0; i < nodes; i++) {
         const uint32_t at = rng_below(&chance, i + 1u);
         order[i] = order[at];
@@ -265,7 +265,7 @@ static bool survives_a_node_that_cannot_send(enum quorum_policy policy, uint8_t 
 }
 
 TEST(a_node_that_receives_but_cannot_send_stops_a_ring_only_without_direct_messages) {
-    const struct rule_set intact = { 0 };
+    const struct rule_set intact = {};
     int stopped = 0;
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         for (uint8_t receive_only = A; receive_only <= D; receive_only++) {
@@ -308,7 +308,7 @@ TEST(an_elected_node_gives_up_in_time_although_its_term_rises) {
 static struct safety_checker checker;
 
 static void check_safety(const struct event *event) {
-    struct violations found = { 0 };
+    struct violations found = {};
     safety_checker_handle_event(&checker, event, &found);
     if (found.count > 0)
         fail_msg("%s", found.items[0].detail);
@@ -319,7 +319,7 @@ static void check_safety(const struct event *event) {
  * return either. */
 TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
-        prepare(config_of(3, policy, (struct timers){ 0 }), 42);
+        prepare(config_of(3, policy, (struct timers){}), 42);
         safety_checker_init(&checker, &(struct trace_header){ .subject = &subject_builtin,
                                                               .elect = sim.network.config });
         on_event = check_safety;

@@ -94,7 +94,7 @@ TEST(only_a_heartbeat_that_a_leader_sent_counts_as_one) {
         for (uint8_t i = 0; i < nodes; i++)
             reading.heartbeat_us[i] = TIME_DISTANT_PAST;
 
-        prepare(config_of(nodes, policies[seed % 3], (struct timers){ 0 }), seed);
+        prepare(config_of(nodes, policies[seed % 3], (struct timers){}), seed);
         on_event = compare_and_read;
         sim_start(&sim, &sink);
         for (int i = 0; i < FAULTS; i++) {

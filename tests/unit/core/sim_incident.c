@@ -45,7 +45,7 @@ static void then(const char *text, struct text *out) {
 }
 
 static void a_second_of(uint8_t nodes, enum quorum_policy policy) {
-    prepare(config_of(nodes, policy, (struct timers){ 0 }), 42);
+    prepare(config_of(nodes, policy, (struct timers){}), 42);
     incident_init(&incident);
     on_event = update_incident;
     sim_start(&sim, &sink);
@@ -208,7 +208,7 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
                    &(struct trace_header){ .subject = &subject_builtin, .elect = plan.config });
         incident_init(&incident);
         on_event = check_each_incident;
-        trial_execute(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
+        trial_execute(&trial, &plan, &(struct run_spec){}, &sink, &result);
         assert_int_equal(result.cause, CAUSE_PASSED);
         incident_handle_time(&incident, &seen, result.end_us);
         check_incident(&incident);

@@ -27,7 +27,7 @@ static void led_by_a(enum quorum_policy policy, const char *kinds) {
 }
 
 TEST(all_nodes_start_together_and_the_first_leader_leads_after_two_rounds) {
-    prepare(config_of(3, QUORUM_ACTIVE, (struct timers){ 0 }), 42);
+    prepare(config_of(3, QUORUM_ACTIVE, (struct timers){}), 42);
     sim_start(&sim, &sink);
     assert_true(seen.event_count == 3 && set_equal(state_live(&seen), set_all(3)));
     show("pre_vote role follow lease leader_write write");
@@ -320,7 +320,7 @@ static void check_order(const struct event *event) {
 }
 
 TEST(a_link_keeps_its_order_also_to_a_node_that_was_paused) {
-    prepare(config_of(5, QUORUM_ACTIVE, (struct timers){ 0 }), 0);
+    prepare(config_of(5, QUORUM_ACTIVE, (struct timers){}), 0);
     on_event = check_order;
     sim_start(&sim, &sink);
     command("pause C");
@@ -372,7 +372,7 @@ static void write_event(const struct event *event) {
 enum { TRACE_BYTES = 400000 };
 
 static void run_every_command(char out[TRACE_BYTES]) {
-    header.elect = config_of(5, QUORUM_ACTIVE, (struct timers){ 0 });
+    header.elect = config_of(5, QUORUM_ACTIVE, (struct timers){});
     elect_set_ring(&header.elect, header.ring, 5);
     jsonl = text_init(out, TRACE_BYTES);
     jsonl_write_header(&header, &jsonl);

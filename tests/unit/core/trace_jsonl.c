@@ -91,7 +91,7 @@ static const char *description(struct rule_set broken) {
 
 static void check(const char *fields, const char *expected) {
     event(fields);
-    EXPECT_TEXT(description((struct rule_set){ 0 }), expected);
+    EXPECT_TEXT(description((struct rule_set){}), expected);
 }
 
 TEST(events_of_the_election_are_read_written_and_described) {
@@ -163,7 +163,7 @@ TEST(events_of_programs_and_systems_are_read_written_and_described) {
 
 TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     begin();
-    const struct rule_set none = { 0 };
+    const struct rule_set none = {};
     check("'role','node':'B','role':'candidate','term':4,'membership_version':2,"
           "'why':'its pre-vote showed that a quorum would vote for it'",
           "B requests votes, term 4: its pre-vote showed that a quorum would vote for it");

@@ -14,7 +14,7 @@ static const struct fault_template faults[] = {
     { "deaf", "loss 99 all > {target}", "loss 0", .family = FAMILY_PARTITION,
       .traits = TRAIT_TARGET_NOT_ALL, .description = "it hears next to nothing",
       .survey = &(const struct fault_survey){ .target = "next" } },
-    { 0 },
+    {},
 };
 
 static bool is_drawn(const struct subject *subject, const struct fault_template *fault) {
@@ -69,7 +69,7 @@ TEST(a_row_of_a_subject_is_drawn_surveyed_and_offered) {
     assert_false(is_drawn(&subject_builtin, faults));
 
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
-    survey_fault_format_injection(faults, (struct fault_params){ 0 }, &statements);
+    survey_fault_format_injection(faults, (struct fault_params){}, &statements);
     assert_string_equal(statements.data, "loss 99 all > next");
 
     open_with_leader("");

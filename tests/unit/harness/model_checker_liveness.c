@@ -41,7 +41,7 @@ static enum expand_result expand(void *context, const uint8_t *state, size_t byt
             add(out, to, graph.ticks[from][to]);
     }
     if (from < STATES && graph.leaves[from])
-        successors_add(out, (struct successor){ 0 });
+        successors_add(out, (struct successor){});
     return EXPANDED;
 }
 
@@ -75,7 +75,7 @@ static void generate_graph(struct rng *chance) {
 
 /* Computes the kind of livelock, and the expected statistics if there is no cycle. */
 static struct explore_liveness by_definition(struct liveness_violation *out) {
-    struct explore_liveness stats = { 0 };
+    struct explore_liveness stats = {};
     int longest[STATES][STATES]; /* Floyd-Warshall */
     bool unstable[STATES];
     memcpy(longest, graph.ticks, sizeof longest);
@@ -110,12 +110,12 @@ static struct explore_liveness by_definition(struct liveness_violation *out) {
 }
 
 TEST(random_graphs_get_the_result_of_the_definitions) {
-    int kinds[LIVENESS_UNSTABLE + 1] = { 0 };
+    int kinds[LIVENESS_UNSTABLE + 1] = {};
     struct rng chance;
     rng_init(&chance, 1);
     for (int round = 0; round < 1500; round++) {
         struct search_stats stats;
-        struct explore_liveness found = { 0 };
+        struct explore_liveness found = {};
         struct liveness_violation livelock, expected;
         generate_graph(&chance);
         const struct explore_liveness due = by_definition(&expected);
@@ -160,7 +160,7 @@ static bool once_checking_starts(void) {
 static enum search_limit check_the_long_cycle(const struct search_limits *limits) {
     struct model cycle = model;
     struct search_stats stats;
-    struct explore_liveness found = { 0 };
+    struct explore_liveness found = {};
     struct liveness_violation livelock;
     cycle.context = &cycle;
     struct search *search = search_run(&cycle, limits, &stats);

@@ -259,7 +259,7 @@ static struct move_log original_log = { .logs_all = true }, copy_log;
 static struct safety_checker full_checker; /* sees the whole walk */
 
 static bool full_checker_finds_violation(void) {
-    struct violations found = { 0 };
+    struct violations found = {};
     for (int i = 0; i < original_log.count; i++) {
         safety_checker_handle_event(&full_checker, &original_log.event[i], &found);
     }

@@ -100,7 +100,7 @@ static const char *verdict(void) {
 }
 
 TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) {
-    int found[PROPERTY_COUNT + 1] = { 0 }, proved = 0, guided = 0, walks = 0;
+    int found[PROPERTY_COUNT + 1] = {}, proved = 0, guided = 0, walks = 0;
     const int seeds = case_count(23, 102);
     for (int seed = 0; seed < seeds; seed++) {
         struct explore_config config = ring_for(seed);

@@ -253,7 +253,7 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
 static unsigned shrink(unsigned needed, int misses, int *waves) {
     const struct schedule schedule = four_faults();
     struct shrinker shrinker;
-    int runs[SHRINKER_CANDIDATES_MAX] = { 0 };
+    int runs[SHRINKER_CANDIDATES_MAX] = {};
     shrinker_init(&shrinker,
                   (struct shrink_task){ schedule.count,
                                         .guess = { { schedule_last_episode_mask(&schedule) } },

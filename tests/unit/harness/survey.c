@@ -80,7 +80,7 @@ TEST(a_row_with_other_advice_or_another_failed_phase_has_its_own_explanation) {
     row.phase[PHASE_RECOVERY] =
         (struct phase_evidence){ .result = PHASE_FAILED, .problem = PROBLEM_UNHEALTHY };
     add_entry("pause");
-    row.phase[PHASE_RECOVERY] = (struct phase_evidence){ 0 };
+    row.phase[PHASE_RECOVERY] = (struct phase_evidence){};
     text_copy(system_setup(&monitor.header)->advice[ADVICE_LOST_WRITES], ADAPTER_ADVICE_BYTES,
               "use WAIT");
     add_entry("unplug");
@@ -266,7 +266,7 @@ TEST(the_table_of_a_store_has_only_rows_that_affected_it) {
 
 /* The line is "SETTING=VALUE ADVICE". */
 static void advise(const char *line, struct text *out) {
-    struct server_settings settings = { 0 };
+    struct server_settings settings = {};
     const int length = (int)strcspn(line, " ");
     text_format(settings.lines[SOURCE_REPORTED], sizeof settings.lines[0], "A\tb=1\nA\t%.*s\n",
                 length, line);

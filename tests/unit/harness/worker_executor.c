@@ -60,7 +60,7 @@ static const struct campaign campaign = { .private_data_bytes = sizeof(struct fa
 static void open_pool(int width) {
     const struct campaign_limits limits = { .max_parallel_runs = width };
     shared = sys_shared_memory(sizeof *shared);
-    assert_int_equal(worker_executor.open(&limits, &pool, &(struct err_info){ 0 }), ERR_NONE);
+    assert_int_equal(worker_executor.open(&limits, &pool, &(struct err_info){}), ERR_NONE);
 }
 
 AFTER_EACH_TEST {
@@ -87,7 +87,7 @@ static void add(struct fake fake) {
     job->run.private_data = memcpy(job->private_data, &fake, sizeof fake);
 
     jobs[job_count++] = job;
-    assert_int_equal(worker_executor.add(pool, job, &(struct err_info){ 0 }), ERR_NONE);
+    assert_int_equal(worker_executor.add(pool, job, &(struct err_info){}), ERR_NONE);
 }
 
 /* Returns the index of the next job that ends. */
@@ -114,9 +114,9 @@ static const struct fake *fake_at(int index) {
 
 TEST(jobs_start_by_priority_and_bring_their_output) {
     open_pool(1);
-    add((struct fake){ 0 });
+    add((struct fake){});
     add((struct fake){ .priority = 5 });
-    add((struct fake){ 0 });
+    add((struct fake){});
 
     assert_int_equal(next_ended(), 1);
     assert_int_equal(next_ended(), 0);
@@ -159,7 +159,7 @@ TEST(the_number_of_jobs_overrides_the_cost) {
 TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_dir) {
     open_pool(1);
     add((struct fake){ .dies = true });
-    add((struct fake){ 0 });
+    add((struct fake){});
 
     assert_int_equal(next_ended(), 0);
     EXPECT_TEXT(jobs[0]->run.result.info.text,
@@ -174,8 +174,8 @@ TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_dir) {
 TEST(a_cancelled_job_is_stopped_and_gives_no_result) {
     open_pool(1);
     add((struct fake){ .waits_for = NEVER });
-    add((struct fake){ 0 });
-    add((struct fake){ 0 });
+    add((struct fake){});
+    add((struct fake){});
     while (shared->begun == 0)
         assert_null(worker_executor.collect(pool));
 

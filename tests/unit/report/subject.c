@@ -18,7 +18,7 @@ static const struct trace_header header = { .subject = &toy,
                                             .programs.command = "toy" };
 
 TEST(the_title_has_the_name_of_the_subject) {
-    struct document document = { 0 };
+    struct document document = {};
     sections_add_run_title(&document, &header);
     assert_string_equal(document.first->cell[0], "A test of toy");
     document_free(&document);
@@ -35,7 +35,7 @@ TEST(a_custom_fault_is_listed_with_its_help) {
     run_record_handle_event(record, &event);
     run_record_finish(record, 1);
 
-    struct document document = { 0 };
+    struct document document = {};
     sections_add_actions(&document, record);
     assert_string_equal(document.last->cell[1], "jam A B");
     assert_string_equal(document.last->cell[2], "a link jams.");

@@ -33,7 +33,7 @@ static void assert_written(struct document *document, const char *expected) {
 }
 
 TEST(only_a_later_heading_has_a_blank_line_before_it) {
-    struct document document = { 0 };
+    struct document document = {};
     document_add(&document, BLOCK_HEADING, "One");
     document_add(&document, BLOCK_VERDICT, "\tNo leader.");
     document_add(&document, BLOCK_VERDICT, "FAIL\ttwo leaders");
@@ -57,14 +57,14 @@ TEST(each_kind_of_block_wraps_in_its_own_way) {
     };
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct document document = { 0 };
+        struct document document = {};
         document_add_text(&document, cases[i].kind, TONE_PLAIN, cases[i].text);
         assert_written(&document, cases[i].written);
     }
 }
 
 TEST(a_table_is_aligned_and_only_its_last_column_wraps) {
-    struct document document = { 0 };
+    struct document document = {};
     document_add(&document, BLOCK_TABLE, "node\tterm\t>count\twhat\tremark");
     document_add(&document, BLOCK_ROW, "zürich\t\t7\t" WORDS_80);
     document_add(&document, BLOCK_ROW, "b\t\t12");
@@ -75,7 +75,7 @@ TEST(a_table_is_aligned_and_only_its_last_column_wraps) {
 }
 
 TEST(a_last_cell_that_does_not_fit_moves_below_its_row) {
-    struct document document = { 0 };
+    struct document document = {};
     document_add(&document, BLOCK_LOG, "\t");
     document_add(&document, BLOCK_ROW, WORDS_53 "\tfits");
     document_add(&document, BLOCK_ROW, "b\t" WORDS_53);
@@ -83,7 +83,7 @@ TEST(a_last_cell_that_does_not_fit_moves_below_its_row) {
 }
 
 TEST(pages_escape_a_quote_and_leave_out_an_empty_column) {
-    struct document document = { 0 };
+    struct document document = {};
     document_add(&document, BLOCK_QUOTE, "said <script>");
     document_add(&document, BLOCK_TABLE, "node\tunfilled\twhat");
     document_add(&document, BLOCK_ROW, "a\t\tled");

@@ -54,7 +54,7 @@ static struct program_check check;
 
 AFTER_EACH_TEST {
     program_check_close(&check);
-    check = (struct program_check){ 0 };
+    check = (struct program_check){};
     pool_close(launcher.pool);
     launcher.pool = NULL;
     close_launcher();
@@ -217,7 +217,7 @@ TEST(an_audit_sees_a_variable_that_only_an_earlier_incarnation_has_set) {
 /* ---- disks and crashes ---- */
 
 TEST(a_slow_store_delays_what_the_node_sends_after_it_and_what_it_receives) {
-    int64_t stored_us[NODES] = { 0 }, woken_us[NODES] = { 0 };
+    int64_t stored_us[NODES] = {}, woken_us[NODES] = {};
     begin(&first, with_memory, 1, LOCKSTEP_CHECK_DETERMINISM);
     finish("0 disk A slow 30ms; 400");
     EXPECT_TEXT(errors(&first), "");

@@ -112,7 +112,7 @@ TEST(a_run_that_cannot_schedule_a_program_does_not_blame_it) {
 
 TEST(a_model_check_that_cannot_schedule_a_program_does_not_blame_it) {
     static struct program_check check;
-    const struct search_limits limits = { 0 };
+    const struct search_limits limits = {};
     check.header = header_of_programs(2, 5000, 1);
     check.config.elect = check.header.elect;
     wait_at_most(1);

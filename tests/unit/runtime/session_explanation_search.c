@@ -54,7 +54,7 @@ static void run(uint64_t seed, enum quorum_policy policy, struct rule_set broken
     plan_generate(&plan, &options, seed);
     header = plan_trace_header(&plan, "test");
     assert_true(history_open(&history, &header) && history_open(&no_reasons, &header));
-    trial_execute(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
+    trial_execute(&trial, &plan, &(struct run_spec){}, &sink, &result);
     assert_true(history.count > 40);
 }
 
@@ -69,7 +69,7 @@ static bool has(enum explanation_kind kind) {
 static void fail_about(const struct event *event, const char *problem) {
     char line_text[400];
     struct text text = text_init(line_text, sizeof line_text);
-    event_describe(event, &(struct elect_config){ 0 }, &text);
+    event_describe(event, &(struct elect_config){}, &text);
     print_error("seed %llu, event %llu at %lld us: %s: %s\n", (unsigned long long)plan.seed,
                 (unsigned long long)event->seq, (long long)event->t_us, line_text, problem);
     for (int i = 0; i < explanation.count; i++) {
@@ -147,7 +147,7 @@ static void explain_all(void) {
 
 TEST(no_explanation_contradicts_the_state) {
     for (int seed = 1; seed <= case_count(6, 60); seed++) {
-        run((uint64_t)seed, (enum quorum_policy)(seed % QUORUM_COUNT), (struct rule_set){ 0 });
+        run((uint64_t)seed, (enum quorum_policy)(seed % QUORUM_COUNT), (struct rule_set){});
         explain_all();
     }
 }
@@ -155,7 +155,7 @@ TEST(no_explanation_contradicts_the_state) {
 TEST(no_explanation_contradicts_the_state_when_a_rule_is_broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         for (int seed = 1; seed <= case_count(1, 4); seed++) {
-            run((uint64_t)seed, QUORUM_MAJORITY, rule_set_with((struct rule_set){ 0 }, rule));
+            run((uint64_t)seed, QUORUM_MAJORITY, rule_set_with((struct rule_set){}, rule));
             explain_all();
         }
     }
@@ -169,7 +169,7 @@ static void assert_same_explanation(const struct explanation *first) {
 
 TEST(an_explanation_does_not_depend_on_earlier_queries_even_about_another_run) {
     static struct explanation first;
-    run(3, QUORUM_MAJORITY, (struct rule_set){ 0 });
+    run(3, QUORUM_MAJORITY, (struct rule_set){});
     for (size_t i = 1; i < history.count; i += 97) {
         explanation_from_history(&history, &cursor, i, &first);
         explanation_from_history(&history, &cursor, history.count - 1, &explanation);
@@ -178,9 +178,9 @@ TEST(an_explanation_does_not_depend_on_earlier_queries_even_about_another_run) {
         assert_same_explanation(&first);
     }
     explanation_from_history(&history, &cursor, 400, &first);
-    run(5, QUORUM_ACTIVE, (struct rule_set){ 0 });
+    run(5, QUORUM_ACTIVE, (struct rule_set){});
     explanation_from_history(&history, &cursor, 400, &explanation);
-    run(3, QUORUM_MAJORITY, (struct rule_set){ 0 });
+    run(3, QUORUM_MAJORITY, (struct rule_set){});
     explanation_from_history(&history, &cursor, 400, &explanation);
     assert_same_explanation(&first);
 }

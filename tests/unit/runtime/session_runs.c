@@ -65,7 +65,7 @@ static bool set_up(const char *text) {
     struct settings none;
     settings_init(&none);
     parse(&opened, text);
-    diagnostics = (struct diagnostics){ 0 };
+    diagnostics = (struct diagnostics){};
     return run_header_build(&none, &opened, "t.ring", &header, &diagnostics);
 }
 
@@ -185,11 +185,11 @@ static void open_session(const char *text, struct session_options options) {
 }
 
 static void open_run(const char *text) {
-    open_session(text, (struct session_options){ 0 });
+    open_session(text, (struct session_options){});
 }
 
 TEST(events_are_numbered_without_gaps_and_a_violation_follows_its_cause) {
-    struct event last = { 0 };
+    struct event last = {};
     open_run(THREE "quorum none\n0s expect leader within 2s\n+0s isolate leader\n"
                    "+0s expect violation single-leader within 10s\n");
     for (; session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT; last = event) {
@@ -352,7 +352,7 @@ static void interact(const char *line, struct text *out) {
             text_append(out, out->length > 0 ? "; " : "");
             if (event.kind == EVENT_COMMAND)
                 text_appendf(out, "%s ", short_duration(event.t_us).data);
-            event_describe(&event, &(struct elect_config){ 0 }, out);
+            event_describe(&event, &(struct elect_config){}, out);
         }
     }
 }

@@ -76,7 +76,7 @@ static const struct subject_scenario toy_scenario = { .responding_nodes = respon
 static const struct subject_session toy_session = { .apply_defaults = complete,
                                                     .simulate = simulate,
                                                     .find_pending_work = find_unfinished };
-static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_NODES }, { 0 } };
+static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_NODES }, {} };
 static const struct subject_trace toy_trace = { .commands = toy_commands };
 static const struct subject toy = {
     .trace = &toy_trace,

@@ -179,7 +179,7 @@ TEST(a_cursor_includes_all_events_of_its_instant) {
 /* Counts the events folded by a seek.  tests/tests.mk makes the linker wrap this call. */
 static uint64_t folded;
 static const struct event *last_folded;
-__typeof__(state_apply_event) __real_state_apply_event, __wrap_state_apply_event;
+typeof(state_apply_event) __real_state_apply_event, __wrap_state_apply_event;
 
 void __wrap_state_apply_event(struct state *state, const struct event *next) {
     folded++;

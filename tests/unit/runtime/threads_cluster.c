@@ -138,7 +138,7 @@ TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
 
 /* Simulates a long pause with one-page pipes and links that duplicate every message. */
 TEST(the_full_pipe_of_a_paused_node_does_not_stop_the_others) {
-    start_with(header_of(3, QUORUM_MAJORITY, (struct timers){ 0 }));
+    start_with(header_of(3, QUORUM_MAJORITY, (struct timers){}));
     for (int fd = 3; fd < 64; fd++)
         (void)fcntl(fd, F_SETPIPE_SZ, 4096);
     RUN_UNTIL(all_agree());

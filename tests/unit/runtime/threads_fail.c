@@ -23,9 +23,9 @@ static atomic_bool no_thread; /* makes the next pthread_create() fail */
 
 int __real_pthread_create(pthread_t *, const pthread_attr_t *, void *(*)(void *), void *);
 void *__real_calloc(size_t, size_t), *__real_realloc(void *, size_t);
-__typeof__(__real_pthread_create) __wrap_pthread_create;
-__typeof__(__real_calloc) __wrap_calloc;
-__typeof__(__real_realloc) __wrap_realloc;
+typeof(__real_pthread_create) __wrap_pthread_create;
+typeof(__real_calloc) __wrap_calloc;
+typeof(__real_realloc) __wrap_realloc;
 
 int __wrap_pthread_create(pthread_t *out, const pthread_attr_t *how, void *(*run)(void *),
                           void *arg) {
@@ -51,7 +51,7 @@ TEST(each_thread_creation_and_each_allocation_may_fail) {
         [ERR_NO_THREAD] = "cannot start a thread for [...]fewer nodes (-n)[...]",
         [ERR_NO_MEMORY] = "out of memory for the cluster[...]ulimit -v[...]",
     };
-    const struct trace_header header = header_of(4, QUORUM_ACTIVE, (struct timers){ 0 });
+    const struct trace_header header = header_of(4, QUORUM_ACTIVE, (struct timers){});
     const struct resources before = resources_now();
     bool seen[ERR_COUNT] = { false };
     int nth = 1;
@@ -83,7 +83,7 @@ TEST(each_thread_creation_and_each_allocation_may_fail) {
 }
 
 TEST(too_few_descriptors_are_an_error_that_names_the_limit) {
-    const struct trace_header header = header_of(10, QUORUM_ACTIVE, (struct timers){ 0 });
+    const struct trace_header header = header_of(10, QUORUM_ACTIVE, (struct timers){});
     const struct resources before = resources_now();
     const int open = before.fds - 3; /* without ., .. and the directory itself */
     struct rlimit limit;

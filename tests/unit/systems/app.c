@@ -29,7 +29,7 @@ struct load {
 };
 
 enum { NEVER_MS = 100000000 };
-static const struct load fast = { .gap_ms = 100 }, stopped = { 0 };
+static const struct load fast = { .gap_ms = 100 }, stopped = {};
 
 static struct monitor monitor;
 static struct job_history history;
@@ -162,7 +162,7 @@ static struct app_control control;
 static const char *works = "";
 
 static void reset_options(void) {
-    control = (struct app_control){ 0 };
+    control = (struct app_control){};
     works = "";
 }
 
@@ -462,7 +462,7 @@ TEST(random_arrivals_seldom_decide_the_verdict) {
         const struct load usual = { gaps_ms[i], .is_random = true };
         const struct load quarter = { 4 * gaps_ms[i], .is_random = true };
         set_control(gaps_ms[i], 0);
-        int healthy[EXIT_INCONCLUSIVE + 1] = { 0 }, broken[EXIT_INCONCLUSIVE + 1] = { 0 };
+        int healthy[EXIT_INCONCLUSIVE + 1] = {}, broken[EXIT_INCONCLUSIVE + 1] = {};
         for (int run = 0; run < RUNS; run++) {
             random_state = (uint64_t)run;
             healthy[exit_after_failover(usual, usual, 0)]++;
@@ -529,7 +529,7 @@ TEST(a_frequent_pattern_that_stops_needs_errors_or_a_control_to_fail) {
     const struct load failing = { .gap_ms = 100, .error = "Error: read-only" };
     works = "page shown\norder saved";
     for (int limit_ms = 0; limit_ms <= 15000; limit_ms += 15000) {
-        control = (struct app_control){ 0 };
+        control = (struct app_control){};
         assert_int_equal(exit_after_failover(both, failing, limit_ms), EXIT_VIOLATED);
         assert_int_equal(exit_after_failover(both, fast, limit_ms), EXIT_INCONCLUSIVE);
 

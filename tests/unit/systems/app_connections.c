@@ -98,8 +98,8 @@ static void begin(bool has_proxy) {
     static struct traffic_sampler traffic;
     assert_true(traffic_init(&traffic, "79=client 80=side"));
     app_flows_init(&flows, &traffic, header.programs.kinds.declared[KIND_PROXY], PROXY_PORT);
-    history = (struct app_connection_history){ 0 };
-    seen = (struct app_connections){ 0 };
+    history = (struct app_connection_history){};
+    seen = (struct app_connections){};
     cluster = (struct app_cluster_view){ set_of(A), .is_available = true };
     now_us = MS(1000);
     usual_gap_us = 0;

@@ -29,7 +29,7 @@ static void put(struct event_sink *sink, const struct event *event) {
 static void start(uint8_t first_leader) {
     static struct event_sink sink = { put };
     clients_free(&clients);
-    stale = (struct stale_reads){ 0 };
+    stale = (struct stale_reads){};
     clients = (struct clients){ .sink = &sink };
     leader = first_leader;
     memset(stored, 0, sizeof stored);

@@ -38,7 +38,7 @@ static void step(const char *line, struct text *out) {
 }
 
 static void check(const char *script) {
-    meter = (struct lag_meter){ 0 };
+    meter = (struct lag_meter){};
     paused = SET_EMPTY;
     SCRIPT(step, script);
     lag_meter_free(&meter);

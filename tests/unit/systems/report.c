@@ -122,7 +122,7 @@ TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
 
-    struct document document = { 0 };
+    struct document document = {};
     reproduce_add_recorded(&document, record);
     const char *code = document.first->next->text;
     assert_non_null(strstr(code, "\nfailover 1s # This is the time allowed for a failover"));
@@ -140,7 +140,7 @@ TEST(a_note_with_non_ascii_text_ends_with_its_line) {
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
 
-    struct document document = { 0 };
+    struct document document = {};
     configuration_add_tables(&document, record);
     assert_string_equal(document.first->text, "A and B have the same `identité` in your files, and "
                                               "keep it in the test. It should be unique.");

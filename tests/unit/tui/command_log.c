@@ -130,7 +130,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     settings_init(&over);
     over.quorum = policy;
     over.specified_mask = SETTING_BIT(QUORUM);
-    assert_true(run_header_build(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    assert_true(run_header_build(&over, scenario, NULL, &header, &(struct diagnostics){}));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
     while (session_next(&again, ENGINE_BLOCK, &event) == ENGINE_EVENT)
@@ -259,9 +259,8 @@ static void all_stop_together(const char *settings, const char *keys, const char
     open_with_leader(settings);
     const int64_t from_us = d.now_us;
     advance(100 * US_PER_MS);
-    assert_false(
-        scenario_parse(file, strlen(file), "", &scenario, &(struct statement_error){ 0 }, 1));
-    assert_true(session_set_scenario(&session, &scenario, &(struct err_info){ 0 }));
+    assert_false(scenario_parse(file, strlen(file), "", &scenario, &(struct statement_error){}, 1));
+    assert_true(session_set_scenario(&session, &scenario, &(struct err_info){}));
     if (can_be_expected)
         type(text_temp(":expect %s within 60s\n", condition));
     type(text_temp(":until %s\n", condition));

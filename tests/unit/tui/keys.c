@@ -34,7 +34,7 @@ static const struct page_setup {
     { &space_time_page, "t", { CODE_END, CODE_UP, CODE_UP, CODE_PAGE_UP } },
     { &explanation_page, "y", { CODE_LEFT, CODE_PAGE_DOWN } },
     { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
-    { &partition_page, "p", { 0 } },
+    { &partition_page, "p", {} },
     { &prompt_page, ":heal A B\n:theme dark\n:ki ki", { CODE_UP, CODE_LEFT } },
     { &help_page, "?", { CODE_DOWN } },
     { &glossary_page, ":help\n", { CODE_PAGE_DOWN } },
@@ -302,5 +302,5 @@ TEST(an_error_in_a_script_is_reported_with_its_location) {
                          "click 111 3        => 1:7: [...]expected a row of the screen[...]\n"
                          "type \"ä\"         => 1:6: [...]only ASCII[...]\n"
                          "quit now           => 1:6: [...]expected the end of the line[...]\n");
-    assert_int_equal(script_parse("key \0k", 6, false, &(struct statement_error){ 0 }), 1);
+    assert_int_equal(script_parse("key \0k", 6, false, &(struct statement_error){}), 1);
 }

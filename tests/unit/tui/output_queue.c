@@ -15,7 +15,7 @@ TEST(a_frame_of_any_size_arrives_whole_and_in_order) {
         frame[i] = (char)('!' + i % 89);
 
     int terminal[2];
-    struct err_info info = { 0 };
+    struct err_info info = {};
     assert_int_equal(pipe(terminal), 0);
     assert_int_equal(fcntl(terminal[1], F_SETFL, O_NONBLOCK), 0);
     assert_int_equal(output_queue_open(&info), ERR_NONE);

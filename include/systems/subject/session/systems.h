@@ -3,7 +3,6 @@
  * command together with --state.  See assets/manual/embedded.md. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

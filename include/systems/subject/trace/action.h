@@ -6,8 +6,6 @@
  */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"

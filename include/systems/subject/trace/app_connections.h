@@ -2,7 +2,6 @@
  * connections to the nodes. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

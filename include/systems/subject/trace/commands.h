@@ -2,7 +2,6 @@
  * is a node's manager or server; see component.h. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/reader.h"

@@ -2,7 +2,6 @@
  * were changed for the test, and which versions and settings the nodes report. */
 #pragma once
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
  * each kind. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"
@@ -168,10 +167,9 @@ struct work_line {
     char token[EVENT_WORD_BYTES]; /* as printed; parse with text_parse_uint() */
     bool is_offline;              /* the instance has sent no packet since its previous work line */
 };
-_Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
+static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define work_line(event)                                                                           \
-    ((__typeof__(PRIVATE_DATA_POINTER(struct work_line, (event)->private_data)))(event)            \
-         ->custom_text)
+    ((typeof(PRIVATE_DATA_POINTER(struct work_line, (event)->private_data)))(event)->custom_text)
 
 enum { APP_LINE_BYTES = 160 };
 
@@ -181,20 +179,18 @@ struct app_status {
     char oldest_job[WORK_JOB_BYTES]; /* oldest unfinished job */
     struct app_connections connections;
 };
-_Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "must fit in the event's text");
+static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define app_status(event)                                                                          \
-    ((__typeof__(PRIVATE_DATA_POINTER(struct app_status, (event)->private_data)))(event)           \
-         ->custom_text)
+    ((typeof(PRIVATE_DATA_POINTER(struct app_status, (event)->private_data)))(event)->custom_text)
 
 /* The custom_text of a SYSTEM_EVENT_LOG, as in struct line_match. */
 struct logged_line {
     char text[MATCHED_TEXT_BYTES];
     char problem[PROBLEM_NAME_BYTES];
 };
-_Static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
+static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define logged_line(event)                                                                         \
-    ((__typeof__(PRIVATE_DATA_POINTER(struct logged_line, (event)->private_data)))(event)          \
-         ->custom_text)
+    ((typeof(PRIVATE_DATA_POINTER(struct logged_line, (event)->private_data)))(event)->custom_text)
 
 static inline enum system_event_kind system_event_kind(const struct event *event) {
     if (event->kind != EVENT_CUSTOM)

@@ -1,7 +1,6 @@
 /* Extracts the scheduled time of a job from the job's name. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct job_timestamp {

@@ -3,7 +3,6 @@
  * assignment. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -2,7 +2,6 @@
  * `block` and `unblock`. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* X(symbol, keyword, display name) */

@@ -1,7 +1,6 @@
 /* The values of --publish and --host-port. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/error.h"

@@ -2,7 +2,6 @@
  * acknowledged before the read began and was not lost.  See assets/manual/results.md. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

@@ -2,7 +2,6 @@
  * events of a run. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -1,8 +1,6 @@
 /* Formats the overlaps that work.h detects, and the events of a service. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "systems/subject/trace/work.h"

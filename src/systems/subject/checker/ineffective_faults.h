@@ -3,7 +3,6 @@
  * fault; see systems/subject/trace/impact.h. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

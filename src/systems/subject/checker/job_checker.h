@@ -3,7 +3,6 @@
  * be skipped only if a fault explains it. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

@@ -3,7 +3,6 @@
  * command `check-members` starts the check. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

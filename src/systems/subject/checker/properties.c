@@ -21,7 +21,7 @@ const struct property_info system_properties[] = {
     { "M1", "healthy-members", "healthy members", "unhealthy member",
       "at the end, each member that is up and connected is ready and has the leader's data",
       ON_REQUEST | IS_LIVENESS, member_checker_handle_event },
-    { 0 },
+    {},
 };
 
 const struct property_info work_properties[] = {
@@ -35,12 +35,12 @@ const struct property_info work_properties[] = {
       "with a capture group `job` and --every: a job runs in each period, unless a fault prevents "
       "it; with --app: each job that begins also ends",
       ON_REQUEST | GUARDS_DATA, job_checker_check_skipped },
-    { 0 },
+    {},
 };
 
 const struct property_info service_properties[] = {
     { "W2", "store-durability", "store durability", "store loses writes",
       "with `max-lost`: the lock store of a service loses at most that many acknowledged writes",
       IS_SAFETY | ON_REQUEST | GUARDS_DATA, write_checker_check_durability },
-    { 0 },
+    {},
 };

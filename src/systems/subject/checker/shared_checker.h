@@ -1,7 +1,6 @@
 /* Checker state and hooks shared by real systems and services. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

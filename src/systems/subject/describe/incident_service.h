@@ -2,7 +2,6 @@
  * replace all steps of the generic incident code, except causes and violations. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/describe/incident.h"

@@ -2,8 +2,6 @@
  * that clients observe. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/describe/incident.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"

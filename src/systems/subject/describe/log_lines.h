@@ -1,7 +1,6 @@
 /* Keeps the latest log lines of each node for the dashboard's explanation page (`y`). */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -1,7 +1,6 @@
 /* Describes the status line and the node faults of a real system; see struct subject_describe. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/text.h"

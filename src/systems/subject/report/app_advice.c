@@ -2,8 +2,6 @@
  * an observation. */
 #include "systems/subject/report/app_advice.h"
 
-#include <stdbool.h>
-
 #include "core/base/node.h"
 #include "core/base/time.h"
 #include "core/trace/kinds.h"

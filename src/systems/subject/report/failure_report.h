@@ -1,8 +1,6 @@
 /* Formats the facts of systems/subject/trace/failure_context.h for a run that did not pass. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "report/subject_report.h"
 

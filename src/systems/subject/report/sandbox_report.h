@@ -2,8 +2,6 @@
  * namespaces. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"

@@ -3,7 +3,6 @@
 #include "systems/subject/report/service_report.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -2,7 +2,6 @@
 #include "systems/subject/report/system_report.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

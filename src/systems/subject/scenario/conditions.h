@@ -2,8 +2,6 @@
  * and services. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/scenario/condition.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"

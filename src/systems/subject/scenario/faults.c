@@ -185,5 +185,5 @@ const struct fault_template sandbox_faults[] = {
     { "block", .traits = TRAIT_NOT_RANDOM,
       .description = "a firewall drops one port; type its number",
       .menu_command = "block {target} port " },
-    { 0 },
+    {},
 };

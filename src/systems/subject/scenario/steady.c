@@ -42,7 +42,7 @@ struct node_set steady_reachable_nodes(const struct state *state) {
 static struct client_writes latest_internal_client(const struct state *state) {
     const struct client_writes *client = system_state(state)->writes.client;
     const struct node_set reachable = steady_reachable_nodes(state);
-    struct client_writes latest = { 0 };
+    struct client_writes latest = {};
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(reachable, node) && client[node].last_us > latest.last_us)

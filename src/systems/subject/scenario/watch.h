@@ -2,7 +2,6 @@
  * real systems and services. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/base/node.h"

@@ -315,7 +315,7 @@ static bool read_output(struct process *process, struct buffer *out, struct text
 static enum err await_verb(struct process *process, const char *key, struct verb_result *out,
                            struct err_info *info) {
     struct text reason = text_init(out->reason, sizeof out->reason);
-    struct buffer output = { 0 };
+    struct buffer output = {};
     const bool has_ended = read_output(process, &output, &reason);
     out->status = process_shell_status(process->wait_status);
 
@@ -423,7 +423,7 @@ enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char
 
 /* Sets file->metadata from a text in which every line follows a newline. */
 static enum err set_metadata(struct adapter_file *file, const char *text, struct err_info *info) {
-    struct buffer lines = { 0 };
+    struct buffer lines = {};
     bool has_memory = true;
     for (const char *at = text; (at = strstr(at, "\n# ")) != NULL;) {
         at++;
@@ -632,7 +632,7 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
 }
 
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install) {
-    struct program_config programs = { 0 };
+    struct program_config programs = {};
     struct err_info info;
     const bool is_installed =
         adapter_file_load(file, &programs, 0, &info) == ERR_NONE &&

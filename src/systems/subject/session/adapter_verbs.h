@@ -2,8 +2,6 @@
  * manager:`, `# setup-steps:`) and the user that runs them (`# user:`).  See adapter_file.h. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/base/error.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/adapter_file.h"

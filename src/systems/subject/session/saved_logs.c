@@ -24,8 +24,8 @@
 /* Returns the name of the next log file from an earlier run, such as A.log or A.sentinel.log, or
  * NULL.  That run may have had more nodes than this one. */
 static const char *next_log(DIR *dir) {
-    _Static_assert(NODES_MAX == 10, "A to J");
-    _Static_assert(APP_PROCESSES_MAX == 8, "app-1 to app-8");
+    static_assert(NODES_MAX == 10, "A to J");
+    static_assert(APP_PROCESSES_MAX == 8, "app-1 to app-8");
     if (dir == NULL)
         return NULL;
 

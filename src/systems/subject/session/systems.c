@@ -501,7 +501,7 @@ static enum err check_adapter(const struct adapter_file *file, struct settings *
 enum err systems_apply_defaults(struct settings *settings, enum setting *bad_setting,
                                 struct err_info *info) {
     struct program_config *programs = &settings->programs;
-    struct settings declared = { 0 };
+    struct settings declared = {};
     struct adapter_file file;
     enum err err = check_commands(settings, info);
     if (err == ERR_NONE)

@@ -11,7 +11,7 @@
 #include "systems/subject/trace/events.h"
 
 struct action_names action_list_split(const char *list) {
-    struct action_names names = { 0 };
+    struct action_names names = {};
     for (const char *at = list; *at != '\0' && names.count < ACTIONS_MAX; at += strspn(at, " ")) {
         struct text name = text_init(names.name[names.count++], ACTION_NAME_BYTES);
         text_append_n(&name, at, strcspn(at, " "));

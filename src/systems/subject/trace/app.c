@@ -109,7 +109,7 @@ static bool may_be_degraded(const struct app *self, const struct state *state) {
 }
 
 static void restart_observation(struct app *self, int64_t from_us) {
-    self->window = (struct app_window){ 0 };
+    self->window = (struct app_window){};
     self->good_points = 0;
     self->observed_since_us = from_us;
     if (self->condition == APP_RECOVERED)
@@ -331,12 +331,12 @@ static void set_recovered(struct app *self) {
     self->has_outage = false;
     self->unanswered_us = 0;
     self->bad_count = 0;
-    self->bad_windows = (struct app_window){ 0 };
+    self->bad_windows = (struct app_window){};
 }
 
 static void on_good_window(struct app *self, int points) {
     self->bad_count = 0;
-    self->bad_windows = (struct app_window){ 0 };
+    self->bad_windows = (struct app_window){};
     if (self->good_points < RECOVERED_POINTS)
         self->good_points += points;
 
@@ -374,7 +374,7 @@ static void on_bad_window(struct app *self, const struct state *state, enum app_
     if (self->bad_count == APP_WINDOWS)
         self->totals = bad;
 
-    self->bad_windows = (struct app_window){ 0 };
+    self->bad_windows = (struct app_window){};
     self->condition = APP_DEGRADED;
     self->last.silent_signals = silent;
     update_outage(self, state, symptom);
@@ -487,7 +487,7 @@ static void on_status(struct app *self, const struct state *state, const struct 
 
     /* Keep the history during bad windows, which become an outage only once there are several. */
     if (!self->has_outage && self->bad_count == 0)
-        *history = (struct app_connection_history){ 0 };
+        *history = (struct app_connection_history){};
     app_connections_add_snapshot(history, snapshot, cluster, event->t_us);
     text_copy(history->intermediary, sizeof history->intermediary, event->custom_name);
     app_connections_note_close(&self->last.evidence.connections, snapshot, event->t_us);

@@ -127,7 +127,7 @@ void app_baseline_handle_event(struct app_baseline *self, const struct event *ev
     const int64_t t_us = time_min(payload->printed_us, event->t_us);
     if (self->signal[payload->app_source].count == 0 &&
         app_event_has_signal(event, payload->app_source)) {
-        self->all = (struct app_samples){ 0 };
+        self->all = (struct app_samples){};
         self->window_count = 0;
         self->has_failed_exit = false;
     }
@@ -168,7 +168,7 @@ uint8_t app_baseline_find_sparse_signal(const struct app_baseline *self) {
 }
 
 struct app_window app_baseline_total(const struct app_baseline *self) {
-    struct app_window total = { 0 };
+    struct app_window total = {};
     for (int i = 0; i < APP_WINDOWS; i++)
         app_window_merge(&total, &self->window[i]);
     return total;

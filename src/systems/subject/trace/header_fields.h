@@ -2,8 +2,6 @@
  * header. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/trace/fields.h"
 #include "core/trace/header.h"
 

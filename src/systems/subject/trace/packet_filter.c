@@ -40,7 +40,7 @@ static bool read_peers(struct reader *in, struct command *out, struct unresolved
     in->used_nodes = SET_EMPTY;
 
     /* So may a selector, as in `block all with all external`. */
-    struct unresolved_args peers = { .selectors = { 0 } };
+    struct unresolved_args peers = { .selectors = {} };
     const bool has_nodes =
         node_list_read(in, NODE_LIST_TARGET, unresolved != NULL ? &peers : NULL, &out->target);
     if (unresolved != NULL)

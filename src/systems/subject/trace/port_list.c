@@ -18,7 +18,7 @@ static bool parse_port(const char **at, uint16_t *out) {
 bool port_list_parse(struct port_list *self, const char *text, bool allows_node_ports,
                      struct err_info *info) {
     do {
-        struct forwarded_port port = { 0 };
+        struct forwarded_port port = {};
         bool is_valid = parse_port(&text, &port.number);
         if (is_valid && allows_node_ports && *text == ':') {
             text++;

@@ -33,7 +33,7 @@ static const char *const rows[] = {
     "clock-forward",
     "clock-back",
 };
-_Static_assert(COUNT_OF(rows) <= PROCEDURES_MAX, "each row may have a procedure");
+static_assert(COUNT_OF(rows) <= PROCEDURES_MAX, "each row may have a procedure");
 
 void procedures_init(struct procedures *self, const struct trace_header *header) {
     for (size_t i = 0; i < COUNT_OF(rows); i++) {

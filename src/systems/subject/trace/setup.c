@@ -109,7 +109,7 @@ struct resources header_resource_usage(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     const int known =
         setup->node_resources.millicores > 0 ? set_count(header_system_nodes(header)) : 0;
-    struct resources total = { 0 };
+    struct resources total = {};
 
     resources_add(&total, setup->node_resources, known);
     resources_add(&total, assumed, header->elect.nodes - known + setup->app_count);

@@ -160,7 +160,7 @@ static struct work_period outage_until(const struct work *self, const struct wor
     const int64_t from_us = time_max(lock->last_us, self->ready_us);
     if (!lock->is_cadence_learned || until_us - lock->last_us <= idle_timeout_us(self, lock) ||
         until_us <= from_us)
-        return (struct work_period){ 0 };
+        return (struct work_period){};
     return (struct work_period){ from_us, until_us - from_us };
 }
 

@@ -2,8 +2,6 @@
  * sandbox of namespaces. */
 #pragma once
 
-#include <stdbool.h>
-
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
