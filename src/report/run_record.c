@@ -62,7 +62,8 @@ const struct incident_step *run_record_steps(const struct run_record *self, int 
 static struct command_context *context_at(const struct run_record *self, int action) {
     if ((size_t)action >= buffer_bytes(&self->contexts.items) / sizeof(struct command_context))
         return NULL;
-    return (struct command_context *)(void *)self->contexts.items.data + action;
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): the buffer is not empty */
+    return (struct command_context *)self->contexts.items.data + action;
 }
 
 const struct command_context *run_record_context(const struct run_record *self, int action) {

@@ -16,7 +16,7 @@ struct walks {
     uint64_t step_count, search_transitions;
 };
 
-/* Implements model.simulate; `walks` is a struct walks.  Runs walks in proportion to the growth of
- * the search.  Returns true when it finds the first violation.  Later calls try only shorter
+/* Implements model.simulate; `context` is a struct walks.  Runs walks in proportion to the growth
+ * of the search.  Returns true when it finds the first violation.  Later calls try only shorter
  * walks. */
-bool walks_simulate(void *walks, const struct search_stats *stats);
+bool walks_simulate(void *context, const struct search_stats *stats);

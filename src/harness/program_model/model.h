@@ -151,7 +151,7 @@ bool model_find_move(const struct move_scope *scope, struct transition *at, uint
 /* Applies one fault-free move to *at.  If `from` is a node, delivers the first message from `from`
  * to `node`.  If `from` is NODE_NONE, wakes or restarts `node`.  Returns false if the move is not
  * enabled.  Sets *lost if a link overflowed. */
-bool model_advance(struct explorer *self, struct transition *at, uint8_t from, uint8_t node,
+bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost);
 
 /* Applies `action` to *at and checks the result.  Only its kind, node, from, message and outcome

@@ -11,9 +11,9 @@ bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min
     while (new_capacity < min_count)
         new_capacity *= 2;
 
-    void *data;
-    memcpy(&data, pointer, sizeof data);
-    data = realloc(data, new_capacity * item_bytes);
+    void *old_data;
+    memcpy(&old_data, pointer, sizeof old_data);
+    void *data = realloc(old_data, new_capacity * item_bytes);
     if (data == NULL)
         return false;
 

@@ -15,7 +15,7 @@ struct transcript_step {
 };
 
 static struct transcript_step *step_at(const struct transcript *self, size_t index) {
-    return (struct transcript_step *)(void *)self->steps.data + index;
+    return (struct transcript_step *)self->steps.data + index;
 }
 
 static size_t count_steps(const struct transcript *self) {

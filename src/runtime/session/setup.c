@@ -163,7 +163,7 @@ int setup_read_file(const char *path, char *out, size_t bytes, size_t *length) {
     if (file != NULL && file != stdin)
         fclose(file);
 
-    errno = error;
+    errno = error; /* NOLINT(clang-analyzer-unix.Stream): only stdin stays open */
     if (error == 0)
         return EXIT_PASS;
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;

@@ -64,6 +64,7 @@ static void unlock(struct cluster *self) {
 
 static void drain(int fd) {
     char bytes[256];
+    /* NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the pipe is non-blocking */
     while (read(fd, bytes, sizeof bytes) == sizeof bytes)
         continue;
 }

@@ -173,7 +173,7 @@ static size_t thread_count(const struct buffer *threads) {
 
 /* The pointer is valid until a thread is added. */
 static struct metered_thread *thread_at(const struct buffer *threads, size_t index) {
-    return (struct metered_thread *)(void *)threads->data + index;
+    return (struct metered_thread *)threads->data + index;
 }
 
 /* Empties a list, and closes the files that it still owns. */

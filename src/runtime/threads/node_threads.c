@@ -108,7 +108,7 @@ static void read_pipe(struct threads *self, uint8_t node) {
             if (!inbox_insert(channel, &frames[i]))
                 network_drop(&self->network, &frames[i], node, DROP_FULL);
         }
-    } while (bytes == sizeof frames);
+    } while (bytes == sizeof frames); /* NOLINT(bugprone-sizeof-expression): both are bytes */
 }
 
 static int64_t next_frame_us(const struct channel *self) {

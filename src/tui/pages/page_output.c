@@ -58,10 +58,8 @@ static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
     if (file == NULL)
         return "";
 
-    /* The seek fails if the file is shorter than that. */
+    /* If the file is shorter than that, the seek fails and we read from its start. */
     const bool is_truncated = fseek(file, -(long)TAIL_BYTES, SEEK_END) == 0;
-    if (!is_truncated)
-        rewind(file);
     size_t length = fread(tail, 1, TAIL_BYTES, file);
     fclose(file);
     redact_in_place(tail, length);
