@@ -28,10 +28,11 @@ web-page: $(WEB)/ringleader.html
 	@:
 $(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard src/web/browser/*) $(WEB)/source.list
 	$(call progress,PAGE,$@)SOURCE='$(SOURCE)' src/web/browser/pack.py $< > $@
-# Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.
+# Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.  wasm-opt accepts only the
+# instructions that the section target_features lists.
 $(WEB)/ringleader.wasm: $(WEB_OBJECTS)
 	$(call progress,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ -lwasi-emulated-getpid \
-	    -Wl,--gc-sections,--strip-all,--stack-first,-z,stack-size=2097152 && \
+	    -Wl,--gc-sections,--strip-all,--keep-section=target_features,--stack-first,-z,stack-size=2097152 && \
 	wasm-opt -Oz --asyncify --pass-arg=asyncify-imports@page.wait --pass-arg=asyncify-ignore-indirect \
 	    -Oz -o $@ $@.linked
 $(WEB)/%.o: src/%.c

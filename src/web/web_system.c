@@ -1,9 +1,11 @@
 /* The browser's replacement for threads/sys.h.  Only the clocks are supported. */
 #include <errno.h>
+#include <limits.h>
 #include <poll.h>
 #include <time.h>
 
 #include "core/base/require.h"
+#include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/session/control_socket.h"
 #include "runtime/threads/sys.h"
@@ -40,6 +42,16 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
 
 void clock_set_manual(void) {
     /* Only --no-terminal needs a manual clock. */
+}
+
+/* ---- files, which have neither links nor permissions here ---- */
+
+char *realpath(const char *restrict path, char *restrict out) {
+    return text_copy_exact(out, PATH_MAX, path) ? out : NULL;
+}
+
+int fchmod(int fd, unsigned mode) {
+    return 0;
 }
 
 /* ---- unsupported features ---- */
