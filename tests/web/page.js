@@ -176,7 +176,7 @@ await runTests({
     await shows(page, 'C ✖ down');
   },
 
-  async 'the page says what it is, and its course works by touch and saves progress'() {
+  async 'the page says what it is, and its course works by touch, and saves and resets progress'() {
     const page = await open(`${await serve()}/ringleader.html#--speed 10`, PHONE);
     const goOnTo = words => until(words, async () => {
       const screen = await text(page), asked = await text(page, '#announcements');
@@ -208,6 +208,11 @@ await runTests({
     assert.ok(row - await top('Terms number') >= 44);
     await page.touchscreen.tap(180, row + 40);
     await shows(page, 'lesson 3 of 9');
+
+    await page.keyboard.type(':forget\n');
+    await shows(page, 'your progress is reset');
+    await page.goto(page.url().split('#')[0]);
+    await shows(page, 'Start the course', 'body');
   },
 
   async 'in an article it captures no input until it is clicked, and pauses off screen'() {
