@@ -32,7 +32,7 @@ static inline struct node_set set_all(uint8_t count) {
 }
 /* Returns true if `node` is in the set.  Accepts NODE_NONE, which is in no set. */
 static inline bool set_has(struct node_set set, uint8_t node) {
-    /* Branch-free: otherwise gcc 14 duplicates the caller's code for node >= NODES_MAX and warns
+    /* Branch-free: otherwise GCC 16 duplicates the caller's code for node >= NODES_MAX and warns
      * about array accesses in that unreachable copy. */
     const unsigned is_node = node < NODES_MAX;
     return (((unsigned)set.bits >> (node % 32)) & is_node) != 0;

@@ -13,7 +13,7 @@
  *
  *     static const struct option_row head_options[] = {
  *         { "limit", "N", "number of events", TAKES_NUMBER, .max = 1000, .default_value = "10" },
- *         { 0 },
+ *         {},
  *     };
  *
  *     static int head_main(const struct options *options) {

@@ -832,7 +832,7 @@ static bool is_same_letter(char a, char b) {
  * substitutions and adjacent swaps.  Both lengths must be at most MATCH_LENGTH_MAX. */
 static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
     /* edits[i][j] is the distance between a[0, i) and b[0, j). */
-    size_t edits[MATCH_LENGTH_MAX + 1][MATCH_LENGTH_MAX + 1] = { { 0 } };
+    size_t edits[MATCH_LENGTH_MAX + 1][MATCH_LENGTH_MAX + 1] = {};
     for (size_t j = 0; j <= b_length; j++)
         edits[0][j] = j;
 

@@ -65,7 +65,7 @@ static bool is_round_over(const struct shrinker *self) {
 /* Returns the guess, then each of its items from the last, and then the empty set. */
 static struct item_set guess_at(const struct shrinker *self, int position) {
     const int item = self->task.item_count - position;
-    struct item_set subset = { { 0 } };
+    struct item_set subset = {};
     if (item < 0)
         return subset;
     if (position == 0 || !item_set_has(self->task.guess, item))

@@ -225,7 +225,7 @@ static bool next_unmatched_row(const struct survey_comparison *self, enum survey
 }
 
 static void compare_rows(struct survey_comparison *self) {
-    struct entry_group rows[SIDE_COUNT] = { { 0 } };
+    struct entry_group rows[SIDE_COUNT] = {};
     while (next_row(&self->surveys[SIDE_AFTER].results, &rows[SIDE_AFTER])) {
         if (find_row(&self->surveys[SIDE_BEFORE].results, rows[SIDE_AFTER].worst->group,
                      &rows[SIDE_BEFORE]))

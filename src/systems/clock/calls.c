@@ -325,7 +325,7 @@ static bool reads_time(const struct timed_call *call) {
  * threads, so the copy goes on the caller's stack, where a signal frame would. */
 static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
                              const struct timed_call *call, struct user_regs_struct *registers) {
-    struct timespec times[2] = { { 0 } }; /* a timer's interval comes first */
+    struct timespec times[2] = {}; /* a timer's interval comes first */
     const size_t count = call->kind == WAITS ? 1 : 2, bytes = count * sizeof times[0];
     struct timespec *deadline = &times[count - 1];
     bool is_wall;
