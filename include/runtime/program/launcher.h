@@ -22,7 +22,8 @@ struct launcher {
     pid_t guard_pid;
     /* Start time of the guard, in clock ticks since boot.  0 unless this process is a subreaper. */
     unsigned long guard_start_ticks;
-    /* Use short response timeouts in virtual time, so that the dashboard stays responsive. */
+    /* Use short response timeouts in virtual time, so that the dashboard stays responsive.  A
+     * process that is starting still gets RESPONSE_INIT_TIMEOUT_NS. */
     bool is_interactive;
     bool assumes_quiet_machine;   /* never return RESPONSE_CPU_STARVED */
     int64_t response_wait_max_ns; /* real-time limit; for the default (0), see response_read() */

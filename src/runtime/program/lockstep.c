@@ -276,7 +276,7 @@ static void queue_response(struct lockstep *self, uint8_t node) {
                                        .lines_left = -1 };
     const bool starts_up = text_equal(program->request_type, "init") && !self->is_reused[node];
     queued.timeout_ns = starts_up ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS;
-    if (self->is_interactive)
+    if (self->is_interactive && !starts_up)
         queued.timeout_ns = INTERACTIVE_TIMEOUT_NS;
     if (self->in_command)
         queued.timeout_ns = COMMAND_TIMEOUT_NS;
