@@ -68,7 +68,7 @@ void response_free(struct response *self);
 
 /* Tracks a period in which a program produces no output. */
 struct silence {
-    int64_t from_ns;                   /* real time at which the silence began; 0: not silent */
+    int64_t from_ns;                   /* sys_now_ns() when the silence began; 0: not silent */
     int64_t first_cpu_ns, last_cpu_ns; /* CPU time at the first and the latest check */
 };
 

@@ -53,7 +53,7 @@ enum {
 struct realtime_node {
     bool ready;                  /* has responded to `init` */
     int64_t ready_ns;            /* real time of that response */
-    int64_t deadline_ns;         /* for that response */
+    struct silence startup;      /* until that response */
     enum response_status status; /* unless RESPONSE_COMPLETE, the program has failed */
     struct silence silence;
     uint64_t consumed_bytes;     /* bytes read from stdin, as of the last check */
@@ -123,23 +123,23 @@ static bool may_read(const struct realtime *self, uint8_t id) {
            self->node[id].credit > 0;
 }
 
-/* Marks a program as failed if it has not responded to `init` by its deadline, which restarts while
- * the process is stopped.  During startup, also notifies the user after RESPONSE_TIMEOUT_NS. */
+/* Marks a program as failed if it takes too long to respond to `init`.  The wait restarts while the
+ * process is stopped.  During startup, also notifies the user after RESPONSE_TIMEOUT_NS. */
 static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
     struct realtime_node *node = &self->node[id];
+    const struct process *process = &self->host.node[id].process;
     /* Before the start no node is alive yet, but all must respond. */
-    if (self->started && !self->base.network->node[id].alive)
+    if (has_failed(node) || (self->started && !self->base.network->node[id].alive))
         return;
-    if (has_failed(node) || node->ready)
+    if (process->is_stopped)
+        node->startup = (struct silence){ .from_ns = now_ns };
+    /* Nearly all programs respond sooner, and silence_is_too_long() reads all of /proc. */
+    if (now_ns - node->startup.from_ns < RESPONSE_TIMEOUT_NS)
         return;
-    if (self->host.node[id].process.is_stopped)
-        node->deadline_ns = now_ns + RESPONSE_INIT_TIMEOUT_NS;
-    /* The deadline was set RESPONSE_INIT_TIMEOUT_NS ahead, so this tests that RESPONSE_TIMEOUT_NS
-     * have passed without a line. */
-    if (!self->started && node->early_lines.line_count == 0 &&
-        node->deadline_ns - now_ns <= RESPONSE_INIT_TIMEOUT_NS - RESPONSE_TIMEOUT_NS)
+
+    if (!self->started && node->early_lines.line_count == 0)
         response_notify_slow_init(self->host.launcher);
-    if (now_ns >= node->deadline_ns)
+    if (silence_is_too_long(&node->startup, process, RESPONSE_INIT_TIMEOUT_NS))
         node->status = RESPONSE_NO_INIT_OK;
 }
 
@@ -164,11 +164,11 @@ static void check_silence(struct realtime *self, uint8_t id) {
 
     struct pollfd fd = { .fd = program->process.stdout_fd, .events = POLLIN };
     (void)sys_poll(&fd, 1, 0); /* there may be unread output */
-    if (!is_overdue || !node->ready || has_failed(node) || program->process.is_stopped ||
-        !may_read(self, id) || (fd.revents & POLLIN) != 0) {
+    if (!is_overdue || has_failed(node) || program->process.is_stopped || !may_read(self, id) ||
+        (fd.revents & POLLIN) != 0) {
         node->silence.from_ns = 0;
     } else if (node->silence.from_ns == 0) {
-        node->silence = (struct silence){ .from_ns = sys_real_ns() };
+        node->silence = (struct silence){ .from_ns = sys_now_ns() };
     } else if (silence_is_too_long(&node->silence, &program->process,
                                    program->uses_wake ? RESPONSE_TIMEOUT_NS : STDIN_TIMEOUT_NS)) {
         node->status = program->uses_wake ? RESPONSE_TIMED_OUT : RESPONSE_STDIN_UNREAD;
@@ -379,7 +379,7 @@ static int64_t housekeeping_step(struct task *task) {
     const bool refills = now_ns - self->refilled_ns >= REFILL_NS &&
                          !(base->has_started && base->clock.paused) &&
                          buffer_bytes(&base->queue) <= QUEUE_LAG_MAX * sizeof(struct event);
-    const bool checks = self->started && now_ns - self->checked_ns >= SILENCE_CHECK_NS;
+    const bool checks = now_ns - self->checked_ns >= SILENCE_CHECK_NS;
     struct node_set own_clock_nodes = SET_EMPTY;
     if (refills)
         self->refilled_ns = now_ns;
@@ -392,8 +392,9 @@ static int64_t housekeeping_step(struct task *task) {
         if (!self->started)
             read_early(self, id);
 
-        check_init(self, id, now_ns);
-        if (checks)
+        if (checks && !self->node[id].ready)
+            check_init(self, id, now_ns);
+        else if (checks && self->started)
             check_silence(self, id);
         /* Include only nodes that have had their own clock for SPEED_NOTE_NS. */
         if (has_own_clock(self, id, now_ns - SPEED_NOTE_NS))
@@ -424,8 +425,7 @@ static int64_t housekeeping_step(struct task *task) {
 
 static enum err init_program(struct realtime *self, uint8_t id, struct err_info *info) {
     response_free(&self->node[id].early_lines);
-    self->node[id] =
-        (struct realtime_node){ .deadline_ns = sys_now_ns() + RESPONSE_INIT_TIMEOUT_NS };
+    self->node[id] = (struct realtime_node){ .startup.from_ns = sys_now_ns() };
     return host_init_node(&self->host, id, info);
 }
 

@@ -59,7 +59,7 @@ void response_free(struct response *self) {
 }
 
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
-    const int64_t before_ns = self->last_cpu_ns, waited_ns = sys_real_ns() - self->from_ns;
+    const int64_t before_ns = self->last_cpu_ns, waited_ns = sys_now_ns() - self->from_ns;
     const bool is_running = process_is_busy(process, &self->last_cpu_ns);
     if (self->first_cpu_ns == 0)
         self->first_cpu_ns = self->last_cpu_ns;

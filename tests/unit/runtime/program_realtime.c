@@ -154,6 +154,30 @@ TEST(a_node_that_does_not_flush_gets_a_hint) {
     assert_int_equal(hints, 1);
 }
 
+/* Starts A with a child that is always runnable, as a starved program is, followed by `then`.
+ * Returns once that child exists. */
+static void start_runnable_a(const char *then) {
+    start_a(text_temp("(while :; do :; done) & echo runnable >&2; %s", then));
+    for (bool is_runnable = false; !is_runnable; sleep_ms(1)) {
+        struct text last = text_local(100), path = text_local(300);
+        cluster->network->kind->last_stderr(cluster->network, A, &last, &path);
+        is_runnable = text_equal(last.data, "runnable");
+    }
+}
+
+TEST(a_program_that_is_still_runnable_gets_more_time_for_init) {
+    start_runnable_a("sleep 1.5; ready; kill $!; listen");
+    clock_advance(10 * US_PER_S);
+    wait_for("A start");
+    assert_int_equal(TOTAL(EVENT_ERROR), 0);
+}
+
+TEST(a_runnable_program_must_still_answer_init_eventually) {
+    start_runnable_a("listen");
+    clock_advance(60 * US_PER_S);
+    assert_rejected_with("the program did not respond to \"init\" with \"init_ok\"[...]");
+}
+
 TEST(init_must_be_answered_after_a_restart_too) {
     start_a("has '\"life\":2' && cat > /dev/null; ready; listen");
     wait_for("C start");
