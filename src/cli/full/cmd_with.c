@@ -207,7 +207,6 @@ static void run_cluster(struct cluster_process *self) {
     spec.scratch_bytes_max = options_limits(options).scratch_bytes_max;
     output.format = RESULTS_FILES_ONLY;
 
-    signals_install();
     if (make_header(options, &spec.header) != EXIT_PASS ||
         options_check_needs(options, options_unmet_needs(options, spec.header.subject)) !=
             EXIT_PASS ||
@@ -270,6 +269,10 @@ static int with_main(const struct options *options) {
     if (!check_options(options))
         return EXIT_WRAPPER_FAILED;
 
+    /* Before the cluster exists, so that no signal ends this process without waiting for it.  The
+     * cluster's process inherits the handlers. */
+    signals_install();
+
     enum err err = sys_socket_pair(fds) ? ERR_NONE : ERR_NO_FD;
     struct cluster_process cluster = { options, (long)getpid(), fds[1], { .status = NO_STATUS } };
     if (err == ERR_NONE)
@@ -279,7 +282,6 @@ static int with_main(const struct options *options) {
         _exit(EXIT_WRAPPER_FAILED);
     }
 
-    signals_install();
     const long id = await_cluster(fds[0]);
     const int code = id != 0 ? run_command(options->program, id, fds[0]) : EXIT_WRAPPER_FAILED;
 

@@ -35,6 +35,11 @@ static bool detach(void) {
     if (child == 0)
         _exit(run(context));
 
+    /* An inherited handler could exit, which would kill the child before it has cleaned up. */
+    sigset_t all;
+    sigfillset(&all);
+    sigprocmask(SIG_BLOCK, &all, NULL);
+
     int status = 0;
     close(child_fd);
     while (wait(&status) != child)
