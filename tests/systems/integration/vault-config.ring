@@ -4,7 +4,7 @@
 +0s  expect leader in others within 10P
 +0s  expect ready within 10P
 +0s  call snapshot A
-+2s  call restore A
++2s  call restore-snapshot A
 +0s  expect log "restored user snapshot" within 10P
 +3s  expect writes within 10P
 +0s  expect ready within 10P

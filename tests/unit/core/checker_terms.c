@@ -139,9 +139,9 @@ TEST(an_action_other_than_resign_may_replace_the_data_of_its_node) {
     act_on_b("resign", ACTION_DONE);
     CHECK_LINE("1 B is follower in term 4 => S3");
 
-    act_on_b("restore", ACTION_BEGAN);
+    act_on_b("restore-snapshot", ACTION_BEGAN);
     CHECK_LINE("2 B is candidate in term 9\n3000");
-    act_on_b("restore", ACTION_DONE);
+    act_on_b("restore-snapshot", ACTION_DONE);
     SCRIPT(check_line, "4000 B is follower in term 2\n"
                        "5000 B is follower in term 1 => S3\n");
 }

@@ -447,7 +447,7 @@ class Etcd(System):
         return "a snapshot is saved"
 
     @action
-    def restore(self) -> str:
+    def restore_snapshot(self) -> str:
         """Restarts this member from `etcdctl snapshot restore`, in a new cluster of the snapshot's
         voters. Call it on each of them."""
         if not SNAPSHOT_VOTERS.exists():

@@ -675,7 +675,7 @@ class Vault(System):
         return "a snapshot is saved"
 
     @action
-    def restore(self) -> str:
+    def restore_snapshot(self) -> str:
         """`operator raft snapshot restore -force`"""
         if not SNAPSHOT.exists():
             raise Refused("there is no snapshot: call snapshot first")
