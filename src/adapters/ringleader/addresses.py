@@ -5,10 +5,11 @@ cannot if it is loopback only, or if two nodes announce the same one, unless the
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 
-from ringleader.config import ConfigFile
+from ringleader.config import ConfigFile, has_host_name
+from ringleader.node import IP, NODE
 
 _LOOPBACK = re.compile(
     r"(?<![\w.:])(?:localhost(?:\.localdomain)?|(127(?:\.\d+){3})|::1)(?![\w.-])(?:]?[: ](\d+))?",
@@ -24,6 +25,18 @@ _ANNOUNCED_NAME = re.compile(
 
 # A node's address settings by name, each with the file that has the effective value.
 _Settings = dict[str, tuple[ConfigFile, str]]
+
+
+def own_host(configured: object) -> str:
+    """Returns what this node announces in place of the user's address: a name stays a name."""
+    return NODE if has_host_name(configured) else IP
+
+
+def find_fixed(files: Iterable[ConfigFile]) -> str:
+    """Implements System.fixed_addresses() for an adapter whose nodes know each other by name.
+    These names would follow a node that the addresses in the user's files cannot."""
+    names = (name for file in files for name in file.fixed)
+    return next((f"`{name:.50}` has an IP address, not a host name" for name in names), "")
 
 
 def _is_loopback_only(value: str) -> bool:

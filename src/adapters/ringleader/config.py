@@ -39,6 +39,11 @@ _PLACEHOLDER = re.compile(
 _PLAIN_WORD = re.compile(
     r"(-|PT)?\d{1,12}(\.\d+)?[a-zA-Z%]{0,3}(\d{1,2}s)?|[a-z_-]{1,24}|[A-Z_]{1,24}"
 )
+# Excludes the wildcards. Includes what stands for one, such as $POD_IP and {{ GetPrivateIP }}.
+_IP_ADDRESS = re.compile(
+    r"(?<![\w.-])(?!0\.0\.0\.0)\d+(\.\d+){3}(?![\w.=-])|\w::|::\w|(:\w{1,4}){7}"
+    r"|\$[({]?\w*_IP\b|\{\{[-\s]*Get\w+IP\b"
+)
 _COMMON_HOST = re.compile(r"(^|//)(\*|0\.0\.0\.0|localhost|127\.0\.0\.1|\[?::[1*]?]?)?(:\d+)?/?$")
 
 
@@ -79,6 +84,9 @@ class Rules:
     dropped: Mapping[Reason, str] = field(default_factory=dict)  # `replaced` takes precedence
     secrets: str = ""  # secrets with names that _SECRET_NAME does not match
     local: str = ""  # addresses that no other node needs, so that loopback is no mistake
+    # Where the nodes find each other for as long as the cluster exists. Excludes the addresses that
+    # a node listens on or announces anew at each start. See addresses.find_fixed().
+    lasting: str = ""
 
 
 @dataclass(frozen=True)
@@ -137,6 +145,7 @@ class ConfigFile:
     secrets: list[str] = field(default_factory=list)
     # The last value of each setting that was changed for the reason ADDRESS or PEERS, as text.
     addresses: dict[str, str] = field(default_factory=dict)
+    fixed: list[str] = field(default_factory=list)  # see record_peers()
     values: list[tuple[str, str]] = field(default_factory=list)  # see record()
 
     def error(self, problem: str, line: int = 0) -> UsageError:
@@ -195,6 +204,8 @@ class ConfigFile:
     def accepts(self, name: str, value: object, rules: Rules) -> bool:
         """Returns true if a setting is used unchanged. Records its secrets and any change."""
         self.secrets += find_secrets(name, value, rules.secrets)
+        if _matches(name, rules.lasting):
+            self.record_peers(name, value)
         changes = [
             Change(name, reason, is_replaced)
             for is_replaced, table in ((True, rules.replaced), (False, rules.dropped))
@@ -209,6 +220,12 @@ class ConfigFile:
         if changes[0].reason in (Reason.ADDRESS, Reason.PEERS) and not _matches(name, rules.local):
             self.addresses[name] = _as_text(value)
         return False
+
+    def record_peers(self, name: str, value: object) -> None:
+        """Adds a setting to `fixed` if it names a peer by IP address. Ignores the address for
+        clients that ZooKeeper has after a semicolon."""
+        if _IP_ADDRESS.search(_as_text(value).partition(";")[0]):
+            self.fixed.append(name)
 
     def record(self, name: str, value: object) -> None:
         """Records a setting that is in effect, so that `explain` can compare two surveys."""
@@ -268,6 +285,12 @@ def read_files(runs_commands: bool) -> list[ConfigFile]:
 def specific_host(address: object) -> str:
     """Returns `address`, or "" if it is a wildcard or loopback address."""
     return "" if address is None or _COMMON_HOST.search(str(address)) else str(address)
+
+
+def has_host_name(address: object) -> bool:
+    """Returns true if `address` has a host name: no IP address, variable or localhost."""
+    host = specific_host(literal_name(address))
+    return bool(re.search("[a-zA-Z]", host)) and not _IP_ADDRESS.search(host)
 
 
 def literal_name(name: object) -> str:
