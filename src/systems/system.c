@@ -45,10 +45,12 @@
 #include "systems/node/log_scanner.h"
 #include "systems/node/members.h"
 #include "systems/node/query.h"
+#include "systems/node/resolver.h"
 #include "systems/node/sandbox_io.h"
 #include "systems/node/settings_query.h"
 #include "systems/node/startup.h"
 #include "systems/node/state_line.h"
+#include "systems/subject/trace/addresses.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
@@ -85,7 +87,9 @@ struct system {
     bool has_input[SANDBOXES_MAX]; /* frames or lines may be waiting */
     bool has_exec_notice;          /* the pipe of `ringleader exec` is readable */
     bool reports_leaders;          /* the state command has named a leader at least once */
-    uint8_t published_leader;      /* as last sent to the application's sandbox, or NODE_NONE */
+    uint8_t app_leader; /* the leader for applications, or NODE_NONE; see track_app_leader() */
+    int64_t app_leader_since_us;
+    struct short_text published_address; /* as last sent to the application's sandbox */
     int64_t next_tick_us;
     int64_t paused_since_ns;      /* 0: not paused */
     int64_t wall_clock_origin_us; /* wall time at cluster time 0, as last noted; 0: not yet */
@@ -384,16 +388,45 @@ static void sync_pause_state(struct network *network) {
 }
 
 /* Tells the application's sandbox where new connections to a published port must go. */
-static void sync_published_leader(struct system *self) {
+static void sync_published_address(struct system *self) {
     if (self->setup->published_ports.count == 0 || !is_external_running(self, EXTERNAL_APP))
         return;
 
+    const uint8_t leader = self->app_leader;
+    const struct short_text address = leader != NODE_NONE
+                                          ? resolver_address(&self->members.resolver, leader)
+                                          : (struct short_text){};
+    if (!text_equal(address.data, self->published_address.data))
+        members_send(&self->members, EXTERNAL_APP, text_temp("leader %s", address.data));
+    self->published_address = address;
+}
+
+/* Points LEADER_HOST_NAME at a leader that has led for the setting `leader-name-delay`.  Until
+ * then, and while there is no leader, it names the previous one. */
+static void sync_leader_name(struct system *self) {
+    struct network *network = &self->host.sim.network;
+    const int64_t delay_us = self->startup.is_ready ? self->setup->leader_name_delay_us : 0;
+    if (self->app_leader == NODE_NONE || self->app_leader == self->members.resolver.leader ||
+        network->now_us < self->app_leader_since_us + delay_us)
+        return;
+
+    self->members.resolver.leader = self->app_leader;
+    members_update_hosts(&self->members);
+    if (delay_us > 0)
+        network_emit_note(network, NOTE_PLAIN,
+                          text_temp("$LEADER_HOST now names %s", node_name(self->app_leader)));
+}
+
+/* Of several leaders, applications get one that they can reach. */
+static void track_app_leader(struct system *self) {
     const struct external_client_reachability reach = self->network.external.reach;
     const uint8_t leader = query_current_leader(&self->host, set_intersect(reach.to, reach.from));
-    if (leader != self->published_leader)
-        members_send(&self->members, EXTERNAL_APP,
-                     leader != NODE_NONE ? text_temp("leader %s", node_name(leader)) : "leader");
-    self->published_leader = leader;
+    if (leader != self->app_leader)
+        self->app_leader_since_us = self->host.sim.network.now_us;
+    self->app_leader = leader;
+
+    sync_published_address(self);
+    sync_leader_name(self);
 }
 
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
@@ -434,7 +467,7 @@ static int64_t do_pending_work(struct system *self) {
         cluster->has_failed |= self->host.node[id].process.is_out_of_memory;
     }
 
-    sync_published_leader(self);
+    track_app_leader(self);
     if (fencing_has_due_request(&self->fencing) ||
         !set_is_empty(actions_due_restarts(&self->actions)) ||
         self->startup.application.stage == APPLICATION_REQUESTED)
@@ -568,6 +601,13 @@ static struct node_set power_off(struct system *self, struct node_set targets, b
  * cannot continue. */
 static bool power_on(struct system *self, uint8_t id) {
     struct network *network = self->base.network;
+    if (!cluster_begin_step(&self->base))
+        return false;
+
+    if (addresses_handle_start(&self->members.resolver.addresses, id))
+        members_update_hosts(&self->members);
+    cluster_end_step(&self->base);
+
     network->err = host_prepare_disk(&self->host, id, &network->info);
     if (network->err == ERR_NONE)
         network->err = start_member(self, id, &network->info);
@@ -619,7 +659,10 @@ static void start_application(struct system *self) {
         return;
 
     const bool is_due = application->stage == APPLICATION_REQUESTED;
-    self->members.app_entry_node = application->entry_node;
+    if (is_due) {
+        self->members.resolver.app_entry_node = application->entry_node;
+        members_update_hosts(&self->members);
+    }
     cluster_end_step(&self->base);
     if (!is_due)
         return;
@@ -743,7 +786,10 @@ static void apply_lifecycle_command(struct network *network, const struct comman
 }
 
 static void before_command(struct network *network, const struct command *command) {
-    log_scanner_handle_command(&system_of(network)->logs, command);
+    struct system *self = system_of(network);
+    log_scanner_handle_command(&self->logs, command);
+    if (addresses_apply_command(&self->members.resolver.addresses, command))
+        members_update_hosts(&self->members);
 }
 
 static void handle_node_command(struct network *network, uint8_t id,
@@ -872,7 +918,7 @@ static struct system *new_system(const struct trace_header *header,
     self->host.sim.network.kind = &self->kind;
     self->node_count = header->elect.nodes;
     self->setup = self->members.setup;
-    self->published_leader = NODE_NONE;
+    self->app_leader = NODE_NONE;
 
     self->has_work_patterns = programs_print_work(&header->programs);
     if (self->has_work_patterns)
@@ -880,7 +926,8 @@ static struct system *new_system(const struct trace_header *header,
     actions_init(&self->actions, &self->host, config);
     self->fencing.host = &self->host;
     self->logs.host = &self->host;
-    virtual_network_init(&self->network, &self->host, &self->impacts);
+    virtual_network_init(&self->network, &self->host, &self->impacts,
+                         &self->members.resolver.addresses);
     workload_init(&self->workload, &self->members, &self->network, &self->base.sink);
     startup_init(&self->startup, &self->host, &self->actions, &self->workload,
                  self->has_work_patterns ? &self->service : NULL);

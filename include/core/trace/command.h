@@ -41,6 +41,8 @@ enum command_trait {
     ENDS_FAULT = 1 << 5,      /* always ends a fault */
     NEEDS_LIVE_NODE = 1 << 6, /* has no effect on a node that is down */
     IS_IMPLICIT = 1 << 7,     /* issued automatically; reports and saved scenarios omit it */
+    /* After `kill leader`, `leader` means the node that is down; see scenario/anchor.h. */
+    FOLLOWS_STOP = 1 << 8,
 };
 
 /* Columns: symbol, keyword, shape, traits, syntax, help. */
@@ -52,7 +54,7 @@ enum command_trait {
     X(CRASH, "crash", SHAPE_NODES, NEEDS_LIVE_NODE, "crash WHO...",                                \
       "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
       "nodes it is `kill`")                                                                        \
-    X(WIPE, "wipe", SHAPE_NODES, 0, "wipe WHO...",                                                 \
+    X(WIPE, "wipe", SHAPE_NODES, FOLLOWS_STOP, "wipe WHO...",                                      \
       "the node's disk is empty at its next start; a running node continues until it is stopped")  \
     X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
       "the node restarts with its stored state, unless that was wiped")                            \

@@ -19,8 +19,11 @@ const char *node_names_validate(const char *names);
 int node_names_list_length(const char *names);
 /* Returns the name of a node.  `names` need not be valid. */
 struct short_text node_names_at(const char *names, uint8_t node);
-/* Returns the IP address of a node that sends packets, such as 10.77.0.1 for A. */
-struct short_text node_address(uint8_t node);
+/* Returns the IP address of a node that sends packets: 10.77.0.1 for A, 10.77.1.1 after its first
+ * `readdress`, and so on.  After the last generation comes the first. */
+#define NODE_ADDRESS_PREFIX "10.77."
+enum { ADDRESS_GENERATIONS = 16 };
+struct short_text node_address(uint8_t node, uint8_t generation);
 /* Appends the names of `nodes`, joined by `separator`. */
 void node_names_append(const char *names, struct node_set nodes, const char *separator,
                        struct text *out);

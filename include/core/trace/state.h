@@ -146,7 +146,9 @@ struct state {
     struct node_set hung_disks, full_disks; /* these survive a kill */
     struct node_set faulty_disks;           /* also those that are slow or fail */
     /* Effects of subject-defined faults; set by subject_trace.apply_event. */
-    struct node_set obstructed; /* nodes with some traffic blocked, until `heal` */
+    /* Nodes with some traffic blocked, or whose name does not resolve, until `heal`. */
+    struct node_set obstructed;
+    uint8_t address_generation[NODES_MAX]; /* see node_address() */
     /* Running nodes with a process that needs `revive` or `resume`. */
     struct node_set partly_down, partly_paused;
     /* The next operator procedure that earlier faults require; names no node if there is none. */

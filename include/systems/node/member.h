@@ -35,17 +35,15 @@ enum member_job {
 /* Delay before a service instance that has exited is restarted. */
 #define MEMBER_RESTART_DELAY_US US_PER_S
 /* Environment variables for the init process.  A service instance also gets its output patterns
- * (indexed by enum work_kind), and the ports and host name of its lock store. */
+ * (indexed by enum work_kind), and the ports of its lock store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
-#define MEMBER_NAMES_VARIABLE "RINGLEADER_NAMES"       /* the value of --names */
-#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR" /* the value of launcher.parent_dir */
+#define MEMBER_GENERATION_VARIABLE "RINGLEADER_GENERATION" /* see node_address() */
+#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR"     /* the value of launcher.parent_dir */
 /* The node's letter, EXTERNAL_CLIENT_NAME or APP_NAME. */
 #define MEMBER_SELF_VARIABLE "RINGLEADER_SELF"
 extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_STORE_PORTS_VARIABLE "RINGLEADER_STORE_PORTS"
-#define MEMBER_STORE_NAME_VARIABLE "RINGLEADER_STORE_NAME"
-/* The entry node: the node of the lock store to which the store's ports and host name are
- * routed. */
+/* The entry node: the node of the lock store to which the store's ports are routed. */
 #define MEMBER_ENTRY_VARIABLE "RINGLEADER_ENTRY"
 /* Set if this member may be the entry node. */
 #define MEMBER_IS_ENTRY_VARIABLE "RINGLEADER_IS_ENTRY"

@@ -157,6 +157,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
         "quorum": system.quorum_kind,
+        "fixed-addresses": system.fixed_addresses(),
         "preempts": system.preempts,
         "durable-terms": not system.has_durable_terms and "no",
         "failover": system.defines("failover_s") and whole_seconds(system.failover_s()),

@@ -4,6 +4,7 @@ The verbs `describe`, `version`, `help` and `new` run outside any node, with emp
 """
 
 import os
+import re
 import socket
 import sys
 from collections.abc import Iterable
@@ -27,6 +28,8 @@ RUN_DIR = Path("/run")  # cleared when the node goes down
 
 USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"
 HAS_CLIENTS = os.getenv("HAS_CLIENTS") != "no"  # if not, the database belongs to the user
+# The run may use `readdress`. Without --config, configure the nodes as usual for containers.
+HAS_MOVABLE_ADDRESSES = os.getenv("MOVABLE_ADDRESSES") == "yes"
 IS_SINGLE_NODE = len(NODES) == 1
 IS_EXTERNAL_CLIENT = NODE == "external"
 MEMBERS_LOCAL_FIRST = sorted(MEMBERS, key=lambda member: member != NODE)
@@ -55,12 +58,25 @@ SPARE = Marker(f"spare-{NODE}")  # the node is outside the cluster and runs no s
 
 
 def address_of(node: str) -> str:
-    return socket.gethostbyname(node)
+    """Returns the current address, even while `unresolve` hides the name from the servers. See
+    src/systems/node/resolver.h."""
+    try:
+        return socket.gethostbyname(node)
+    except socket.gaierror:
+        hosts = Path("/etc/hosts").read_text()
+        if hidden := re.search(rf"^#([\d.]+) +{re.escape(node)}$", hosts, re.MULTILINE):
+            return hidden[1]
+        raise
 
 
 def node_at(address: str) -> str | None:
-    """Returns the node that has this IP address."""
-    return next((node for node in NODES if address_of(node) == address), None)
+    """Returns the node that has this IP address, or had it before `readdress`."""
+    first = _first_generation(address)
+    return next((node for node in NODES if _first_generation(address_of(node)) == first), None)
+
+
+def _first_generation(address: str) -> str:
+    return re.sub(r"^10\.77\.\d+\.", "10.77.0.", address)
 
 
 def log(text: str) -> None:

@@ -250,9 +250,15 @@ class System(ABC):
         vote. Deadlines are extended by up to this much while a node has the role `backoff`."""
         return 0
 
+    def fixed_addresses(self) -> str:
+        """Returns why this configuration cannot survive a node's new address, as a short clause,
+        or "" if it can. With a reason, `readdress` is rejected and `reschedule` skipped."""
+        return "its adapter does not support that"
+
     def variables(self) -> Mapping[str, str]:
         """Returns the environment variables for applications and services. {host} expands to one
-        node or the proxy, {hosts} and {hosts:PORT} to all nodes, and {shared} to SHARED_DIR."""
+        node or the proxy, {hosts} and {hosts:PORT} to all nodes, and {shared} to SHARED_DIR.
+        The hosts are names if the run has movable addresses, and otherwise addresses."""
         return {}
 
     def cluster_variables(self) -> Mapping[str, str]:

@@ -302,7 +302,8 @@ const struct subcommand cmd_with = {
     .options = { with_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(NAMES) | SETTING_BIT(VOTERS) | SETTING_BIT(STATE) |
                 SETTING_BIT(TIMEOUTS) | SETTING_BIT(FAILOVER) | SETTING_BIT(WAIT_TIMEOUT) |
-                SETTING_BIT(MOVABLE_CLOCKS) | SETTING_BIT(CONFIG) | SETTINGS_OF_TOPOLOGY |
+                SETTING_BIT(MOVABLE_CLOCKS) | SETTING_BIT(MOVABLE_ADDRESSES) |
+                SETTING_BIT(LEADER_NAME_DELAY) | SETTING_BIT(CONFIG) | SETTINGS_OF_TOPOLOGY |
                 SETTINGS_OF_SERVICES | SETTING_BIT(PUBLISH) | SETTING_BIT(HOST_PORT),
     .wraps_command = true,
     .main = with_main,

@@ -22,7 +22,7 @@ static bool refers_to_earlier_target(const struct anchor *self, const struct com
     const struct command_info *info = command_info_of(command);
     if (info->completes_revive != NULL)
         return self->has_revived && info->completes_revive(command);
-    if (command->kind != COMMAND_WIPE)
+    if (!command_has_trait(command, FOLLOWS_STOP))
         return command_is_repair(command) && selectors->delay.amount == 0;
 
     struct node_set targeted = SET_EMPTY;

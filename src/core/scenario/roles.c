@@ -106,7 +106,8 @@ static uint16_t selectors_for(const struct role_tracker *self, const struct comm
     };
 
     /* A `wipe` may refer to the leader that has been killed. */
-    const bool has_no_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
+    const bool has_no_leader =
+        set_is_empty(self->leader) && !command_has_trait(command, FOLLOWS_STOP);
 
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
         const struct unresolved_args selectors = { .selectors = { choices[i] } };

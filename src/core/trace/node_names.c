@@ -36,8 +36,8 @@ struct short_text node_names_at(const char *names, uint8_t node) {
     return short_format("%.*s", (int)strcspn(names, ","), names);
 }
 
-struct short_text node_address(uint8_t node) {
-    return short_format("10.77.0.%d", node + 1);
+struct short_text node_address(uint8_t node, uint8_t generation) {
+    return short_format(NODE_ADDRESS_PREFIX "%d.%d", generation, node + 1);
 }
 
 void node_names_append(const char *names, struct node_set nodes, const char *separator,

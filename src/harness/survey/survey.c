@@ -58,6 +58,7 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     struct system_setup *setup = system_setup(&run->spec.header);
     const enum impact impact = fault->survey->expected_impact;
     setup->movable_clocks = impact == IMPACT_CLOCKS_STEPPED || request->virtualizes_clocks;
+    setup->movable_addresses |= fault->survey->moves_address;
     setup->has_reliable_disks =
         impact != IMPACT_DISK_OPS_DELAYED && impact != IMPACT_DISK_OPS_FAILED;
 

@@ -44,6 +44,7 @@ static void init_model(struct cluster_model *self, const struct trace_header *he
     /* Each row turns on what it needs. */
     self->header = *header;
     system_setup(&self->header)->movable_clocks = true;
+    system_setup(&self->header)->movable_addresses = true;
     self->roles = (struct selector_context){
         .elect = &self->header.elect,
         .leader = leader,

@@ -59,7 +59,8 @@ static void write_node(const struct control *self, uint8_t node, int64_t now_us,
     writer_put(out, "name", node_name(node));
     writer_string(out, "host",
                   has_network ? header_node_name(&self->monitor->header, node).data : NULL);
-    writer_string(out, "address", has_network ? node_address(node).data : NULL);
+    writer_string(out, "address",
+                  has_network ? node_address(node, state->address_generation[node]).data : NULL);
     writer_string(out, "role", seen->live ? role : NULL);
     writer_string(out, "state", !seen->live ? "down" : seen->paused ? "paused" : "up");
     writer_end(out);

@@ -278,7 +278,6 @@ static bool fork_forwarder(struct forwarder *self, struct forwarding *state,
 }
 
 bool forwarder_start(struct forwarder *self, struct err_info *info) {
-    self->leader = NODE_NONE;
     self->pid = 0;
     self->channel_fd = -1;
     if (self->published.count == 0 && self->host_ports.count == 0)
@@ -316,7 +315,7 @@ void forwarder_serve(struct forwarder *self) {
         return;
     }
 
-    int fd = self->leader != NODE_NONE ? connect_to(sandbox_address(self->leader).data, port) : -1;
+    int fd = self->leader.data[0] != '\0' ? connect_to(self->leader.data, port) : -1;
     (void)sandbox_send_fd(self->channel_fd, fd);
     sys_close(&fd);
 }

@@ -14,15 +14,16 @@
 #include <sys/types.h>
 
 #include "core/base/error.h"
+#include "core/base/text.h"
 #include "systems/subject/trace/port_list.h"
 
 /* The sandbox's handle.  Set the lists, and call forwarder_start() before the other functions. */
 struct forwarder {
     struct port_list published; /* each with its node_port */
     struct port_list host_ports;
-    uint8_t leader; /* where new connections to a published port go, or NODE_NONE */
-    pid_t pid;      /* 0: there are no ports, and so no process */
-    int channel_fd; /* a local socket to the process, or -1 */
+    struct short_text leader; /* the address for new connections to a published port, or "" */
+    pid_t pid;                /* 0: there are no ports, and so no process */
+    int channel_fd;           /* a local socket to the process, or -1 */
 };
 
 /* Returns ERR_USAGE if one of the ports cannot be published now, for example because it is in

@@ -50,7 +50,8 @@ static void inject_reset(struct connections *connections, uint8_t to, const uint
 }
 
 void virtual_network_init(struct virtual_network *self, struct host *host,
-                          struct impact_counter *impacts) {
+                          struct impact_counter *impacts, const struct addresses *addresses) {
+    self->addresses = addresses;
     self->host = host;
     self->impacts = impacts;
     self->node_count = host->header.elect.nodes;
@@ -257,7 +258,9 @@ static void sync_interfaces(struct virtual_network *self, const struct command *
             continue;
 
         interface->is_ifdown = is_down;
-        if (!sandbox_set_interface(interface->packet_fd, id, self->node_count, !is_down))
+        const struct sandbox_place place = { id, self->addresses->generation[id],
+                                             self->node_count };
+        if (!sandbox_set_interface(interface->packet_fd, place, !is_down))
             host_report_error(
                 self->host, id,
                 text_temp("cannot change the interface of %s: %s", node_name(id), strerror(errno)));

@@ -18,6 +18,7 @@
 #include "systems/network/external_client.h"
 #include "systems/network/traffic.h"
 #include "systems/node/impact_counter.h"
+#include "systems/subject/trace/addresses.h"
 #include "systems/subject/trace/writes.h"
 
 struct virtual_interface {
@@ -27,8 +28,9 @@ struct virtual_interface {
 };
 
 struct virtual_network {
-    struct host *host;              /* borrowed */
-    struct impact_counter *impacts; /* borrowed */
+    struct host *host;                 /* borrowed */
+    struct impact_counter *impacts;    /* borrowed */
+    const struct addresses *addresses; /* borrowed */
     uint8_t node_count;
     struct virtual_interface interfaces[SANDBOXES_MAX];
     struct traffic_sampler traffic;
@@ -40,7 +42,7 @@ struct virtual_network {
 
 /* Initializes a zeroed network with no sandboxes attached. */
 void virtual_network_init(struct virtual_network *self, struct host *host,
-                          struct impact_counter *impacts);
+                          struct impact_counter *impacts, const struct addresses *addresses);
 
 /* Sets the port labels (see traffic_init()).  Call before the first frame.  The user's application
  * is assumed to connect to the first port.  Returns ERR_USAGE if `ports` is malformed. */

@@ -23,6 +23,7 @@
 #include "systems/node/scoped_options.h"
 #include "systems/node/supervisor.h"
 #include "systems/subject/subjects.h"
+#include "systems/subject/trace/addresses.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/configuration.h"
@@ -54,20 +55,30 @@ static void append_command(struct text *out, const char *name, const char *comma
         text_appendf(out, "%s=%s%s%c", name, command, options, '\0');
 }
 
-/* Adds the addresses of `nodes`, separated by commas, each followed by `port`. */
-static void append_addresses(struct node_set nodes, const char *port, size_t length,
-                             struct text *out) {
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(nodes, i))
-            text_appendf(out, "%s%s%.*s", i > set_first(nodes) ? "," : "", sandbox_address(i).data,
-                         (int)length, port);
+/* The values of the placeholders in an adapter's variables. */
+struct placeholders {
+    const struct trace_header *header;
+    struct node_set hosts;
+    uint8_t host;
+    const char *shared_dir;
+};
+
+/* Adds the addresses of `nodes`, or their names if addresses can change, separated by commas, each
+ * followed by `port`. */
+static void append_addresses(const struct trace_header *header, struct node_set nodes,
+                             const char *port, size_t length, struct text *out) {
+    for (const char *separator = ""; !set_is_empty(nodes); separator = ",") {
+        const uint8_t node = set_pop(&nodes);
+        const struct short_text host = system_setup(header)->movable_addresses
+                                           ? header_node_name(header, node)
+                                           : node_address(node, 0);
+        text_appendf(out, "%s%s%.*s", separator, host.data, (int)length, port);
     }
 }
 
 /* Adds the variables of a list "NAME=VALUE NAME=VALUE", with {host}, {hosts}, {hosts:PORT} and
  * {shared} filled in.  A backslash quotes the next character. */
-static void append_expanded(const char *list, struct node_set store, uint8_t entry_node,
-                            const char *shared_dir, struct text *out) {
+static void append_expanded(const char *list, const struct placeholders *values, struct text *out) {
     for (const char *at = list + strspn(list, " "); *at != '\0';) {
         const size_t length = strcspn(at, "} ");
         if (*at == ' ') {
@@ -77,13 +88,14 @@ static void append_expanded(const char *list, struct node_set store, uint8_t ent
             text_append_char(out, at[1]);
             at += 2;
         } else if (text_starts_with(at, "{host}")) {
-            append_addresses(set_of(entry_node), "", 0, out);
+            append_addresses(values->header, set_of(values->host), "", 0, out);
             at += length + 1;
         } else if (text_starts_with(at, "{hosts") && at[length] == '}') {
-            append_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
+            append_addresses(values->header, values->hosts, at + strlen("{hosts"),
+                             length - strlen("{hosts"), out);
             at += length + 1;
         } else if (text_starts_with(at, "{shared}")) {
-            text_append(out, shared_dir);
+            text_append(out, values->shared_dir);
             at += length + 1;
         } else {
             text_append_char(out, *at++);
@@ -126,11 +138,12 @@ static void append_instance_variables(const struct trace_header *header,
 
     environment_append(out, MEMBER_ENTRY_VARIABLE, node_name(entry_node));
     environment_append(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
-    environment_append(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
 
     const size_t first = out->length;
-    append_expanded("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry_node, shared_dir, out);
-    append_expanded(config->variables, store, entry_node, shared_dir, out);
+    const struct placeholders values = { header, store, entry_node, shared_dir };
+    environment_append(out, "LEADER_HOST", LEADER_HOST_NAME);
+    append_expanded("STORE_HOST={host} STORE_HOSTS={hosts} ", &values, out);
+    append_expanded(config->variables, &values, out);
     append_exports(first, out);
 }
 
@@ -146,7 +159,6 @@ static void append_run_variables(const struct trace_header *header, const char *
     environment_append(out, "PYTHONUNBUFFERED", "1");
     environment_append(out, "no_proxy", "*");
     environment_append(out, "NO_PROXY", "*");
-    environment_append(out, MEMBER_NAMES_VARIABLE, header->programs.names);
     environment_append(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
 }
 
@@ -185,6 +197,8 @@ static void append_adapter_variables(const struct trace_header *header,
     const char *arguments = system_setup(header)->config_paths;
     environment_append(out, "PATH", config->path);
     environment_append(out, "HAS_CLIENTS", system_setup(header)->has_clients ? "yes" : "no");
+    environment_append(out, "MOVABLE_ADDRESSES",
+                       system_setup(header)->movable_addresses ? "yes" : "no");
     environment_append(out, "FIRST_NODE", node_name(set_first(header_system_nodes(header))));
 
     text_append(out, "CONFIG_FILES=");
@@ -208,7 +222,6 @@ void environment_append_for_node(const struct trace_header *header,
 
     environment_append(out, MEMBER_SELF_VARIABLE, node_name(node));
     append_hosts(out, "NODE", header, set_of(node));
-    environment_append(out, "IP", sandbox_address(node).data);
     append_hosts(out, "NODES", header, group);
     append_hosts(out, "PEERS", header, set_without(group, node));
     environment_append(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
@@ -253,7 +266,7 @@ void environment_append_for_external_client(const struct trace_header *header,
     const struct node_set all = set_all(header->elect.nodes);
     environment_append(out, MEMBER_SELF_VARIABLE, EXTERNAL_CLIENT_NAME);
     environment_append(out, "NODE", EXTERNAL_CLIENT_NAME);
-    environment_append(out, "IP", sandbox_address(SANDBOX_EXTERNAL).data);
+    environment_append(out, "IP", node_address(SANDBOX_EXTERNAL, 0).data);
     append_hosts(out, "NODES", header, all);
     append_hosts(out, "PEERS", header, all);
     append_hosts(out, "MEMBERS", header,

@@ -16,7 +16,8 @@ enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + REDACT_LIST_BYTES + 16
  * below, `out` must be an exact text. */
 void environment_append(struct text *out, const char *name, const char *value);
 
-/* Appends the variables of `node`.  `shared_dir` is the value of $SHARED_DIR. */
+/* Appends the variables of `node`, except those of its address.  `shared_dir` is the value of
+ * $SHARED_DIR. */
 void environment_append_for_node(const struct trace_header *header,
                                  const struct system_config *config, uint8_t node,
                                  const char *shared_dir, struct text *out);

@@ -2,7 +2,6 @@
  * and time zone do not matter. */
 #include "systems/node/log_follower.h"
 
-#include <ctype.h>
 #include <fcntl.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -10,11 +9,11 @@
 
 #include "core/base/text.h"
 #include "core/network/network.h"
+#include "core/trace/node_names.h"
 #include "runtime/program/host.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/cluster.h"
 #include "systems/node/query.h"
-#include "systems/node/sandbox.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 
@@ -31,10 +30,11 @@ static int64_t now_us(const struct log_follower *self) {
 /* ---- events ---- */
 
 static bool has_address(const char *text, uint8_t node) {
-    const struct short_text address = sandbox_address(node);
-    for (const char *at = text; (at = strstr(at, address.data)) != NULL;) {
-        at += strlen(address.data);
-        if (!isdigit((unsigned char)*at))
+    for (const char *at = text; (at = strstr(at, NODE_ADDRESS_PREFIX)) != NULL; at++) {
+        size_t length = strlen(NODE_ADDRESS_PREFIX);
+        length += strspn(at + length, "0123456789");
+        length += at[length] == '.' ? 1 + strspn(at + length + 1, "0123456789") : 0;
+        if (query_is_address_of(at, length, node))
             return true;
     }
 

@@ -26,7 +26,7 @@
  * The application's sandbox has no jobs.  It runs the application's processes (app_processes.h) and
  * optionally requests (requests.h).  It also reports `blocked` and `unblocked`, and `intermediary
  * NAME` if it finds a connection pooler.  Without --app it only holds its namespaces.
- * The request `leader` names the node for published ports (forwarder.h), or has no argument.
+ * The request `leader` gives the address for published ports (forwarder.h), or has no argument.
  */
 #include "systems/node/member.h"
 
@@ -59,6 +59,7 @@
 #include "systems/node/fence_socket.h"
 #include "systems/node/sandbox_io.h"
 #include "systems/node/mounts.h"
+#include "systems/node/resolver.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/supervisor.h"
 #include "systems/subject/trace/app.h"
@@ -634,27 +635,26 @@ static bool pop_patterns(const char *patterns[PATTERN_KINDS]) {
 
 /* Makes the store reachable at localhost.  Returns false if this sandbox is not a client of a
  * store. */
-static bool route_to_store(uint8_t node) {
+static bool route_to_store(struct sandbox_place place) {
     const char *entry = pop_variable(MEMBER_ENTRY_VARIABLE);
     if (entry[0] == '\0')
         return false;
 
-    if (!sandbox_route_to_store(node, (uint8_t)(entry[0] - 'A'),
-                                pop_variable(MEMBER_STORE_NAME_VARIABLE),
+    if (!sandbox_route_to_store(place, (uint8_t)(entry[0] - 'A'),
                                 pop_variable(MEMBER_STORE_PORTS_VARIABLE)))
         sandbox_io_report("warning cannot reach the store at localhost, only by its variables: ",
                           strerror(errno));
     return true;
 }
 
-static void prepare_instance(struct member_process *self, uint8_t node) {
+static void prepare_instance(struct member_process *self, struct sandbox_place place) {
     const char *patterns[PATTERN_KINDS];
     struct err_info info;
     self->reads_output = pop_patterns(patterns);
     if (self->reads_output && instance_output_open(&self->output, patterns, &info) != ERR_NONE)
         sandbox_io_fail("", info.text);
 
-    self->is_instance = route_to_store(node);
+    self->is_instance = route_to_store(place);
     self->output.reports_offline = true;
     self->start_due_us = TIME_NEVER;
 }
@@ -674,7 +674,7 @@ static void start_forwarder(struct forwarder *forwarder) {
         sandbox_io_fail("", info.text);
 }
 
-static void prepare_app(struct member_process *self) {
+static void prepare_app(struct member_process *self, struct sandbox_place place) {
     const char *patterns[PATTERN_KINDS], *commands[APP_PROCESSES_MAX];
     struct err_info info;
     (void)pop_patterns(patterns);
@@ -685,7 +685,7 @@ static void prepare_app(struct member_process *self) {
         sandbox_io_fail("", info.text);
 
     self->requests = (struct requests){ .command = pop_variable(MEMBER_REQUEST_VARIABLE) };
-    (void)route_to_store(SANDBOX_APP);
+    (void)route_to_store(place);
     if (!forwarder_listen_in_sandbox(&self->forwarder, &info))
         sandbox_io_fail("", info.text);
 }
@@ -742,7 +742,7 @@ static void on_request(struct member_process *self, const char *line) {
     } else if (text_equal(line, "begin")) {
         self->start_due_us = self->now_us;
     } else if (text_starts_with(line, "leader")) {
-        self->forwarder.leader = argument[0] != '\0' ? (uint8_t)(argument[1] - 'A') : NODE_NONE;
+        self->forwarder.leader = short_format("%s", argument + strspn(argument, " "));
     } else if (text_equal(line, "quiet")) {
         self->output.reports_unmatched = false;
     } else if (text_starts_with(line, "clock ")) {
@@ -999,6 +999,9 @@ void member_main(void) {
     const uint8_t node = is_external   ? SANDBOX_EXTERNAL
                          : self.is_app ? SANDBOX_APP
                                        : (uint8_t)(name[0] - 'A');
+    const struct sandbox_place place = {
+        node, (uint8_t)strtoul(pop_variable(MEMBER_GENERATION_VARIABLE), NULL, 10), nodes
+    };
 
     if (self.is_app)
         start_forwarder(&self.forwarder);
@@ -1008,7 +1011,7 @@ void member_main(void) {
     (void)control_socket_dir(control_dir);
     FILE *sockets = mounts_open_socket_list();
     /* This moves us into new namespaces, in which our next child is process 1. */
-    const int packet_fd = sandbox_open(node, nodes, as_root, &info);
+    const int packet_fd = sandbox_open(place, as_root, &info);
     if (packet_fd < 0)
         sandbox_io_fail("", info.text);
     const pid_t first = fork();
@@ -1029,7 +1032,9 @@ void member_main(void) {
     /* Die with the parent.  The exit of PID 1 kills the whole sandbox. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     mount_files(&self, dir, sockets, control_dir);
-    if (!sandbox_set_host_names(node, nodes, pop_variable(MEMBER_NAMES_VARIABLE)))
+    const char *host_name = getenv("NODE");
+    if (host_name == NULL || sethostname(host_name, strlen(host_name)) != 0 ||
+        !resolver_mount(pop_variable(RESOLVER_HOSTS_VARIABLE)))
         sandbox_io_fail("cannot set the node's host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))
         sandbox_io_fail("", info.text);
@@ -1037,9 +1042,9 @@ void member_main(void) {
         sandbox_io_fail("cannot open the fencing socket: ", strerror(errno));
     (void)sandbox_allow_low_ports(); /* on failure, a server that needs such a port reports it */
     if (self.is_app)
-        prepare_app(&self);
+        prepare_app(&self, place);
     else
-        prepare_instance(&self, node);
+        prepare_instance(&self, place);
     self.intercepts_disk =
         pop_variable(MEMBER_RELIABLE_DISK_VARIABLE)[0] == '\0' || self.reads_output;
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')

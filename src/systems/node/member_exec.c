@@ -19,6 +19,7 @@
 #include "systems/clock/member_clock.h"
 #include "systems/node/foreground.h"
 #include "systems/node/member.h"
+#include "systems/node/resolver.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/sandbox_io.h"
 #include "systems/subject/trace/app.h"
@@ -266,15 +267,15 @@ static void add_own_dir_to_path(void) {
 static enum err run_on_app_host(const struct control_call *call, pid_t member, char *const *command,
                                 struct exec_result *out, struct err_info *info) {
     struct foreground foreground;
-    struct text names = text_local(4096);
-    char dir[CONTROL_PATH_BYTES];
+    struct text names = text_local(4096), hosts_path = text_local(RESOLVER_PATH_BYTES);
+    read_variable(member, RESOLVER_HOSTS_VARIABLE, &hosts_path);
     read_variable(member, MEMBER_EXPORTS_VARIABLE, &names);
     import_variables(member, names.data);
     add_own_dir_to_path();
     (void)setenv(CONTROL_RUN_VARIABLE, text_temp("%ld", call->id), 1);
 
-    const bool has_entered = control_socket_dir(dir) && foreground_prepare(&foreground) &&
-                             sandbox_enter_network(member, dir);
+    const bool has_entered = foreground_prepare(&foreground) && sandbox_enter_network(member) &&
+                             resolver_mount(hosts_path.data);
     const pid_t pid = has_entered ? fork() : -1;
     if (pid < 0)
         return err_describe(info, ERR_UNSUPPORTED, "cannot enter the application's host: %s",

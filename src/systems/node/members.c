@@ -22,6 +22,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
+#include "core/trace/node_names.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
@@ -54,6 +55,8 @@ void members_init(struct members *self, struct host *host, const struct trace_he
     self->setup = system_setup(&host->header);
     self->node_count = header->elect.nodes;
     self->config = *config;
+    self->resolver =
+        (struct resolver){ &host->header, self->config.store_name, .leader = NODE_NONE };
     self->exec_pipe[0] = -1;
     self->exec_pipe[1] = -1;
     self->external = (struct process){ .stdin_fd = -1, .stdout_fd = -1 };
@@ -77,7 +80,18 @@ enum err members_create_shared_dir(struct members *self, struct err_info *info) 
         return err_describe(info, ERR_WRITE, "cannot create %s: %s", self->shared_dir,
                             strerror(errno));
 
+    char dir[sizeof self->resolver.dir];
+    ENSURE(text_format_exact(dir, sizeof dir, "%s.etc", self->shared_dir));
+    if (!resolver_open(&self->resolver, dir))
+        return err_describe(info, ERR_WRITE, "cannot write to %s: %s", dir, strerror(errno));
+
     return ERR_NONE;
+}
+
+void members_update_hosts(struct members *self) {
+    if (!resolver_write(&self->resolver))
+        host_report_error(self->host, NODE_NONE,
+                          text_temp("cannot update the nodes' /etc/hosts: %s", strerror(errno)));
 }
 
 enum err members_save_logs(struct members *self, struct err_info *info) {
@@ -112,6 +126,17 @@ void members_send(struct members *self, uint8_t id, const char *line) {
 
 /* ---- starting and terminating ---- */
 
+static void append_network_variables(const struct members *self, uint8_t id, struct text *out) {
+    const uint8_t generation = id < self->node_count ? self->resolver.addresses.generation[id] : 0;
+    char hosts_path[RESOLVER_PATH_BYTES];
+    resolver_hosts_path(&self->resolver, id, hosts_path);
+
+    environment_append(out, RESOLVER_HOSTS_VARIABLE, hosts_path);
+    environment_append(out, MEMBER_GENERATION_VARIABLE, text_temp("%u", generation));
+    if (id < self->node_count)
+        environment_append(out, "IP", node_address(id, generation).data);
+}
+
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info) {
     struct process *process = members_process(self, id);
     struct text variables = text_local_exact(ENVIRONMENT_BYTES);
@@ -120,11 +145,12 @@ enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct 
         environment_append_for_external_client(&self->host->header, &self->config, self->shared_dir,
                                                &variables);
     else if (id == EXTERNAL_APP)
-        environment_append_for_app(&self->host->header, &self->config, self->app_entry_node,
-                                   self->shared_dir, &variables);
+        environment_append_for_app(&self->host->header, &self->config,
+                                   self->resolver.app_entry_node, self->shared_dir, &variables);
     else
         environment_append_for_node(&self->host->header, &self->config, id, self->shared_dir,
                                     &variables);
+    append_network_variables(self, id, &variables);
     environment_append(&variables, "RINGLEADER_DIR", self->host->launcher->dir);
     environment_append(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_dir);
     environment_append(&variables, MEMBER_EXEC_PIPE_VARIABLE, text_temp("%d", self->exec_pipe[1]));

@@ -18,6 +18,7 @@
 #include "runtime/program/process.h"
 #include "systems/network/external_client.h"
 #include "systems/node/config.h"
+#include "systems/node/resolver.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
@@ -38,8 +39,7 @@ struct members {
     int exec_pipe[2];        /* `ringleader exec` writes a struct member_exec_notice into it */
     struct process external; /* pid is 0 if there is no external client */
     struct process app;
-    /* The node that {host} names for the application; the caller sets it before the start. */
-    uint8_t app_entry_node;
+    struct resolver resolver;
     struct member_state requested[SANDBOXES_MAX];
 };
 
@@ -50,8 +50,11 @@ void members_init(struct members *self, struct host *host, const struct trace_he
 /* Creates the pipe for `ringleader exec`.  Fails with ERR_NO_FD. */
 enum err members_open_exec_pipe(struct members *self, struct err_info *info);
 
-/* Creates the directory that all members share.  Fails with ERR_WRITE. */
+/* Creates the directory that all members share, and their hosts files.  Fails with ERR_WRITE. */
 enum err members_create_shared_dir(struct members *self, struct err_info *info);
+
+/* Rewrites the hosts files after a change to `resolver`.  A failure becomes an error event. */
+void members_update_hosts(struct members *self);
 
 /* If the logs are to be saved, redirects each member's stderr to a file in the log directory.
  * Fails with ERR_WRITE. */

@@ -78,7 +78,9 @@ enum err probe_movable_clocks(struct launcher *launcher, struct err_info *info) 
     if (self == NULL)
         return cluster_out_of_memory_error(info);
 
-    const enum err err = members_start(&self->members, 0, &self->packet_fd, info);
+    enum err err = members_create_shared_dir(&self->members, info);
+    if (err == ERR_NONE)
+        err = members_start(&self->members, 0, &self->packet_fd, info);
     free_member(self);
     return err;
 }

@@ -10,18 +10,28 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/leaders.h"
+#include "core/trace/node_names.h"
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
-#include "systems/node/sandbox.h"
 #include "systems/subject/trace/setup.h"
+
+bool query_is_address_of(const char *text, size_t length, uint8_t node) {
+    for (uint8_t generation = 0; generation < ADDRESS_GENERATIONS; generation++) {
+        const struct short_text address = node_address(node, generation);
+        if (strlen(address.data) == length && memcmp(text, address.data, length) == 0)
+            return true;
+    }
+
+    return false;
+}
 
 uint8_t query_find_node(const struct host *host, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
         if (strcasecmp(word, header_node_name(&host->header, id).data) == 0 ||
-            text_equal(word, sandbox_address(id).data))
+            query_is_address_of(word, strlen(word), id))
             return id;
     }
 

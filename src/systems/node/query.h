@@ -8,6 +8,9 @@
 #include "core/base/text.h"
 #include "runtime/program/host.h"
 
+/* Returns true if text[0..length) is an address of `node`, of any generation. */
+bool query_is_address_of(const char *text, size_t length, uint8_t node);
+
 /* Returns the node whose name or address is `word`, or NODE_NONE.  Strips a port from `word` in
  * place. */
 uint8_t query_find_node(const struct host *host, char *word);

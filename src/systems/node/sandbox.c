@@ -14,14 +14,11 @@
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
-#include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/node_names.h"
 #include "runtime/threads/sys.h"
 #include "systems/network/netlink.h"
-#include "systems/subject/trace/app.h"
-#include "systems/subject/trace/writes.h"
 
 #ifdef __linux__
 #include <arpa/inet.h>
@@ -29,6 +26,7 @@
 #include <limits.h>
 #include <net/if.h>
 #include <net/if_arp.h>
+#include <net/route.h>
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
@@ -230,13 +228,7 @@ bool sandbox_mount_own_proc(void) {
            mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) == 0;
 }
 
-bool sandbox_enter_network(pid_t opener, const char *mount_point) {
-    char hosts[4096], source[64], copy[PATH_MAX];
-    ENSURE(text_format_exact(source, sizeof source, "/proc/%ld/root/etc/hosts", (long)opener));
-    if (!sys_read_file(source, hosts, sizeof hosts) ||
-        !text_format_exact(copy, sizeof copy, "%s/hosts", mount_point))
-        return false;
-
+bool sandbox_enter_network(pid_t opener) {
     /* A process that is privileged already stays outside, from where it can enter the nodes. */
     if (!is_privileged()) {
         save_privileges();
@@ -244,14 +236,7 @@ bool sandbox_enter_network(pid_t opener, const char *mount_point) {
             return false;
     }
 
-    if (!join_namespace(opener, "net") || !join_namespace(opener, "uts") || !unshare_mounts())
-        return false;
-
-    /* A file of another mount namespace cannot be mounted, hence the copy.  It must not be deleted,
-     * or nothing could be mounted over it later, so it lies in a file system of its own. */
-    return mount("tmpfs", mount_point, "tmpfs", MS_NOSUID | MS_NODEV, NULL) == 0 &&
-           write_file(copy, hosts) && mount(copy, "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
-           umount2(mount_point, MNT_DETACH) == 0;
+    return join_namespace(opener, "net") && join_namespace(opener, "uts") && unshare_mounts();
 }
 
 /* ---- the network ------------------------------------------------------------------------ */
@@ -297,35 +282,50 @@ static bool configure(int fd, const char *name, unsigned request, struct ifreq v
     return ioctl(fd, request, &value) == 0;
 }
 
-static bool add_neighbor(int fd, uint8_t other) {
-    struct arpreq entry = { .arp_pa = address(sandbox_address(other).data),
+static bool add_neighbor(int fd, uint8_t other, uint8_t generation) {
+    struct arpreq entry = { .arp_pa = address(node_address(other, generation).data),
                             .arp_ha = hardware_address(other),
                             .arp_flags = ATF_COM | ATF_PERM };
     text_copy(entry.arp_dev, sizeof entry.arp_dev, interface);
     return ioctl(fd, SIOCSARP, &entry) == 0;
 }
 
-/* Adds permanent ARP entries for all other sandboxes.  ARP needs both directions, so it would turn
- * a one-way cut into a full one. */
-static bool add_neighbors(int fd, uint8_t node, uint8_t node_count) {
-    bool ok =
-        node >= node_count || (add_neighbor(fd, SANDBOX_EXTERNAL) && add_neighbor(fd, SANDBOX_APP));
-    for (uint8_t other = 0; ok && other < node_count; other++)
-        ok = other == node || add_neighbor(fd, other);
+/* Adds permanent ARP entries for all addresses that the sandboxes can have.  ARP needs both
+ * directions, so it would turn a one-way cut into a full one.  It would also report an address that
+ * a node has left as unreachable.  Now the node gets such packets, and drops them in silence. */
+static bool add_neighbors(int fd, struct sandbox_place place) {
+    bool ok = place.node >= place.node_count ||
+              (add_neighbor(fd, SANDBOX_EXTERNAL, 0) && add_neighbor(fd, SANDBOX_APP, 0));
+    for (uint8_t other = 0; other < place.node_count; other++) {
+        for (uint8_t generation = 0; ok && generation < ADDRESS_GENERATIONS; generation++)
+            ok = (other == place.node && generation == place.generation) ||
+                 add_neighbor(fd, other, generation);
+    }
+
     return ok;
 }
 
-static bool configure_interfaces(int fd, uint8_t node, uint8_t node_count) {
+/* Each generation of addresses is a /24.  This route puts them all on the same link. */
+static bool add_cluster_route(int fd) {
+    struct rtentry route = { .rt_dst = address(NODE_ADDRESS_PREFIX "0.0"),
+                             .rt_genmask = address("255.255.0.0"),
+                             .rt_flags = RTF_UP,
+                             .rt_dev = (char[]){ "eth0" } };
+    return ioctl(fd, SIOCADDRT, &route) == 0;
+}
+
+static bool configure_interfaces(int fd, struct sandbox_place place) {
     /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
     /* The peer only carries frames, so it must not reply to ARP. */
-    const struct ifreq node_address = { .ifr_addr = address(sandbox_address(node).data) },
+    const struct ifreq own = { .ifr_addr =
+                                   address(node_address(place.node, place.generation).data) },
                        mask = { .ifr_addr = address("255.255.255.0") },
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
                        quiet = { .ifr_flags = IFF_UP | IFF_NOARP };
     bool ok = configure(fd, "lo", SIOCSIFFLAGS, up) &&
               configure(fd, veth_peer, SIOCSIFFLAGS, quiet) &&
-              configure(fd, interface, SIOCSIFADDR, node_address) &&
+              configure(fd, interface, SIOCSIFADDR, own) &&
               configure(fd, interface, SIOCSIFNETMASK, mask) &&
               configure(fd, interface, SIOCSIFFLAGS, up);
 
@@ -334,7 +334,7 @@ static bool configure_interfaces(int fd, uint8_t node, uint8_t node_count) {
         ok = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
 
-    return ok && add_neighbors(fd, node, node_count);
+    return ok && add_cluster_route(fd) && add_neighbors(fd, place);
 }
 
 bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
@@ -361,10 +361,10 @@ static void use_private_tcp_table(void) {
 }
 
 /* Sets up the sandbox's network, without IPv6.  Returns the packet socket, or -1. */
-static int open_network(uint8_t node, uint8_t node_count) {
+static int open_network(struct sandbox_place place) {
     (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
     const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (fd < 0 || !make_interfaces(node) || !configure_interfaces(fd, node, node_count))
+    if (fd < 0 || !make_interfaces(place.node) || !configure_interfaces(fd, place))
         return -1;
 
     close(fd);
@@ -380,7 +380,7 @@ static int open_network(uint8_t node, uint8_t node_count) {
     return packet_fd;
 }
 
-int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info *info) {
+int sandbox_open(struct sandbox_place place, bool as_root, struct err_info *info) {
     const char *advice = sandbox_permission_advice();
     /* Private mounts keep what we mount later from showing outside the sandbox. */
     const bool is_created =
@@ -390,7 +390,7 @@ int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info
         use_private_tcp_table();
     }
 
-    const int packet_fd = is_created ? open_network(node, node_count) : -1;
+    const int packet_fd = is_created ? open_network(place) : -1;
     if (packet_fd >= 0)
         return packet_fd;
     /* The kernel returns EOPNOTSUPP if veth is unavailable, and ENOSPC at a namespace limit. */
@@ -409,10 +409,10 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     return configure(packet_fd, veth_peer, SIOCSIFFLAGS, peer);
 }
 
-bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up) {
+bool sandbox_set_interface(int packet_fd, struct sandbox_place place, bool is_up) {
     const struct ifreq none = { .ifr_addr = address("0.0.0.0") };
     if (is_up)
-        return configure_interfaces(packet_fd, node, node_count);
+        return configure_interfaces(packet_fd, place);
 
     /* Each request removes the first address, and a second one may then take its place. */
     bool ok = configure(packet_fd, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
@@ -460,14 +460,15 @@ static bool change_rule(uint16_t type, uint32_t priority, uint8_t table, uint16_
     return netlink_send(&request);
 }
 
-/* Adds the only route of STORE_TABLE: via the store, from our own address. */
-static bool add_store_route(uint8_t node, uint8_t store) {
+/* Adds the only route of STORE_TABLE: via the store, from our own address.  The gateway only
+ * selects the MAC address, so any of the store's addresses will do. */
+static bool add_store_route(struct sandbox_place place, uint8_t store) {
     const struct rtmsg route = { .rtm_family = AF_INET,
                                  .rtm_table = STORE_TABLE,
                                  .rtm_protocol = RTPROT_STATIC,
                                  .rtm_type = RTN_UNICAST };
-    const in_addr_t gateway = inet_addr(sandbox_address(store).data);
-    const in_addr_t source = inet_addr(sandbox_address(node).data);
+    const in_addr_t gateway = inet_addr(node_address(store, 0).data);
+    const in_addr_t source = inet_addr(node_address(place.node, place.generation).data);
     struct netlink_request request;
     netlink_begin(&request, RTM_NEWROUTE, NLM_F_CREATE, &route, sizeof route);
     netlink_add(&request, RTA_GATEWAY, &gateway, sizeof gateway);
@@ -475,12 +476,9 @@ static bool add_store_route(uint8_t node, uint8_t store) {
     return netlink_send(&request);
 }
 
-bool sandbox_route_to_store(uint8_t node, uint8_t store_node, const char *name, const char *ports) {
-    (void)write_file("/run/hosts",
-                     text_temp("%s store %s\n", sandbox_address(store_node).data, name));
-
+bool sandbox_route_to_store(struct sandbox_place place, uint8_t store_node, const char *ports) {
     /* The table of local addresses comes before all rules, unless it is moved. */
-    bool ok = sandbox_allow_localhost() && add_store_route(node, store_node) &&
+    bool ok = sandbox_allow_localhost() && add_store_route(place, store_node) &&
               change_rule(RTM_NEWRULE, LOCAL_PRIORITY, RT_TABLE_LOCAL, 0) &&
               change_rule(RTM_DELRULE, 0, RT_TABLE_LOCAL, 0);
 
@@ -525,29 +523,6 @@ void sandbox_prefer_local_listeners(void) {
     release_ports_in("/proc/net/tcp");
     release_ports_in("/proc/net/tcp6");
 }
-
-/* ---- host names ------------------------------------------------------------------------- */
-
-static bool write_hosts(uint8_t node_count, const char *names) {
-    struct text lines = text_local(400 + NODE_NAMES_BYTES);
-    text_append(&lines, "127.0.0.1 localhost\n");
-    for (uint8_t node = 0; node < node_count; node++)
-        text_appendf(&lines, "%s %s\n", sandbox_address(node).data,
-                     node_names_at(names, node).data);
-    text_appendf(&lines, "%s " EXTERNAL_CLIENT_NAME "\n", sandbox_address(SANDBOX_EXTERNAL).data);
-    text_appendf(&lines, "%s " APP_NAME "\n", sandbox_address(SANDBOX_APP).data);
-    return write_file("/run/hosts", lines.data);
-}
-
-bool sandbox_set_host_names(uint8_t node, uint8_t node_count, const char *names) {
-    const struct short_text node_host_name = node_names_at(names, node < node_count ? node : 0);
-    const char *name = node == SANDBOX_EXTERNAL ? EXTERNAL_CLIENT_NAME
-                       : node == SANDBOX_APP    ? APP_NAME
-                                                : node_host_name.data;
-    return write_hosts(node_count, names) &&
-           mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
-           sethostname(name, strlen(name)) == 0;
-}
 #else
 bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
                         struct ethernet_frame *out) {
@@ -568,18 +543,13 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     return false;
 }
 
-bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up) {
+bool sandbox_set_interface(int packet_fd, struct sandbox_place place, bool is_up) {
     (void)packet_fd;
-    (void)node;
-    (void)node_count;
+    (void)place;
     (void)is_up;
     return false;
 }
 #endif
-
-struct short_text sandbox_address(uint8_t node) {
-    return node_address(node);
-}
 
 /* A message over a local socket, with space for descriptors. */
 struct fd_message {

@@ -19,14 +19,18 @@ enum { SANDBOX_APP = 100 };        /* node number of the user's application */
 
 enum { SANDBOX_FRAME_BYTES = 14 + SANDBOX_MTU_BYTES }; /* with the Ethernet header */
 
+/* A sandbox's place in the network.  Its MAC address ends with the same number as its IP address,
+ * and never changes. */
+struct sandbox_place {
+    uint8_t node;       /* or SANDBOX_EXTERNAL, or SANDBOX_APP */
+    uint8_t generation; /* see node_address() */
+    uint8_t node_count; /* of the cluster */
+};
+
 struct ethernet_frame {
     const uint8_t *data;
     size_t length;
 };
-
-/* Returns the IP address of a node, such as 10.77.0.1 for A, or of SANDBOX_EXTERNAL.  The MAC
- * address ends with the same number. */
-struct short_text sandbox_address(uint8_t node);
 
 /* Reads the next frame that a sandbox has sent.  Returns false if there is none. */
 bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
@@ -44,23 +48,19 @@ static inline bool sandbox_frame_is_for(const uint8_t *frame, uint8_t node) {
 /* Moves this process into a new sandbox, in which its next child is the init process.  With
  * `as_root` it becomes user 0 there.  Returns the non-blocking packet socket, or -1 with the error
  * and advice in *info. */
-int sandbox_open(uint8_t node, uint8_t node_count, bool as_root, struct err_info *info);
+int sandbox_open(struct sandbox_place place, bool as_root, struct err_info *info);
 /* Returns advice for when the kernel denies a sandbox.  Call before creating one, because a new
  * namespace shows different settings. */
 const char *sandbox_permission_advice(void);
-/* Sets the host name and /etc/hosts from the value of --names.  Call in the init process, after
- * mounts_setup().  This function and the bool functions below return false and set errno on
- * failure. */
-bool sandbox_set_host_names(uint8_t node, uint8_t node_count, const char *names);
-/* Lets any user in the sandbox listen on any port, as a proxy does on 80 or 443. */
+/* Lets any user in the sandbox listen on any port, as a proxy does on 80 or 443.  This function and
+ * the bool functions below return false and set errno on failure. */
 bool sandbox_allow_low_ports(void);
 /* Lets a node of a lock store accept the packets that service instances send to 127.0.0.1.  Call
- * this and the next function after sandbox_set_host_names(). */
+ * this and the next function in the init process, after mounts_setup(). */
 bool sandbox_allow_localhost(void);
-/* Connects a service instance to its lock store.  The host names "store" and `name` (may be "")
- * resolve to store_node.  TCP connections to 127.0.0.1 on `ports` are routed to store_node too.
- * `ports` is a list such as "6379=redis 26379=redis". */
-bool sandbox_route_to_store(uint8_t node, uint8_t store_node, const char *name, const char *ports);
+/* Routes a service instance's TCP connections to 127.0.0.1 on `ports` to store_node.  `ports` is a
+ * list such as "6379=redis 26379=redis". */
+bool sandbox_route_to_store(struct sandbox_place place, uint8_t store_node, const char *ports);
 /* Permanently undoes sandbox_route_to_store() for each port on which a process in this sandbox now
  * listens. */
 void sandbox_prefer_local_listeners(void);
@@ -69,14 +69,14 @@ void sandbox_prefer_local_listeners(void);
 bool sandbox_set_carrier(int packet_fd, bool has_carrier);
 /* Takes the interface down and removes its addresses, or restores its initial configuration.  Call
  * from outside the sandbox. */
-bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t node_count, bool is_up);
+bool sandbox_set_interface(int packet_fd, struct sandbox_place place, bool is_up);
 /* Enters the sandbox opened by the process `opener`.  Only children join its PID namespace.  Keeps
  * the working directory if it exists there. */
 bool sandbox_enter(pid_t opener);
 
-/* Enters only the network of that sandbox, with its host name and /etc/hosts.  The process keeps
- * the machine's files and processes.  `mount_point` is any directory; it is covered briefly. */
-bool sandbox_enter_network(pid_t opener, const char *mount_point);
+/* Enters only the network of that sandbox, with its host name.  The process keeps the machine's
+ * files and processes, but has its own mounts, for resolver_mount(). */
+bool sandbox_enter_network(pid_t opener);
 /* Puts all future children into a new PID namespace.  The first child is its init process, whose
  * exit kills the others.  Returns false with the error and advice in *info. */
 bool sandbox_contain_children(struct err_info *info);

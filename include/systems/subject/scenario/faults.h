@@ -49,6 +49,7 @@ struct fault_survey {
     const char *clock_jump; /* a duration such as "90s" */
     bool is_total_outage;   /* no system can stay available, so the row has no failover phase */
     bool moves_leader;      /* the leader must change */
+    bool moves_address;     /* the row needs the setting `movable-addresses` */
 };
 
 /* Returns true if the row needs the action `upgrade`. */

@@ -21,6 +21,9 @@ enum system_command_kind {
     SYSTEM_COMMAND_BLOCK,
     SYSTEM_COMMAND_UNBLOCK,
     SYSTEM_COMMAND_RESET,
+    SYSTEM_COMMAND_UNRESOLVE,
+    SYSTEM_COMMAND_RESOLVE,
+    SYSTEM_COMMAND_READDRESS,
     SYSTEM_COMMAND_READ,
     SYSTEM_COMMAND_SEARCH_LOG,
     SYSTEM_COMMAND_COMPARE,
@@ -82,6 +85,11 @@ static inline enum component command_component(const struct command *command) {
 static inline bool command_changes_firewall(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_BLOCK || kind == SYSTEM_COMMAND_UNBLOCK;
+}
+static inline bool command_changes_addresses(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_UNRESOLVE || kind == SYSTEM_COMMAND_RESOLVE ||
+           kind == SYSTEM_COMMAND_READDRESS;
 }
 /* Returns true if the command compares the data of the cluster's members.  See
  * systems/subject/trace/health.h. */

@@ -157,7 +157,13 @@ struct system_setup {
     /* Run the nodes under ptrace, so that the `clock` command works.  Implied by a scenario that
      * uses `clock`. */
     bool movable_clocks;
-    bool has_reliable_disks; /* the run injects no disk fault; not in the trace */
+    /* The adapter configures the nodes as for containers, and variables have host names instead of
+     * addresses, so that `readdress` works.  Implied by a scenario that uses `readdress`. */
+    bool movable_addresses;
+    /* Why the configuration cannot survive `readdress`, or "" if it can. */
+    char fixed_addresses[160];
+    int64_t leader_name_delay_us; /* from a change of leader until LEADER_HOST_NAME follows */
+    bool has_reliable_disks;      /* the run injects no disk fault; not in the trace */
     /* The actions that accept a target node, and those that require one. */
     char optional_target_actions[ACTION_LIST_BYTES], required_target_actions[ACTION_LIST_BYTES];
     /* The actions that the `survey` command runs before and after a fault; see

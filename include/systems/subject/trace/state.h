@@ -9,6 +9,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/addresses.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/failure_context.h"
@@ -50,6 +51,7 @@ struct system_state {
 
     struct availability store; /* leaders and failovers of a service's lock store */
     struct system_node_state node[NODES_MAX];
+    struct addresses addresses;
     /* Added by the `block` command; state.obstructed holds their nodes. */
     struct packet_rules packet_rules;
     bool had_firewall_rule;

@@ -26,6 +26,7 @@ void sandbox_customize_phrases(struct report_phrases *phrases) {
     meaning[SETTING_CONFIG] = "The tester's own configuration files.";
     meaning[SETTING_HOP] = "The delay that the test bench added to each packet.";
     meaning[SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.";
+    meaning[SETTING_MOVABLE_ADDRESSES] = "The nodes were configured for addresses that can change.";
     meaning[SETTING_SWITCHOVER_FIRST] =
         "Whether the first node was asked to hand over leadership before the clients started.";
 
@@ -66,6 +67,9 @@ static const char *const effects[SYSTEM_COMMAND_NONE] = {
     [SYSTEM_COMMAND_CALL] = "received a request to run this action of the system's adapter",
     [SYSTEM_COMMAND_BLOCK] = "got a firewall rule that blocked these packets",
     [SYSTEM_COMMAND_UNBLOCK] = "had this firewall rule removed",
+    [SYSTEM_COMMAND_UNRESOLVE] = "could no longer be found by host name",
+    [SYSTEM_COMMAND_RESOLVE] = "could be found by host name again",
+    [SYSTEM_COMMAND_READDRESS] = "had a new IP address assigned for the next start",
 };
 
 void sandbox_describe_command(const struct command *command, const struct command_context *context,
@@ -88,6 +92,9 @@ void sandbox_describe_command(const struct command *command, const struct comman
         break;
     case SYSTEM_COMMAND_BLOCK:
     case SYSTEM_COMMAND_UNBLOCK:
+    case SYSTEM_COMMAND_UNRESOLVE:
+    case SYSTEM_COMMAND_RESOLVE:
+    case SYSTEM_COMMAND_READDRESS:
         caption_append_effect(command->nodes, context->leader, effects[kind], out);
         break;
     case SYSTEM_COMMAND_NONE:

@@ -170,6 +170,23 @@ static bool needs_replicas(const struct command *command) {
     return command_action(command) != NULL && text_equal(command_action(command), VERB_RESIGN);
 }
 
+static bool check_readdress(const struct statement *statement, const struct trace_header *run,
+                            struct statement_error *error) {
+    const struct system_setup *setup = system_setup(run);
+    const bool may_select_system_node =
+        !programs_are_service(&run->programs) ||
+        selectors_in_use(&statement->selectors, SELECTORS_STORE | 1u << SELECTOR_ALL) ||
+        !set_is_empty(set_intersect(statement->command.nodes, header_store_nodes(run)));
+    if (setup->fixed_addresses[0] != '\0' && may_select_system_node)
+        return statement_fail(error, 1, "no node can change its address: %s",
+                              setup->fixed_addresses);
+
+    return setup->movable_addresses ||
+           statement_fail(error, 1,
+                          "`readdress` needs --set movable-addresses, or "
+                          "`:movable-addresses` in the dashboard");
+}
+
 static bool validate_system_statement(const struct statement *statement,
                                       const struct trace_header *run,
                                       struct statement_error *error) {
@@ -182,6 +199,8 @@ static bool validate_system_statement(const struct statement *statement,
     if (needs_clients(statement) && !setup->has_clients)
         return statement_fail(error, 1,
                               "this run has no clients (--client), so try `expect ready`");
+    if (system_command_kind(command) == SYSTEM_COMMAND_READDRESS)
+        return check_readdress(statement, run, error);
     if (command_targets_component(command))
         return check_component(setup, command, error);
     if (command_action(command) != NULL)

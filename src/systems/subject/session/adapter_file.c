@@ -91,7 +91,7 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
         "settings",       "check-options",   "client-timeout",   "stores-data",
         "durable-terms",  "detector",        "detector-timeout", "replica",
         "failover-retry", "quorum",          "preempts",         "cost",
-        "replica-status"
+        "replica-status", "fixed-addresses"
     };
     static bool has_warned;
     if (has_warned || file->is_class)
@@ -551,6 +551,8 @@ static enum err read_advice(const struct adapter_file *file, bool is_store,
 static void read_configuration(const struct adapter_file *file, struct system_setup *setup) {
     static const char *const keys[CHANGE_KIND_COUNT] = { "replaced", "dropped" };
     setup->reports_settings = text_equal(adapter_file_value(file, "settings"), "yes");
+    text_copy(setup->fixed_addresses, sizeof setup->fixed_addresses,
+              adapter_file_value(file, "fixed-addresses"));
     setup->changes = (struct config_changes){ .omitted_count = 0 };
 
     for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++) {

@@ -68,9 +68,9 @@ static bool service_matches(const struct settings *settings) {
 /* ---- setup ---- */
 
 /* Returns true if the scenario has a `clock` command.  `scenario` may be NULL. */
-static bool steps_clock(const struct scenario *scenario) {
+static bool has_command(const struct scenario *scenario, const struct command_info *wanted) {
     for (int i = 0; scenario != NULL && i < scenario->count; i++) {
-        if (scenario->line[i].statement.command.kind == COMMAND_CLOCK)
+        if (command_info_of(&scenario->line[i].statement.command) == wanted)
             return true;
     }
 
@@ -143,7 +143,9 @@ static void check_machine(const struct run_draft *draft) {
 static void apply_shared_defaults(struct run_draft *draft) {
     struct system_setup *setup = system_setup(&draft->settings);
     setup->counts_impacts = true;
-    setup->movable_clocks |= steps_clock(draft->scenario);
+    setup->movable_clocks |= has_command(draft->scenario, &command_info[COMMAND_CLOCK]);
+    setup->movable_addresses |=
+        has_command(draft->scenario, &system_commands[SYSTEM_COMMAND_READDRESS]);
 
     timers_from_failover(setup->failover_us, &draft->settings.timers);
 

@@ -254,6 +254,16 @@ static const struct setting_info rows[] = {
                          SETUP_MEMBER(host_ports), .is_option = true, .heading = HEADING_APP,
                          .read = read_host_ports, .print = print_host_ports,
                          .unsupported_message = PORT_IN_FILE },
+    [ROW(MOVABLE_ADDRESSES)] = { "movable-addresses", "",
+                                 "configure the nodes as for containers, so that `readdress` works "
+                                 "in `with` and the dashboard",
+                                 VALUE_FLAG, SETUP_MEMBER(movable_addresses),
+                                 .heading = HEADING_SYSTEM },
+    [ROW(
+        LEADER_NAME_DELAY)] = { "leader-name-delay", "DUR",
+                                "how long $LEADER_HOST still names the old leader after a failover",
+                                VALUE_TIMER, SETUP_MEMBER(leader_name_delay_us),
+                                .heading = HEADING_APP },
     { .name = NULL },
 };
 
@@ -311,6 +321,7 @@ static void append_default(enum setting setting, bool is_replaced, struct text *
         break;
     case SETTING_MAX_LOST_JOBS:
     case SETTING_MAX_DUPLICATE_JOBS:
+    case SETTING_LEADER_NAME_DELAY:
         text_append(out, " 0");
         break;
     case SETTING_JOB_TIMEOUT:

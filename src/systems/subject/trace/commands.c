@@ -152,6 +152,27 @@ const struct command_info system_commands[] = {
         .unsupported_text = "only real systems have TCP connections to reset; `cut` makes a link "
                             "fail",
     },
+    [SYSTEM_COMMAND_UNRESOLVE] = {
+        .keyword = "unresolve",
+        .syntax = "unresolve WHO...",
+        .help = "the node's host name stops resolving on all other hosts, until `resolve` or `heal`",
+        .shape = SHAPE_NODES,
+        .traits = FOLLOWS_STOP,
+    },
+    [SYSTEM_COMMAND_RESOLVE] = {
+        .keyword = "resolve",
+        .syntax = "resolve WHO...",
+        .help = "the node's host name resolves again",
+        .shape = SHAPE_NODES,
+        .traits = ENDS_FAULT,
+    },
+    [SYSTEM_COMMAND_READDRESS] = {
+        .keyword = "readdress",
+        .syntax = "readdress WHO...",
+        .help = "the node has a new IP address at its next start, and its old one is silent",
+        .shape = SHAPE_NODES,
+        .traits = FOLLOWS_STOP,
+    },
     [SYSTEM_COMMAND_READ] = {
         .keyword = "read",
         .syntax = "read",

@@ -78,7 +78,9 @@ static void on_command(struct state *state, const struct command *command) {
         system->node[i].is_powered_on_by_peer &= !set_has(command->nodes, i);
 
     (void)packet_rules_apply_command(&system->packet_rules, command);
-    state->obstructed = packet_rules_nodes(&system->packet_rules);
+    (void)addresses_apply_command(&system->addresses, command);
+    state->obstructed =
+        set_union(packet_rules_nodes(&system->packet_rules), system->addresses.unresolved);
     system->had_firewall_rule |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
 
     if (command->kind == COMMAND_WIPE && system->has_store &&
@@ -119,6 +121,10 @@ static void on_node(struct state *state, const struct event *event) {
     struct system_node_state *system_node = &system_state(state)->node[event->node];
     const struct system_event *payload = system_event(event);
     const enum system_event_kind kind = system_event_kind(event);
+
+    struct addresses *addresses = &system_state(state)->addresses;
+    if (event->kind == EVENT_START && addresses_handle_start(addresses, event->node))
+        state->address_generation[event->node] = addresses->generation[event->node];
 
     if (event->kind == EVENT_START || event->kind == EVENT_STOP) {
         system_node->fence_count += event->kind == EVENT_STOP && node->stop_cause == STOP_BY_PEER;
@@ -387,6 +393,11 @@ static bool is_in_effect(const struct state *state, const struct command *comman
     if (command_changes_firewall(command)) {
         struct packet_rules rules = system->packet_rules;
         return packet_rules_apply_command(&rules, command) == RULES_UNCHANGED;
+    }
+
+    if (command_changes_addresses(command)) {
+        struct addresses addresses = system->addresses;
+        return !addresses_apply_command(&addresses, command);
     }
 
     if (!command_targets_component(command))

@@ -97,6 +97,9 @@ bool sandbox_undo_fault(const struct command *fault, struct command *out) {
     } else if (system_command_kind(fault) == SYSTEM_COMMAND_BLOCK) {
         *out = *fault;
         out->custom_info = &system_commands[SYSTEM_COMMAND_UNBLOCK];
+    } else if (system_command_kind(fault) == SYSTEM_COMMAND_UNRESOLVE) {
+        *out = *fault;
+        out->custom_info = &system_commands[SYSTEM_COMMAND_RESOLVE];
     } else {
         return false;
     }

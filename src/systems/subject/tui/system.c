@@ -14,7 +14,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/adapters.h"
-#include "systems/node/sandbox.h"
+#include "core/trace/node_names.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/configuration.h"
@@ -192,11 +192,13 @@ static void describe_node(const struct state *state, uint8_t node, int64_t now_u
 }
 
 /* Only a member is known to listen on the clients' port. */
-static struct short_text format_address(const struct trace_header *header, uint8_t node) {
+static struct short_text format_address(const struct view *view, uint8_t node) {
+    const struct trace_header *header = &view->header;
+    const struct short_text address = node_address(node, view->state->address_generation[node]);
     const uint32_t port = system_setup(header)->client_port;
     if (port == 0 || kinds_of_node(&header->programs.kinds, node) != KIND_MEMBER)
-        return sandbox_address(node);
-    return short_format("%s:%u", sandbox_address(node).data, port);
+        return address;
+    return short_format("%s:%u", address.data, port);
 }
 
 static void set_lag(struct panel *panel) {
@@ -218,7 +220,7 @@ static void add_panel_lines(struct panel *panel) {
     const struct server_settings *settings = &system_state(panel->view->state)->settings;
     if (versions_differ(settings->version))
         panel_add_line(panel, STYLE_PLAIN, settings->version[panel->node]);
-    panel->address = format_address(&panel->view->header, panel->node);
+    panel->address = format_address(panel->view, panel->node);
     set_lag(panel);
 }
 
