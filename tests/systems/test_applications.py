@@ -93,6 +93,20 @@ def test_successes_without_the_cluster_are_inconclusive(cli):
     assert "app_downtime_us" not in row["summary"]
 
 
+# ---- one name for the leader ----
+
+
+def test_an_application_that_resolves_the_leaders_name_once_fails(cli):
+    row = fails(cli, FAILOVER, f"{app('endpoint.py --resolves-once')} {SAVES}", timeout_s=15)
+
+    assert not row["app"]["recovered"]
+    assert "the old primary" in explained(cli, row)
+
+
+def test_twin_an_application_that_resolves_the_leaders_name_again_passes(cli):
+    passes(cli, FAILOVER, f"{app('endpoint.py')} {SAVES} --set leader-name-delay=1s")
+
+
 # ---- a partial recovery ----
 
 

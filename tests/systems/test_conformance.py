@@ -52,6 +52,8 @@ class Adapter:
     healthy: Cluster = Cluster()
     own_client: str = "true"  # a shell command that must succeed under `exec leader`
     wipe: Wipe = Wipe()
+    # The row `reschedule`: PASS, a pattern for the reason of a true failure, or None if it is skipped.
+    reschedule: int | str | None = None
     known_defect: str | None = None  # a pattern for a true failure that only some runs show
 
 
@@ -381,6 +383,24 @@ def test_a_wiped_node_is_empty_and_rejoins_or_is_reported(cli, system):
         assert row["exit"] == PASS, row["reason"]
         assert recovery["members"][node]["check"] == TABLE[system].comparison
         assert recovery.get("procedure", {}).get("action") == wipe.procedure
+
+
+def test_a_rescheduled_leader_rejoins_or_is_reported(cli, system):
+    expected = TABLE[system].reschedule
+    if expected is None:
+        done = cli(f"survey --only reschedule {system}")
+        assert done.returncode == USAGE
+        assert "no node can change its address" in done.stderr
+        return
+
+    row = kill_leader(cli, system, row="reschedule", RINGLEADER_ASSUME_QUIET="")
+    assert row.phases()["failover"] == "passed", row["reason"]
+    if expected == PASS:
+        assert row["exit"] == PASS, row["reason"]
+        assert row["phases"]["recovery"]["members"][killed_node(row)]["check"] == TABLE[system].comparison
+    else:
+        assert row["exit"] == FAIL, row["reason"]
+        assert re.search(expected, row["reason"])
 
 
 @pytest.mark.applies_to(*SERVICE_CHECKS)

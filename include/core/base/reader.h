@@ -13,7 +13,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 
-enum { STATEMENT_MESSAGE_BYTES = 576, STATEMENT_REASON_BYTES = 200, READER_EXPECTED_MAX = 64 };
+enum { STATEMENT_MESSAGE_BYTES = 704, STATEMENT_REASON_BYTES = 200, READER_EXPECTED_MAX = 64 };
 #define STATEMENT_DURATION_MAX_US (INT64_C(1000000) * US_PER_S)
 
 struct statement_error {

@@ -44,6 +44,7 @@ UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "sen
 # These apply only to an application on a real cluster. The two limits are 0 unless they are set, and the help
 # prints JOB_TIMEOUT_US, which the checker uses. tests/unit/systems/app.c runs the checker with all three defaults.
 UNSEEN |= {"max-lost-jobs", "max-duplicate-jobs", "job-timeout"}
+UNSEEN |= {"leader-name-delay"}  # tests/systems/test_names.py runs with and without it
 
 # Output that varies between runs, or only echoes the command line.
 NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')

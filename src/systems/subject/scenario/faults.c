@@ -45,7 +45,7 @@ const struct fault_template sandbox_faults[] = {
              .expected_impact = IMPACT_DISKS_WIPED) },
     { "reschedule", "unresolve leader\nreaddress leader\nshutdown leader",
       "revive all\nresolve all", .traits = TRAIT_NOT_RANDOM,
-      SURVEY("Like a pod, the leader stops, and returns at a new address.",
+      SURVEY("Like a pod, the leader restarts at a new IP address.",
              .expected_impact = IMPACT_NODES_STOPPED, .moves_leader = true,
              .moves_address = true) },
     { "reset", "reset {target} all", "", .family = FAMILY_RESET, .traits = TRAIT_TARGET_NOT_ALL,

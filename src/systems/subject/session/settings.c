@@ -262,7 +262,7 @@ static const struct setting_info rows[] = {
     [ROW(
         LEADER_NAME_DELAY)] = { "leader-name-delay", "DUR",
                                 "how long $LEADER_HOST still names the old leader after a failover",
-                                VALUE_TIMER, SETUP_MEMBER(leader_name_delay_us),
+                                VALUE_LIMIT, SETUP_MEMBER(leader_name_delay_us),
                                 .heading = HEADING_APP },
     { .name = NULL },
 };

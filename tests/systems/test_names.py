@@ -1,0 +1,212 @@
+"""Host names, new addresses, and the name that follows the leader."""
+
+# workers: 3
+
+import contextlib
+import json
+import shutil
+import socket
+import subprocess
+import tempfile
+import time
+
+import pytest
+from lib import ENVIRONMENT, PASS, PROGRAM, USAGE, wait_for
+
+# A leads, or B once $SHARED_DIR/leader exists. Each node answers with its own address.
+ECHO = """#!/usr/bin/env python3
+# system: An echo
+# ports: 7000=echo
+# client: none
+import os, socket, sys, time
+
+if sys.argv[1] == "version":
+    print("Echo 1")
+elif sys.argv[1] == "start":
+    with socket.create_server(("", 7000)) as server:
+        while True:
+            with server.accept()[0] as connection:
+                connection.sendall(os.environ["IP"].encode())
+elif sys.argv[1] == "state":
+    while True:
+        leader = "B" if os.path.exists(os.environ["SHARED_DIR"] + "/leader") else "A"
+        print("leader" if os.environ["NODE"] == leader else "follower")
+        time.sleep(0.1)
+"""
+
+CONNECT = """
+import socket, sys
+try:
+    print(socket.create_connection((sys.argv[1], 7000), float(sys.argv[2])).recv(100).decode())
+except OSError as error:
+    print(type(error).__name__)
+"""
+
+# Programs that print the address of the name in $NAME, or `unknown` if there is no such host.
+LOOKUPS = {
+    "python3": ("lookup.py", """
+import os, socket
+try:
+    print(socket.gethostbyname(os.environ["NAME"]))
+except socket.gaierror as error:
+    print("unknown" if error.errno == socket.EAI_NONAME else error)
+"""),
+    "node": ("lookup.js", """
+require("dns").lookup(process.env.NAME, (error, address) =>
+  console.log(address ?? (error.code == "ENOTFOUND" ? "unknown" : error)));
+"""),
+    "java": ("Lookup.java", """
+class Lookup {
+    public static void main(String[] words) {
+        try {
+            System.out.println(java.net.InetAddress.getByName(System.getenv("NAME")).getHostAddress());
+        } catch (java.net.UnknownHostException error) {
+            System.out.println(error.getMessage().contains("not known") ? "unknown" : error);
+        }
+    }
+}
+"""),
+    "go run": ("lookup.go", """
+package main
+
+import ("fmt"; "net"; "os")
+
+func main() {
+    if addresses, err := net.LookupHost(os.Getenv("NAME")); err == nil {
+        fmt.Println(addresses[0])
+    } else if err.(*net.DNSError).IsNotFound {
+        fmt.Println("unknown")
+    }
+}
+"""),
+    "escript": ("lookup.erl", """
+main(_) ->
+    case inet:getaddr(os:getenv("NAME"), inet) of
+        {ok, Address} -> io:format("~s~n", [inet:ntoa(Address)]);
+        {error, nxdomain} -> io:format("unknown~n")
+    end.
+"""),
+}
+
+
+class Cluster:
+    """A cluster of ECHO under `with`, which the test drives from outside."""
+
+    def __init__(self, cli, sockets):
+        self.cli = cli
+        self.variables = {"RINGLEADER_SOCKET_DIR": sockets}
+
+    def call(self, *words):
+        environment = ENVIRONMENT | self.variables
+        return subprocess.run([PROGRAM, *words], env=environment, cwd=self.cli.directory, capture_output=True, text=True)
+
+    def do(self, statements):
+        done = self.call("do", "--format", "json", statements)
+        assert done.returncode == PASS, done.stderr + done.stdout
+        return json.loads(done.stdout)
+
+    def on(self, host, *command):
+        done = self.call("exec", host, "--", *command)
+        return (done.stdout + done.stderr).strip()
+
+    def address(self, host, name):
+        """Returns the address that a name has on a host, or ""."""
+        return self.on(host, "sh", "-c", f"getent hosts {name}").partition(" ")[0]
+
+    def connect(self, host, name, timeout_s=60):
+        return self.on(host, "python3", "-c", CONNECT, name, str(timeout_s))
+
+
+@pytest.fixture
+def start(cli):
+    def started(options=""):
+        cli.write("echo.py", ECHO)
+        sockets = stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))
+        cluster = Cluster(cli, sockets)
+        arguments = f"with {options} ./echo.py -- sh -c 'touch started; exec sleep 1000'"
+        process = stack.enter_context(cli.start(arguments, **cluster.variables))
+        wait_for(lambda: (cli.directory / "started").exists() or process.poll() is not None)
+        return cluster
+
+    with contextlib.ExitStack() as stack:
+        yield started
+
+
+def test_a_name_stops_resolving_except_on_its_own_node(start):
+    cluster = start()
+    for repair in "resolve B", "heal", "repair":
+        cluster.do("unresolve B")
+        assert [cluster.address(host, "B") for host in ("A", "app", "B")] == ["", "", "10.77.0.2"]
+        assert cluster.address("A", "C") == "10.77.0.3"
+
+        cluster.do(repair)
+        assert [cluster.address(host, "B") for host in ("A", "app")] == ["10.77.0.2"] * 2
+
+
+def test_a_node_returns_at_a_new_address_and_the_old_one_is_silent(start):
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port = free.getsockname()[1]
+    cluster = start(f"--set movable-addresses --publish {port}:7000")
+    assert cluster.on("app", "printenv", "STORE_HOSTS") == "A,B,C"
+
+    assert cluster.do("readdress leader")["nodes"][0]["address"] == "10.77.0.1"  # until it restarts
+    reply = cluster.do("kill A; revive A; expect ready within 120s")
+    assert [node["address"] for node in reply["nodes"]] == ["10.77.1.1", "10.77.0.2", "10.77.0.3"]
+
+    wait_for(lambda: cluster.connect("B", "A") == "10.77.1.1")
+    assert cluster.connect("A", "B") == "10.77.0.2"
+    for name in "A", "store", "localhost", "leader.ringleader.test":
+        assert cluster.connect("app", name) == "10.77.1.1"
+    with socket.create_connection(("127.0.0.1", port), 60) as published:
+        assert published.recv(100) == b"10.77.1.1"
+    assert cluster.connect("B", "10.77.0.1", timeout_s=4) == "TimeoutError"  # ARP gives up after 3 s
+
+    # The address stays through other faults, and the next one is new again.
+    cluster.do("kill A; revive A; unplug A ifdown; plug A; expect ready within 120s")
+    wait_for(lambda: cluster.connect("B", "A") == "10.77.1.1")
+    assert cluster.do("kill leader; readdress leader; repair")["nodes"][0]["address"] == "10.77.2.1"
+
+
+def test_readdress_needs_movable_addresses(start):
+    done = start().call("do", "readdress A")
+
+    assert done.returncode == USAGE
+    assert "needs --set movable-addresses" in done.stderr
+
+
+def test_fixed_addresses_skip_the_row_and_reject_the_statement(cli):
+    cli.write("echo.py", ECHO.replace("# client", "# fixed-addresses: its peers are numbers\n# client"))
+    reason = "no node can change its address: its peers are numbers"
+    done = cli("run --scenario '1s readdress A' -- ./echo.py")
+
+    assert done.returncode == USAGE
+    assert reason in done.stderr
+    assert f"reschedule was skipped: {reason}" in " ".join(cli("survey --dry-run -- ./echo.py").stdout.split())
+
+
+@pytest.mark.parametrize("delay_s", [0, 3])
+def test_the_leaders_name_follows_after_its_delay(start, delay_s):
+    cluster = start(f"--set leader-name-delay={delay_s}s" if delay_s else "")
+    assert cluster.address("app", "$LEADER_HOST") == "10.77.0.1"
+
+    cluster.do("kill A")
+    assert cluster.address("app", "$LEADER_HOST") == "10.77.0.1"  # there is no other leader yet
+
+    began_s = time.monotonic()
+    cluster.on("B", "sh", "-c", "touch $SHARED_DIR/leader")
+    wait_for(lambda: cluster.address("app", "$LEADER_HOST") == "10.77.0.2")
+    assert time.monotonic() - began_s >= delay_s
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("runtime", LOOKUPS)
+def test_each_runtime_sees_the_names(cli, start, runtime):
+    if not shutil.which(runtime.split()[0]):
+        pytest.skip(f"{runtime} is not installed")
+    file, source = LOOKUPS[runtime]
+    cli.write(file, source)
+    cluster = start("--set movable-addresses")
+
+    cluster.do("unresolve C; kill B; readdress B; revive B")
+    script = f"for name in B C no-such-host.example $LEADER_HOST; do NAME=$name {runtime} {file}; done"
+    assert cluster.on("app", "sh", "-c", script).split() == ["10.77.1.2", "unknown", "unknown", "10.77.0.1"]
