@@ -100,7 +100,8 @@ def test_an_application_that_resolves_the_leaders_name_once_fails(cli):
     row = fails(cli, FAILOVER, f"{app('endpoint.py --resolves-once')} {SAVES}", timeout_s=15)
 
     assert not row["app"]["recovered"]
-    assert "the old primary" in explained(cli, row)
+    assert "reconnecting to A" in explained(cli, row)
+    assert "$LEADER_HOST" in explained(cli, row)
 
 
 def test_twin_an_application_that_resolves_the_leaders_name_again_passes(cli):

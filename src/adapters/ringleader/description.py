@@ -24,7 +24,7 @@ _SESSIONS_ADVICE = (
 )
 _PROXY_ADVICE = (
     "It only ever contacted this address: if it cannot be given several, it needs a proxy "
-    "(--set kinds=D=proxy)."
+    "(--set kinds=D=proxy), or must look up $LEADER_HOST again after each error."
 )
 
 
