@@ -33,6 +33,7 @@ struct command_context {
     struct node_set live;     /* not down */
     struct node_set running;  /* neither down nor paused */
     struct node_set wiped;    /* will start with an empty disk */
+    struct node_set restored; /* will start from a backup */
     struct node_set affected; /* e.g. a kill does not affect a node that is down */
     /* For `revive` and `resume`: nodes in which only some processes were down or paused. */
     struct node_set partly_affected;

@@ -104,6 +104,10 @@ static const char *effect_on_nodes(const struct command *command) {
         return "crashed, as with `kill -9` of all processes";
     case COMMAND_WIPE:
         return "would find an empty disk at the next start";
+    case COMMAND_BACKUP:
+        return "had the disk copied, during a brief pause of the whole cluster";
+    case COMMAND_RESTORE:
+        return "would find the disk of the last backup at the next start";
     case COMMAND_REVIVE:
         return "started again, with the data on disk";
     case COMMAND_PAUSE:
@@ -152,10 +156,22 @@ void caption_append_command(const struct command *command, const struct trace_he
         command_describe(command, out);
 }
 
+/* Appends with which disk `nodes` started, naming them unless they are all of `started`. */
+static void append_disk(struct node_set nodes, struct node_set started, const char *disk,
+                        struct text *out) {
+    if (set_is_empty(nodes))
+        return;
+
+    if (!set_equal(nodes, started))
+        text_appendf(out, ", %s", short_names(nodes).data);
+    text_appendf(out, " %s", disk);
+}
+
 void caption_describe_command(const struct command *command, const struct command_context *context,
                               const struct trace_header *header, struct text *out) {
     const struct node_set leader = context->leader,
-                          wiped = set_intersect(context->affected, context->wiped);
+                          wiped = set_intersect(context->affected, context->wiped),
+                          restored = set_intersect(context->affected, context->restored);
     const struct subject_report *report = subject_report_of(header->subject);
     if (command->kind == COMMAND_NOTE)
         return;
@@ -168,12 +184,11 @@ void caption_describe_command(const struct command *command, const struct comman
         explain_partition(command, leader, set_all(header->elect.nodes), out);
     } else if (command_affects_links(command)) {
         explain_links(command, leader, out);
-    } else if (command->kind == COMMAND_REVIVE && !set_is_empty(wiped)) {
+    } else if (command->kind == COMMAND_REVIVE && !set_is_empty(set_union(wiped, restored))) {
         append_nodes(context->affected, leader, out);
         text_append(out, " started again");
-        if (!set_equal(wiped, context->affected))
-            text_appendf(out, ", %s", short_names(wiped).data);
-        text_append(out, " with an empty disk");
+        append_disk(wiped, context->affected, "with an empty disk", out);
+        append_disk(restored, context->affected, "from the last backup", out);
     } else if (command->kind == COMMAND_REVIVE && is_for_all(command, header)) {
         text_append(out, "Every node that was down started again, with the data on its disk");
     } else if (command->kind == COMMAND_RESUME && is_for_all(command, header)) {

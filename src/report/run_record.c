@@ -290,6 +290,7 @@ static struct command_context context_of(const struct state *state, const struct
         .live = state_live(state),
         .running = state_running(state),
         .wiped = state_wiped(state),
+        .restored = state_restored(state),
     };
 
     switch (command->kind) {

@@ -38,6 +38,7 @@
 #include "systems/network/external_client.h"
 #include "systems/network/forwarder.h"
 #include "systems/node/actions.h"
+#include "systems/node/backups.h"
 #include "systems/node/config.h"
 #include "systems/node/fencing.h"
 #include "systems/node/impact_counter.h"
@@ -58,6 +59,7 @@
 #include "systems/workload/application.h"
 #include "systems/workload/job_history.h"
 #include "systems/workload/clients.h"
+#include "systems/workload/rollback.h"
 #include "systems/workload/service.h"
 #include "systems/workload/workload.h"
 
@@ -77,6 +79,7 @@ struct system {
     struct startup startup;
     struct actions actions;
     struct fencing fencing;
+    struct backups backups;
     struct log_scanner logs;
     struct log_follower follower;
     struct impact_counter impacts;
@@ -610,11 +613,14 @@ static bool power_on(struct system *self, uint8_t id) {
     cluster_end_step(&self->base);
 
     network->err = host_prepare_disk(&self->host, id, &network->info);
+    if (network->err == ERR_NONE && network->node[id].is_restored)
+        network->err = backups_restore(&self->backups, id, &network->info);
     if (network->err == ERR_NONE)
         network->err = start_member(self, id, &network->info);
     if (network->err != ERR_NONE || !cluster_begin_step(&self->base))
         return false;
 
+    workload_handle_restart(&self->workload, id, &self->app_jobs);
     network_start(network, id);
     sync_pause_state(network);
     cluster_end_step(&self->base);
@@ -732,6 +738,42 @@ static void crash(struct system *self, struct node_set targets) {
     }
 }
 
+/* Copies the directories of `nodes`.  The run's clock stands still meanwhile, which pauses all
+ * sandboxes, so that the copies are of one instant and the pause is no downtime.  Call without the
+ * lock. */
+static void back_up(struct system *self, struct node_set nodes) {
+    enum { HARMLESS_PAUSE_DIVISOR = 4 }; /* of the failover time */
+    struct network *network = self->base.network;
+    network->err = backups_make_space(&self->backups, nodes, &network->info);
+    if (network->err != ERR_NONE)
+        return;
+
+    const bool was_paused = self->base.paused;
+    const int64_t paused_ns = sys_real_ns();
+    pid_t sandboxes[NODES_MAX] = {};
+    cluster_pause(&self->base, true);
+    if (!cluster_begin_step(&self->base))
+        return;
+
+    for (uint8_t id = 0; id < self->node_count; id++)
+        sandboxes[id] = set_has(nodes, id) ? self->host.node[id].process.pid : 0;
+    rollback_handle_backup(&self->workload.rollback, nodes, network->now_us);
+    cluster_end_step(&self->base);
+
+    network->err = backups_take(&self->backups, nodes, sandboxes, &network->info);
+    if (network->err != ERR_NONE || !cluster_begin_step(&self->base))
+        return;
+
+    const int64_t pause_us = (sys_real_ns() - paused_ns) / 1000;
+    if (pause_us > network->config.timers.vote_timeout_us / HARMLESS_PAUSE_DIVISOR)
+        network_emit_note(
+            network, NOTE_WARNING,
+            text_temp("the backup paused the nodes for %s, so timeouts may have expired",
+                      short_seconds(pause_us).data));
+    cluster_end_step(&self->base);
+    cluster_pause(&self->base, was_paused);
+}
+
 /* Starts all members at time 0.  Always returns true, since there is nothing to wait for. */
 static bool start_all_nodes(struct network *network) {
     struct system *self = system_of(network);
@@ -754,8 +796,9 @@ static void read_leaders_separately(struct system *self) {
     cluster_end_step(&self->base);
 }
 
-/* Called for each command, without the lock.  Kills or revives members.  Any command other than a
- * note, a search or a comparison counts as a fault, after which the clients read back. */
+/* Called for each command, without the lock.  Kills, revives or backs up members.  Any command
+ * other than a note, a search or a comparison counts as a fault, after which the clients read back.
+ */
 static void apply_lifecycle_command(struct network *network, const struct command *command) {
     struct system *self = system_of(network);
     struct node_set revived = SET_EMPTY;
@@ -763,6 +806,8 @@ static void apply_lifecycle_command(struct network *network, const struct comman
         (void)power_off(self, command->nodes, true);
     if (command->kind == COMMAND_CRASH)
         crash(self, command->nodes);
+    if (command->kind == COMMAND_BACKUP)
+        back_up(self, command->nodes);
     /* A member that is still shutting down is killed first.  A running member is left alone. */
     if (command->kind == COMMAND_REVIVE)
         revived = power_off(self, command->nodes, false);
@@ -851,6 +896,7 @@ static bool describe_delay(struct network *network, struct text *out) {
 
 static void close_system(struct network *network) {
     struct system *self = system_of(network);
+    backups_close(&self->backups);
     members_close(&self->members);
     virtual_network_close(&self->network);
     workload_close(&self->workload);
@@ -926,6 +972,7 @@ static struct system *new_system(const struct trace_header *header,
         service_init(&self->service, &self->host);
     actions_init(&self->actions, &self->host, config);
     self->fencing.host = &self->host;
+    self->backups.host = &self->host;
     self->logs.host = &self->host;
     virtual_network_init(&self->network, &self->host, &self->impacts,
                          &self->members.resolver.addresses);

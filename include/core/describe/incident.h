@@ -53,6 +53,8 @@ enum incident_style {
     X(RESTART, "restarted", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS) /* if startup takes time */      \
     X(RETURNED, "returned", "●", FOLLOWER, IS_CONTEXT)            /* reports a role again */       \
     X(WIPED, "starts-empty", "▸", WARN, INCIDENT_FAULT_FLAGS)     /* revived after a `wipe` */     \
+    X(BACKUP, "backed-up", "○", FOLLOWER, IS_CAUSE)                                                \
+    X(RESTORED, "starts-from-backup", "▸", WARN, INCIDENT_FAULT_FLAGS)                             \
     X(PAUSE, "paused", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                          \
     X(HANG, "waits-for-disk", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                   \
     X(RESUME, "resumed", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS)                                     \

@@ -38,6 +38,7 @@ struct network_node {
     bool alive, paused;       /* the driver queues the messages of a paused node */
     bool is_waiting_for_disk; /* a program blocked on its disk receives no messages */
     bool is_wiped;            /* empty its disk before the next start */
+    bool is_restored;         /* put its backup on its disk before the next start */
     uint32_t incarnations;    /* number of starts */
     struct node_clock clock;
     int64_t clock_offset_us; /* wall clock offset; survives a kill */

@@ -47,8 +47,8 @@ struct node_kind {
 
     /* Starts all nodes at time 0.  Returns false if the cluster is not ready yet. */
     bool (*start_all)(struct network *network);
-    /* Stops or starts nodes for `kill`, `crash` and `revive`; may block.  Errors go to
-     * network->err. */
+    /* Stops or starts nodes for `kill`, `crash` and `revive`, or takes a `backup`; may block.
+     * Errors go to network->err. */
     void (*kill_or_revive)(struct network *network, const struct command *command);
     /* Handles requests that the nodes made through cluster_request_owner(); may block. */
     void (*handle_node_requests)(struct network *network);

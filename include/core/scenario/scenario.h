@@ -99,6 +99,12 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 int scenario_validate(const struct scenario *self, const struct trace_header *header,
                       struct statement_error *errors, int max);
 
+/* Checks that each `restore` can have a backup, if the nodes in `backed_up` have one at the start.
+ * What depends on the roles at run time is left to the runner.  On failure, returns false and fills
+ * in *error. */
+bool scenario_check_restores(const struct scenario *self, const struct trace_header *header,
+                             struct node_set backed_up, struct statement_error *error);
+
 /* Appends the statement of `line` with the loop variable X restored.  `line` is in the first
  * iteration of a `for each X` whose body has `count` lines. */
 void scenario_append_loop_statement(const struct scenario_line *line, int count, struct text *out);

@@ -26,6 +26,7 @@
 /* Optional parts of the common scenario language. */
 enum feature {
     FEATURE_WIPE,
+    FEATURE_BACKUP, /* and `restore` */
     FEATURE_CLOCK,
     FEATURE_TELL,
     FEATURE_HOLD,

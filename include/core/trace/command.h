@@ -56,6 +56,10 @@ enum command_trait {
       "nodes it is `kill`")                                                                        \
     X(WIPE, "wipe", SHAPE_NODES, FOLLOWS_STOP, "wipe WHO...",                                      \
       "the node's disk is empty at its next start; a running node continues until it is stopped")  \
+    X(BACKUP, "backup", SHAPE_NODES, 0, "backup WHO...",                                           \
+      "copies the disks of a real system's nodes during a brief pause, like a volume snapshot")    \
+    X(RESTORE, "restore", SHAPE_NODES, FOLLOWS_STOP, "restore WHO...",                             \
+      "like `wipe`, but the node's next start finds the disk of its latest `backup`")              \
     X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
       "the node restarts with its stored state, unless that was wiped")                            \
     X(PAUSE, "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                 \
@@ -207,6 +211,10 @@ static inline const char *command_keyword(const struct command *command) {
 static inline bool command_kills(enum command_kind kind) {
     return kind == COMMAND_KILL || kind == COMMAND_CRASH;
 }
+/* Returns true if the command gives its nodes another disk for their next start. */
+static inline bool command_replaces_disk(enum command_kind kind) {
+    return kind == COMMAND_WIPE || kind == COMMAND_RESTORE;
+}
 /* Returns true if the command changes which links are cut; see trace/cuts.h. */
 static inline bool command_changes_cuts(const struct command *command) {
     return command_has_trait(command, CUTS_LINKS) || command->kind == COMMAND_HEAL ||
@@ -242,6 +250,9 @@ int64_t command_amount(const struct command *command);
 int64_t command_clock_offset_us(const struct command *command, int64_t offset_us);
 /* Writes a warning and returns true if the command is a `drift` beyond bound_ppm. */
 bool command_warn_on_drift(const struct command *command, uint32_t bound_ppm, struct text *out);
+/* Appends an error and returns true if the command restores a node that is not in `backed_up`. */
+bool command_lacks_backup(const struct command *command, struct node_set backed_up,
+                          struct text *out);
 
 /* Selectors: keywords that stand for nodes.  Columns: symbol, keyword, help. */
 #define SELECTORS(X)                                                                               \

@@ -53,6 +53,8 @@ struct state_node {
     bool reports_no_leader;       /* a program that never reports a leader */
     bool is_wiped;                /* its next incarnation will start with an empty disk */
     bool started_with_empty_disk; /* this incarnation started after a `wipe` */
+    bool is_restored;             /* its next incarnation will start from its backup */
+    bool started_from_backup;     /* this incarnation started after a `restore` */
     bool is_restarting;           /* shutting down; will restart without a `revive` */
     enum stop_cause stop_cause;   /* why the node is down, or would be if it stopped now */
     enum role role;
@@ -144,6 +146,7 @@ struct state {
     int32_t drift_ppm[NODES_MAX];
     int64_t clock_offset_us[NODES_MAX];     /* wall clock offsets, set by `clock` */
     struct node_set hung_disks, full_disks; /* these survive a kill */
+    struct node_set backed_up;              /* the nodes that have a backup */
     struct node_set faulty_disks;           /* also those that are slow or fail */
     /* Effects of subject-defined faults; set by subject_trace.apply_event. */
     /* Nodes with some traffic blocked, or whose name does not resolve, until `heal`. */
@@ -207,6 +210,7 @@ uint8_t state_named_leader(const struct state *self, uint8_t node, int64_t now_u
 struct node_set state_supporters(const struct state *self, uint8_t leader);
 /* Returns the nodes that will next start with an empty disk. */
 struct node_set state_wiped(const struct state *self);
+struct node_set state_restored(const struct state *self);
 /* Returns true if this leader can commit a write.  A program with a term and no lease is assumed to
  * need a majority of state_supporters(), as in Raft.  The assumption is dropped if a minority has
  * elected a leader or two nodes lead in one term. */

@@ -115,6 +115,11 @@ int process_shell_status(int status);
  * process has closed its stdin. */
 bool process_flush(struct process *self);
 
+struct process_path {
+    char data[300];
+};
+/* Returns the $NODE_DIR of a process that has been started. */
+struct process_path process_node_dir(const struct process *self);
 /* Returns whether the process's $NODE_DIR contains files. */
 bool process_has_files(const struct process *self);
 /* Removes the process's $NODE_DIR recursively, ignoring errors.  The next start creates it

@@ -8,6 +8,8 @@ struct procfs_process {
     pid_t pid, parent, group;
     char name[16];
     bool is_active;            /* state R (runnable) or D (uninterruptible sleep) */
+    bool is_blocked;           /* state D */
+    bool is_stopped;           /* by a signal or its tracer, or it has exited */
     unsigned long cpu_ticks;   /* including reaped children */
     unsigned long start_ticks; /* since boot */
 };

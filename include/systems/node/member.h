@@ -25,6 +25,7 @@ enum member_job {
     JOB_READ,
     JOB_LOOKUP,
     JOB_REPLICA,
+    JOB_FRESH_CLIENT, /* only beside the external client */
     JOB_COUNT
 };
 

@@ -35,6 +35,7 @@ EXIT_USAGE = 2
 
 _BOOLEANS = {"yes": "1", "on": "1", "true": "1", "no": "0", "off": "0", "false": "0"}
 STARTUP_FAILURES = 20  # a client's first writes may fail while the cluster starts
+_REASON_LENGTH = 400  # ringleader discards a long line
 
 
 def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) -> NoReturn:
@@ -67,7 +68,8 @@ def serve_writes(client: Client) -> None:
         try:
             node = client.write(int(line))
         except failures() as error:
-            print("no" if isinstance(error, Refused) else "unknown")
+            result = "no" if isinstance(error, Refused) else "unknown"
+            print(f"{result} {error_message(error)[:_REASON_LENGTH]}")
             kind = "".join(filter(str.isalpha, error_message(error)))
             quiet_writes -= 1
             if quiet_writes < 0 and kind not in logged:

@@ -903,7 +903,8 @@ static void check_event(struct monitor *monitor, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         self->last_fault_us = event->t_us;
-        if (state->node[node_id].started_with_empty_disk) {
+        if (state->node[node_id].started_with_empty_disk ||
+            state->node[node_id].started_from_backup) {
             self->node[node_id].term = TERM_NONE;
             program_checker_handle_data_loss(monitor, node_id);
         }

@@ -65,6 +65,8 @@ static void on_start(struct incident *self, const struct state *before, const st
         self->node[event->node].is_returning = takes_time;
         if (before->node[event->node].is_wiped)
             add_nodes(self, before, INCIDENT_WIPED, event->t_us, node);
+        else if (before->node[event->node].is_restored)
+            add_nodes(self, before, INCIDENT_RESTORED, event->t_us, node);
         else
             add_nodes(self, before, takes_time ? INCIDENT_RESTART : INCIDENT_REVIVE, event->t_us,
                       node);
@@ -502,6 +504,8 @@ static void on_command(struct incident *self, const struct state *before,
         add_clocks(self, before, event);
     else if (command->kind == COMMAND_DISK)
         add_disks(self, before, event);
+    else if (command->kind == COMMAND_BACKUP)
+        add_nodes(self, before, INCIDENT_BACKUP, event->t_us, command->nodes);
     else if (command->kind == COMMAND_TELL)
         add_tell(self, before, event);
     else if (command->kind == COMMAND_SHUTDOWN)

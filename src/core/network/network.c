@@ -198,6 +198,7 @@ void network_start(struct network *self, uint8_t node) {
     /* A failed start does not count as an incarnation. */
     state->incarnations += state->alive;
     state->is_wiped &= !state->alive;
+    state->is_restored &= !state->alive;
 }
 
 void network_kill(struct network *self, uint8_t node) {
@@ -299,7 +300,9 @@ void network_command(struct network *self, const struct command *command) {
             set_paused(self, node, false);
             break;
         case COMMAND_WIPE:
-            self->node[node].is_wiped = true;
+        case COMMAND_RESTORE:
+            self->node[node].is_wiped = command->kind == COMMAND_WIPE;
+            self->node[node].is_restored = command->kind == COMMAND_RESTORE;
             break;
         case COMMAND_DRIFT:
             node_clock_set_rate(&self->node[node].clock, self->now_us, command->drift_ppm);

@@ -557,6 +557,13 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
         return true;
     }
 
+    struct text reason = text_local(EVENT_TEXT_BYTES);
+    if (command_lacks_backup(&out->commands[0], self->state->backed_up, &reason)) {
+        (void)report_result(self, false, now_us, now_us, out);
+        add_reason(out, reason.data);
+        return true;
+    }
+
     return await_effect(self, now_us, out);
 }
 

@@ -538,6 +538,47 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
     return errors.count;
 }
 
+bool scenario_check_restores(const struct scenario *self, const struct trace_header *header,
+                             struct node_set backed_up, struct statement_error *error) {
+    enum {
+        ALL = 1u << SELECTOR_ALL,
+        SINGLE = 1u << SELECTOR_LEADER | 1u << SELECTOR_FOLLOWER | 1u << SELECTOR_NEXT |
+                 1u << SELECTOR_OLD_LEADER | 1u << SELECTOR_STORE_LEADER,
+    };
+    int unnamed_count = 0; /* at most this many more nodes were backed up through selectors */
+
+    for (const struct scenario_line *line = self->line; line < self->line + self->count; line++) {
+        if (is_skipped(line, header->subject) || !scenario_line_applies(line, header->elect.nodes))
+            continue;
+
+        struct command command = line->statement.command;
+        const unsigned selectors = line->statement.selectors.selectors[0];
+        if ((selectors & ALL) != 0)
+            command.nodes = set_all(header->elect.nodes);
+        if (command.kind == COMMAND_BACKUP) {
+            backed_up = set_union(backed_up, command.nodes);
+            unnamed_count +=
+                (selectors & ~(unsigned)SINGLE) != 0 ? NODES_MAX : __builtin_popcount(selectors);
+        }
+        if (command.kind != COMMAND_RESTORE)
+            continue;
+
+        struct text reason = text_local(STATEMENT_MESSAGE_BYTES);
+        if (unnamed_count == 0 && set_is_empty(backed_up))
+            text_append(&reason, "there is no backup to restore: `backup` must come first");
+        else if (unnamed_count == 0)
+            (void)command_lacks_backup(&command, backed_up, &reason);
+        else if (set_count(set_minus(command.nodes, backed_up)) > unnamed_count)
+            text_append(&reason, "this restores more nodes than have a backup");
+
+        error->line = line->line;
+        if (reason.length > 0)
+            return statement_fail(error, line->column, "%s", reason.data);
+    }
+
+    return true;
+}
+
 uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject) {
     uint32_t expected = 0;
     for (int i = 0; i < self->count; i++) {

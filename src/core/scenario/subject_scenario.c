@@ -69,6 +69,9 @@ static enum feature feature_of(const struct command *command) {
     switch (command->kind) {
     case COMMAND_WIPE:
         return FEATURE_WIPE;
+    case COMMAND_BACKUP:
+    case COMMAND_RESTORE:
+        return FEATURE_BACKUP;
     case COMMAND_CLOCK:
         return FEATURE_CLOCK;
     case COMMAND_TELL:

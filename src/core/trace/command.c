@@ -86,6 +86,17 @@ static struct short_text short_percent(int64_t ppm) {
                         short_decimal(ppm < 0 ? -ppm : ppm, PPM_PER_ONE / 100).data);
 }
 
+bool command_lacks_backup(const struct command *command, struct node_set backed_up,
+                          struct text *out) {
+    const struct node_set missing = set_minus(command->nodes, backed_up);
+    if (command->kind != COMMAND_RESTORE || set_is_empty(missing))
+        return false;
+
+    text_appendf(out, "%s %s no backup to restore: `backup` must come first",
+                 short_names(missing).data, set_count(missing) == 1 ? "has" : "have");
+    return true;
+}
+
 bool command_warn_on_drift(const struct command *command, uint32_t bound_ppm, struct text *out) {
     const int64_t ppm = command->drift_ppm;
     if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))

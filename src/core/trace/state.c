@@ -231,6 +231,15 @@ struct node_set state_wiped(const struct state *self) {
     return wiped;
 }
 
+struct node_set state_restored(const struct state *self) {
+    struct node_set restored = SET_EMPTY;
+    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+        if (self->node[i].is_restored)
+            restored = set_with(restored, i);
+    }
+    return restored;
+}
+
 struct node_set state_revivable(const struct state *self) {
     return set_union(state_down(self), self->partly_down);
 }

@@ -62,6 +62,9 @@ bool state_reflects_command(const struct state *self, const struct command *comm
         case COMMAND_WIPE:
             all &= !named || n->is_wiped;
             break;
+        case COMMAND_RESTORE:
+            all &= !named || n->is_restored;
+            break;
         case COMMAND_REVIVE:
             all &= !named || !set_has(state_revivable(self), i);
             break;
@@ -132,8 +135,14 @@ void state_apply_command(struct state *self, const struct command *command) {
                                             : set_minus(self->full_disks, command->nodes);
     }
 
-    for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_WIPE; i++)
-        self->node[i].is_wiped |= set_has(command->nodes, i) && self->subject->runs_command;
+    if (command->kind == COMMAND_BACKUP)
+        self->backed_up = set_union(self->backed_up, command->nodes);
+    for (uint8_t i = 0; i < self->elect.nodes && command_replaces_disk(command->kind); i++) {
+        if (!set_has(command->nodes, i) || !self->subject->runs_command)
+            continue;
+        self->node[i].is_wiped = command->kind == COMMAND_WIPE;
+        self->node[i].is_restored = command->kind == COMMAND_RESTORE;
+    }
 
     /* drifted_us lets on_vote() recognize a vote that is only rescaled to the new rate. */
     for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_DRIFT; i++) {

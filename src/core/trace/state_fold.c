@@ -89,7 +89,7 @@ static void lose_lease(struct state_node *node) {
 }
 
 /* Resets a starting node, except for its count of rejected writes.  The term and vote come from the
- * event; a program keeps its last reported term unless its disk was wiped. */
+ * event; a program keeps its last reported term unless its disk was replaced. */
 static void on_start(struct state *self, struct state_node *node, const struct event *event) {
     const struct state_node previous = *node;
     *node = new_node;
@@ -101,7 +101,8 @@ static void on_start(struct state *self, struct state_node *node, const struct e
     node->rejected_writes = previous.rejected_writes;
     node->term = self->subject->reports_roles ? previous.term : event->term;
     node->started_with_empty_disk = previous.is_wiped;
-    if (node->started_with_empty_disk) {
+    node->started_from_backup = previous.is_restored;
+    if (node->started_with_empty_disk || node->started_from_backup) {
         node->term = TERM_NONE;
         failovers_handle_wipe(&self->availability.failovers, self, event->node, event->t_us);
     }

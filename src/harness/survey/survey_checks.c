@@ -14,6 +14,7 @@ static_assert(SURVEY_CHECK_COUNT <= 32, "a set of checks is a uint32_t");
 const struct survey_check_info survey_checks[SURVEY_CHECK_COUNT] = {
     [CHECK_NO_FAILOVER] = { "no-failover", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
     [CHECK_NO_RECOVERY] = { "no-recovery", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
+    [CHECK_STUCK_CLIENT] = { "stuck-client", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
     [CHECK_SLOW_RECOVERY] = { "slow-recovery", CHECK_HAS_NO_VALUE, "recovery", NEEDS_NOTHING },
     [CHECK_NO_STANDBY] = { "no-standby", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
     [CHECK_NO_SHUTDOWN] = { "no-shutdown", CHECK_HAS_NO_VALUE, NULL, NEEDS_NOTHING },
@@ -87,7 +88,7 @@ static int64_t value_if(bool is_measured, int64_t value) {
 }
 
 int64_t survey_check_value(enum survey_check check, const struct entry *entry) {
-    const uint32_t endless = CHECK_BIT(CHECK_NO_FAILOVER) | CHECK_BIT(CHECK_NO_RECOVERY);
+    const uint32_t endless = CHECK_BIT(CHECK_NO_FAILOVER) | CHECKS_STILL_DOWN;
     const uint32_t failed = survey_checks_failed_in(entry);
     const struct summary *summary = &entry->summary;
     const struct app_summary *app = &summary->app;

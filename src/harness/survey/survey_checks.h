@@ -12,6 +12,7 @@
 enum survey_check {
     CHECK_NO_FAILOVER,
     CHECK_NO_RECOVERY,
+    CHECK_STUCK_CLIENT,
     CHECK_SLOW_RECOVERY,
     CHECK_NO_STANDBY,
     CHECK_NO_SHUTDOWN,
@@ -40,6 +41,8 @@ enum survey_check {
 /* A set of checks is a uint32_t with these bits. */
 #define CHECK_BIT(check) (UINT32_C(1) << (check))
 #define CHECKS_FAILURES (CHECK_BIT(CHECK_FAILOVER) - 1)
+/* The failures after which the external client is not served again. */
+#define CHECKS_STILL_DOWN (CHECK_BIT(CHECK_NO_RECOVERY) | CHECK_BIT(CHECK_STUCK_CLIENT))
 
 struct survey_check_info {
     const char *name; /* "lost-writes" */

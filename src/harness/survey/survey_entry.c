@@ -357,8 +357,10 @@ static bool describe_run(const struct campaign_run *run, struct entry *entry,
     else if (entry->exit_code == EXIT_PASS && entry->failure_kinds[0] == '\0' &&
              !has_failed_over(row, &entry->summary))
         entry->is_skipped = evidence_describe_bypass(row, &advice->reason);
-    if (row->round_count > 0 && row->round_count < SURVEY_ROUNDS &&
-        survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
+    if (survey_row_is_before_restore(row) && row->fault_us != TIME_NEVER)
+        text_append(&advice->notes, "the row ended before the restore\n");
+    else if (!survey_row_restores(row) && row->round_count > 0 &&
+             row->round_count < SURVEY_ROUNDS && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
         text_appendf(&advice->notes, "the row ended in round %d of %d\n", row->round_count + 1,
                      SURVEY_ROUNDS);
     if (row->was_forced_down)

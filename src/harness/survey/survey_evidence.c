@@ -113,7 +113,11 @@ static void describe_round(const struct survey_row *row, enum survey_phase which
     if (which == PHASE_BASELINE || which == PHASE_LAST_STEP)
         return;
 
-    if (row->round_count > 0)
+    if (survey_row_is_before_restore(row))
+        text_appendf(out, "in failover %d before the restore, ", row->round_count + 1);
+    else if (survey_row_restores(row))
+        text_append(out, "after the restore, ");
+    else if (row->round_count > 0)
         text_appendf(out, "in round %d, after the fault of %s, ",
                      row->round_count + (row->round_count < SURVEY_ROUNDS),
                      short_names(row->targets).data);
@@ -355,7 +359,7 @@ void evidence_write_json(const struct survey_row *row, struct writer *out) {
     }
     writer_end(out);
 
-    if (row->plan.fault->survey->sequence == SEQUENCE_REPEATED)
+    if (row->plan.fault->survey->sequence == SEQUENCE_REPEATED || survey_row_restores(row))
         write_rounds(out, row);
 
     writer_begin(out, "phases", '{');

@@ -39,7 +39,8 @@ enum {
 
 struct row_step {
     struct survey_row *row;
-    const struct fault_survey *fault;
+    const struct fault_template *definition; /* see select_fault() */
+    const struct fault_survey *fault;        /* definition->survey */
     const struct monitor *monitor;
     const struct state *state;
     const struct system_state *system;
@@ -48,6 +49,14 @@ struct row_step {
     bool is_first_call;
     struct survey_action *out;
 };
+
+/* Sets the fault of the current step.  It is the row's own, except before a restore. */
+static void select_fault(struct row_step *self) {
+    self->definition = survey_row_is_before_restore(self->row)
+                           ? survey_fault_find("kill", &self->monitor->header)
+                           : self->row->plan.fault;
+    self->fault = self->definition->survey;
+}
 
 /* ---- durations ---- */
 
@@ -196,6 +205,9 @@ static uint32_t missed_checks(const struct row_step *self, const struct phase_ev
     case PHASE_LAST_STEP:
         return CHECK_BIT(CHECK_NO_STANDBY);
     default:
+        if (phase->problem == PROBLEM_CLIENT_STUCK)
+            return CHECK_BIT(CHECK_STUCK_CLIENT) |
+                   (set_is_empty(phase->unhealthy_nodes) ? 0 : CHECK_BIT(CHECK_UNHEALTHY_MEMBER));
         return phase->problem == PROBLEM_UNHEALTHY &&
                        !summary_of(self->state, self->now_us).is_ongoing[SUMMARY_DOWNTIME]
                    ? CHECK_BIT(CHECK_UNHEALTHY_MEMBER)
@@ -341,9 +353,23 @@ static void record_goal(const struct row_step *self, const struct phase_evidence
     record_statements(self, phase->has_served ? goal->until_us - window_us(self) : 0, lines.data);
 }
 
+/* Before the repair, a stuck client is one of the ways in which a failover can fail. */
+static bool is_client_stuck(const struct row_step *self) {
+    return self->row->current_phase == PHASE_RECOVERY && !self->system->has_store &&
+           health_client_is_stuck(self->state);
+}
+
 static enum phase_problem diagnose_problem(const struct row_step *self,
                                            struct phase_evidence *phase, bool is_served) {
     const bool is_store_down = state_store_is_unavailable(self->state);
+    if (!is_served && is_client_stuck(self)) {
+        struct text problem = text_local(SURVEY_PROBLEM_BYTES);
+        health_describe_stuck_client("", &problem);
+        if (!set_is_empty(phase->unhealthy_nodes))
+            text_appendf(&problem, "; %s", phase->problem_text);
+        text_copy(phase->problem_text, sizeof phase->problem_text, problem.data);
+        return PROBLEM_CLIENT_STUCK;
+    }
     if (!is_store_down && !set_is_empty(phase->unhealthy_nodes))
         return PROBLEM_UNHEALTHY;
     if (is_served)
@@ -356,7 +382,7 @@ static enum phase_problem diagnose_problem(const struct row_step *self,
 /* Returns the text that follows "waiting for". */
 static const char *describe_wait(const struct row_step *self, const struct phase_evidence *phase,
                                  const struct phase_goal *goal) {
-    if (goal->needs_health && self->row->compared_us != TIME_NEVER)
+    if (goal->needs_health && self->row->compared_us != TIME_NEVER && !is_client_stuck(self))
         return "the members' data to match";
     if (self->row->unhealthy_us == self->now_us)
         return "all nodes to be healthy";
@@ -419,7 +445,9 @@ static bool await_goal(const struct row_step *self, struct phase_evidence *phase
     const bool is_served = streak_has_lasted_until(streak, self->state, end_us, self->now_us);
     phase->has_served |= streak_has_lasted_until(streak, self->state, window_end_us, self->now_us);
 
-    const bool is_nearly_served = self->now_us >= end_us - COMPARISON_LEAD_US;
+    /* A stuck client must not hide that the members differ. */
+    const bool is_nearly_served =
+        self->now_us >= end_us - COMPARISON_LEAD_US || is_client_stuck(self);
     const bool is_healthy = !goal.needs_health || (is_nearly_served && members_match(self, phase));
     const bool is_met = is_served && is_healthy && !goal.needs_takeover;
     if (self->out->kind == SURVEY_COMPARE)
@@ -537,7 +565,7 @@ static bool inject_fault(const struct row_step *self) {
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
     const char *procedure_key =
-        survey_fault_procedure_key(row->plan.fault, &self->monitor->header, row->is_rolling);
+        survey_fault_procedure_key(self->definition, &self->monitor->header, row->is_rolling);
     row->preparation.action = action_for_fault(self->setup->pre_fault_actions, procedure_key);
     row->procedure.action = action_for_fault(self->setup->post_fault_actions, procedure_key);
     if (row->preparation.action.data[0] != '\0')
@@ -547,7 +575,7 @@ static bool inject_fault(const struct row_step *self) {
     if (is_upgrading(row))
         text_appendf(&statements, "call " VERB_UPGRADE " %s", target.data);
     else
-        survey_fault_format_injection(row->plan.fault, params, &statements);
+        survey_fault_format_injection(self->definition, params, &statements);
 
     row->observation_us = observation_us(self);
     row->last_fault_us = TIME_NEVER;
@@ -686,7 +714,7 @@ static bool hold_fault(const struct row_step *self) {
     if (self->now_us < until_us)
         return wait_for(self, "the end of the fault", until_us);
 
-    row->was_down_at_repair |= survey_fault_repair(row->plan.fault)[0] != '\0' && is_down(self);
+    row->was_down_at_repair |= survey_fault_repair(self->definition)[0] != '\0' && is_down(self);
     return true;
 }
 
@@ -696,7 +724,7 @@ static bool repair_fault(const struct row_step *self) {
     struct survey_row *row = self->row;
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
-    text_append(&statements, is_upgrading(row) ? "" : survey_fault_repair(row->plan.fault));
+    text_append(&statements, is_upgrading(row) ? "" : survey_fault_repair(self->definition));
     if (self->setup->has_fencing && !set_is_empty(state_down(self->state)) &&
         strstr(statements.data, "revive all") == NULL)
         text_append(&statements, "\nrevive all");
@@ -857,19 +885,42 @@ static void clear_evidence(struct survey_row *row) {
         (struct phase_evidence){ .leader = NODE_NONE, .successor = NODE_NONE };
 }
 
-static bool repeat_failover(const struct row_step *self) {
-    struct survey_row *row = self->row;
+static void record_round(struct survey_row *row) {
     const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
-    if (phase->result < PHASE_PASSED || has_failed(self))
-        return true;
-
     row->rounds[row->round_count++] =
         (struct survey_round){ phase->leader, phase->successor,
                                phase->result == PHASE_PASSED &&
                                    row->phase[PHASE_RECOVERY].result == PHASE_PASSED };
+}
+
+static bool repeat_failover(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    if (row->phase[PHASE_FAILOVER].result < PHASE_PASSED || has_failed(self))
+        return true;
+
+    record_round(row);
     if (row->round_count < SURVEY_ROUNDS)
         clear_evidence(row);
     return repeat_if(self, row->round_count < SURVEY_ROUNDS);
+}
+
+/* ---- backup and restore ---- */
+
+static bool take_backup(const struct row_step *self) {
+    return run_statements(self, "backup all", "backup all");
+}
+
+/* Ends a failover before the restore, or the row if the failover did not pass. */
+static bool end_round(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    row->is_abandoned = row->phase[PHASE_FAILOVER].result > PHASE_ACCEPTED;
+    if (row->is_abandoned)
+        return true;
+
+    record_round(row);
+    clear_evidence(row);
+    row->procedure = row->preparation = (struct operator_procedure){};
+    return true;
 }
 
 /* ---- rolling restarts ---- */
@@ -963,14 +1014,16 @@ static bool end_upgrades(const struct row_step *self) {
 
 typedef bool step_function(const struct row_step *self);
 
+#define ROUND_STEPS                                                                                \
+    inject_fault, check_effect, check_failover, hold_fault, repair_fault, run_procedure,           \
+        check_recovery
+
 static step_function *const sustained_steps[] = {
-    check_baseline, inject_fault,   check_effect, check_failover,  hold_fault, repair_fault,
-    run_procedure,  check_recovery, crash_leader, check_last_step, NULL,
+    check_baseline, ROUND_STEPS, crash_leader, check_last_step, NULL,
 };
 
 static step_function *const repeated_steps[] = {
-    check_baseline, inject_fault,   check_effect,    check_failover, hold_fault,      repair_fault,
-    run_procedure,  check_recovery, repeat_failover, crash_leader,   check_last_step, NULL,
+    check_baseline, ROUND_STEPS, repeat_failover, crash_leader, check_last_step, NULL,
 };
 
 static step_function *const baseline_steps[] = { check_baseline, NULL };
@@ -993,11 +1046,18 @@ static step_function *const mixed_steps[] = {
     run_procedure,  check_recovery, crash_leader,   check_last_step,      NULL,
 };
 
+/* The second baseline keeps any effect of the backup's pause out of the first failover. */
+static step_function *const restore_steps[] = {
+    check_baseline, take_backup, check_baseline, ROUND_STEPS,     end_round, ROUND_STEPS,
+    end_round,      ROUND_STEPS, crash_leader,   check_last_step, NULL,
+};
+
 static step_function *const *const sequences[] = {
     [SEQUENCE_FAILOVER] = sustained_steps, [SEQUENCE_EACH_LINK] = sustained_steps,
     [SEQUENCE_RESTART] = restart_steps,    [SEQUENCE_NO_FAULT] = baseline_steps,
     [SEQUENCE_REPEATED] = repeated_steps,  [SEQUENCE_ROLLING] = rolling_steps,
     [SEQUENCE_UPGRADE] = rolling_steps,    [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
+    [SEQUENCE_RESTORE] = restore_steps,
 };
 
 /* A phase that does not pass ends the row.  The failover phase is an exception, so that lost writes
@@ -1007,7 +1067,7 @@ static bool ends_row(const struct survey_row *self, enum survey_phase which) {
     if (which == PHASE_FAILOVER)
         return false;
     if (phase->result == PHASE_ACCEPTED)
-        return (self->failed_checks & CHECK_BIT(CHECK_NO_RECOVERY)) != 0;
+        return (self->failed_checks & CHECKS_STILL_DOWN) != 0;
     return phase->problem != PROBLEM_NONE ||
            (phase->until_us > 0 && phase->result == PHASE_NOT_REACHED);
 }
@@ -1026,7 +1086,6 @@ struct survey_action survey_row_next_action(struct survey_row *self, const struc
                                             int64_t now_us) {
     struct survey_action action = { .kind = SURVEY_WAIT };
     struct row_step step = { .row = self,
-                             .fault = self->plan.fault->survey,
                              .monitor = monitor,
                              .state = &monitor->state,
                              .system = system_state(&monitor->state),
@@ -1038,6 +1097,7 @@ struct survey_action survey_row_next_action(struct survey_row *self, const struc
     service_log_update(&self->service, &monitor->state, now_us);
 
     for (step_function *run; (run = current_step(self)) != NULL;) {
+        select_fault(&step);
         step.is_first_call = self->step_start_us == TIME_NEVER;
         self->step_start_us = time_min(self->step_start_us, now_us);
         if (!run(&step))
@@ -1084,7 +1144,7 @@ static int64_t max_failover_us(const struct row_step *self) {
 /* Returns the longest time for the statements of inject_fault().  Only actions and waits take any
  * time. */
 static int64_t max_injection_us(const struct row_step *self) {
-    const struct fault_template *fault = self->row->plan.fault;
+    const struct fault_template *fault = self->definition;
     const bool prepares = self->setup->pre_fault_actions[0] != '\0';
     const bool acts = self->fault->expected_impact == IMPACT_ADAPTER_ACTIONS_RUN ||
                       survey_needs_upgrade(self->fault);
@@ -1121,16 +1181,19 @@ static int64_t max_step_us(const struct row_step *self, step_function *step, int
 int64_t survey_row_max_duration_us(struct survey_plan plan, const struct monitor *monitor,
                                    int64_t startup_us) {
     struct survey_row row = { .plan = plan };
-    const struct row_step self = { .row = &row,
-                                   .fault = plan.fault->survey,
-                                   .monitor = monitor,
-                                   .state = &monitor->state,
-                                   .system = system_state(&monitor->state),
-                                   .setup = system_setup(&monitor->header) };
+    struct row_step self = { .row = &row,
+                             .monitor = monitor,
+                             .state = &monitor->state,
+                             .system = system_state(&monitor->state),
+                             .setup = system_setup(&monitor->header) };
+    select_fault(&self);
     row.observation_us = observation_us(&self);
 
     int64_t total_us = 0, round_us = 0;
-    for (step_function *const *step = sequences[self.fault->sequence]; *step != NULL; step++) {
+    for (step_function *const *step = sequences[plan.fault->survey->sequence]; *step != NULL;
+         step++) {
+        row.round_count += *step == end_round;
+        select_fault(&self);
         const int64_t step_us = max_step_us(&self, *step, startup_us);
         total_us += step_us;
         round_us += *step != check_baseline ? step_us : 0;

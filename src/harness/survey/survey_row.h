@@ -2,8 +2,8 @@
  *
  *     baseline -> fault -> failover -> (repair) -> recovery -> (last step)
  *
- * Rolling restarts and repeated failovers go through the phases from the fault to the recovery
- * several times, and keep the evidence of the latest round.
+ * Rolling restarts, repeated failovers and a restore go through the phases from the fault to the
+ * recovery several times, and keep the evidence of the latest round.
  *
  * The baseline checks that the cluster is steady before the fault.  A phase passes once the cluster
  * has served clients continuously for a window (steady_window_us()), and otherwise ends at its
@@ -31,7 +31,7 @@
 #define SURVEY_SOAK_US (60 * US_PER_S)           /* duration of a long baseline */
 #define SURVEY_SHUTDOWN_GRACE_US (30 * US_PER_S) /* maximum wait for a shutdown after SIGTERM */
 enum { SURVEY_SCRIPT_BYTES = 8192, SURVEY_PROBLEM_BYTES = 600 };
-enum { SURVEY_ROUNDS = 3 }; /* of SEQUENCE_REPEATED */
+enum { SURVEY_ROUNDS = 3, SURVEY_RESTORE_ROUNDS = 2 }; /* of SEQUENCE_REPEATED and _RESTORE */
 
 enum survey_phase {
     PHASE_BASELINE,
@@ -57,13 +57,14 @@ enum phase_result {
 enum phase_problem {
     PROBLEM_NONE,
     PROBLEM_NOT_SERVED,
-    PROBLEM_STORE_DOWN,  /* the lock store of a service was unavailable */
-    PROBLEM_UNHEALTHY,   /* see unhealthy_nodes */
-    PROBLEM_NO_TAKEOVER, /* leadership had to move, but did not */
-    PROBLEM_NO_SHUTDOWN, /* a node did not stop */
-    PROBLEM_UPGRADE,     /* an upgrade did not take effect */
-    PROBLEM_VIOLATION,   /* a property was violated in the baseline */
-    PROBLEM_APP,         /* the application (--app) did not recover, or cannot be checked */
+    PROBLEM_CLIENT_STUCK, /* the external client was not served, but a fresh one was */
+    PROBLEM_STORE_DOWN,   /* the lock store of a service was unavailable */
+    PROBLEM_UNHEALTHY,    /* see unhealthy_nodes */
+    PROBLEM_NO_TAKEOVER,  /* leadership had to move, but did not */
+    PROBLEM_NO_SHUTDOWN,  /* a node did not stop */
+    PROBLEM_UPGRADE,      /* an upgrade did not take effect */
+    PROBLEM_VIOLATION,    /* a property was violated in the baseline */
+    PROBLEM_APP,          /* the application (--app) did not recover, or cannot be checked */
     /* The takeover in the last step took longer than the fault was observed. */
     PROBLEM_FAULT_TOO_SHORT,
 };
@@ -95,7 +96,7 @@ struct operator_procedure {
     char output[EVENT_TEXT_BYTES]; /* untrusted */
 };
 
-/* One failover of SEQUENCE_REPEATED. */
+/* One failover of SEQUENCE_REPEATED or SEQUENCE_RESTORE. */
 struct survey_round {
     uint8_t leader, successor; /* as in struct phase_evidence */
     bool has_passed;           /* otherwise its failure was accepted */
@@ -128,7 +129,7 @@ struct survey_row {
     struct operator_procedure preparation, procedure;
     uint8_t last_survivor;     /* the only instance that the last step left, or NODE_NONE */
     struct node_set restarted; /* by a rolling restart or upgrade, so far */
-    int round_count;           /* of SEQUENCE_REPEATED: those that were completed */
+    int round_count;           /* the failovers that were completed */
     struct survey_round rounds[SURVEY_ROUNDS];
 
     /* Metrics up to the start of the last step, or up to the end of a row that has none. */
@@ -187,6 +188,15 @@ static inline bool survey_row_has_last_step(const struct survey_row *self) {
 
 static inline bool survey_row_has_fault(const struct survey_row *self) {
     return self->plan.fault->survey->sequence != SEQUENCE_NO_FAULT;
+}
+
+static inline bool survey_row_restores(const struct survey_row *self) {
+    return self->plan.fault->survey->sequence == SEQUENCE_RESTORE;
+}
+
+/* Returns true during the failovers between the backup and the restore. */
+static inline bool survey_row_is_before_restore(const struct survey_row *self) {
+    return survey_row_restores(self) && self->round_count < SURVEY_RESTORE_ROUNDS;
 }
 
 /* Returns true if the monitor has already reported the problem of the phase. */

@@ -804,7 +804,7 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
     program->wake_local_us = TIME_NEVER;
     program->reason[0] = '\0';
     reported_state_restart(&program->reported);
-    if (network->node[node].is_wiped)
+    if (network->node[node].is_wiped || network->node[node].is_restored)
         program->reported.term = TERM_NONE;
     sim_reschedule(&self->sim, node);
     /* The term is unknown until this incarnation reports one. */

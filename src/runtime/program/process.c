@@ -110,15 +110,15 @@ bool process_is_busy(const struct process *self, int64_t *cpu_ns) {
 
 /* ---- files ---- */
 
-struct path {
-    char data[300];
-};
-
-static struct path path_of(const struct process *self, const char *suffix) {
-    struct path path;
+static struct process_path path_of(const struct process *self, const char *suffix) {
+    struct process_path path;
     ENSURE(text_format_exact(path.data, sizeof path.data, "%s/%u%s", self->launcher->dir,
                              self->node_dir_id, suffix));
     return path;
+}
+
+struct process_path process_node_dir(const struct process *self) {
+    return path_of(self, "");
 }
 
 void process_append_log_path(const struct process *self, struct text *path) {
@@ -204,7 +204,7 @@ static void notify_guard(const struct process *self, char change) {
 
 static int spawn_program(struct process *self, const char *command, char *extra_env, int in,
                          int out) {
-    const struct path dir = path_of(self, "");
+    const struct process_path dir = path_of(self, "");
     char node_dir[sizeof dir + sizeof "NODE_DIR="];
     /* posix_spawn() does not modify its arguments, although they are not const. */
     const union {

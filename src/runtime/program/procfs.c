@@ -23,7 +23,10 @@ bool procfs_read(long pid, struct procfs_process *out) {
 
     const char *name = line + strcspn(line, "(") + 1;
     /* The state letter follows the name. */
-    *out = (struct procfs_process){ .pid = (pid_t)pid, .is_active = at[2] == 'R' || at[2] == 'D' };
+    *out = (struct procfs_process){ .pid = (pid_t)pid,
+                                    .is_active = at[2] == 'R' || at[2] == 'D',
+                                    .is_blocked = at[2] == 'D',
+                                    .is_stopped = strchr("TtZX", at[2]) != NULL };
     /* Only a kernel thread's name may not fit. */
     struct text text = text_init(out->name, sizeof out->name);
     text_append_n(&text, name, (size_t)(at - name));

@@ -171,7 +171,9 @@ static void handle_request(struct control *self, struct caller *caller, char *te
     length = setup_split_one_liner(text, length);
     text[length] = '\0';
     if (scenario_parse(text, length, "", scenario, &error, 1) > 0 ||
-        !batch_validate(scenario, &self->monitor->header, self->is_read_only, &error)) {
+        !batch_validate(scenario, &self->monitor->header, self->is_read_only, &error) ||
+        !scenario_check_restores(scenario, &self->monitor->header, self->monitor->state.backed_up,
+                                 &error)) {
         describe_error(text, length, &error, &message);
         reply(self, caller, now_us, EXIT_USAGE, message.data);
     } else if (scenario->count == 0) {

@@ -74,19 +74,21 @@ static void warn_about_drift(const struct scenario *scenario, const struct subje
     }
 }
 
-/* Warns of a last `wipe` that can have no effect, because no node is started after it. */
-static void warn_about_unused_wipe(const struct scenario *scenario,
+/* Warns of a last `wipe` or `restore` that can have no effect, because no node is started after it.
+ */
+static void warn_about_unused_disk(const struct scenario *scenario,
                                    struct diagnostics *diagnostics) {
     for (int i = scenario->count - 1; i >= 0; i--) {
         const struct scenario_line *line = &scenario->line[i];
         const enum command_kind kind = line->statement.command.kind;
         if (kind == COMMAND_REVIVE)
             return;
-        if (kind != COMMAND_WIPE)
+        if (!command_replaces_disk(kind))
             continue;
 
         diagnostics_add(diagnostics, EXIT_PASS, line->line, line->column,
-                        "`wipe` erases a disk at the node's next start, but no `revive` follows");
+                        text_temp("%s a disk at the node's next start, but no `revive` follows",
+                                  kind == COMMAND_WIPE ? "`wipe` erases" : "`restore` replaces"));
         return;
     }
 }
@@ -277,6 +279,9 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
     if (scenario != NULL)
         diagnostics_add_errors(diagnostics, errors,
                                scenario_validate(scenario, run, errors, DIAGNOSTICS_SHOWN_MAX));
+    if (scenario != NULL && diagnostics->exit_code == EXIT_PASS &&
+        !scenario_check_restores(scenario, run, SET_EMPTY, errors))
+        diagnostics_add_errors(diagnostics, errors, 1);
     if (subject_session_of(subject)->check_machine != NULL)
         subject_session_of(subject)->check_machine(draft);
     if (diagnostics->exit_code != EXIT_PASS)
@@ -292,7 +297,7 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
             diagnostics_add(diagnostics, EXIT_USAGE, draft->settings.line[SETTING_RECOVER], 1,
                             info.text);
     } else if (scenario != NULL) {
-        warn_about_unused_wipe(scenario, diagnostics);
+        warn_about_unused_disk(scenario, diagnostics);
     }
 }
 

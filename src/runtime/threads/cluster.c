@@ -241,8 +241,14 @@ void cluster_note_own_clocks(struct cluster *self, const char *name, struct node
 
 /* ---- commands ----------------------------------------------------------------------- */
 
-/* Executes commands in order, as many as possible in one step.  Each KILL or REVIVE ends the step,
- * because it waits for threads or processes, which must be done without the lock. */
+/* Returns true if the command waits for threads or processes, which must be done without the lock.
+ */
+static bool ends_step(const struct command *command) {
+    return command_kills(command->kind) || command->kind == COMMAND_REVIVE ||
+           command->kind == COMMAND_BACKUP;
+}
+
+/* Executes commands in order, as many as possible in one step. */
 static void run_commands(struct cluster *self, const struct command *commands, int count) {
     struct network *network = self->network;
     for (int done = 0; done < count && cluster_begin_step(self);) {
@@ -260,9 +266,9 @@ static void run_commands(struct cluster *self, const struct command *commands, i
                 network_command(network, &command);
 
             cluster_note_own_clocks(self, "drift", own_clock_nodes);
-        } while (done < count && !command_kills(command.kind) && command.kind != COMMAND_REVIVE);
+        } while (done < count && !ends_step(&command));
         end_step_and_wake_all(self);
-        /* Only the last command of a step can be a KILL or REVIVE.  The housekeeper is woken
+        /* Only the last command of a step can be one that waits.  The housekeeper is woken
          * again afterwards, because the set of live nodes may have changed. */
         network->kind->kill_or_revive(network, &command);
         task_wake(&self->housekeeper);

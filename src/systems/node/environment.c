@@ -253,7 +253,7 @@ void environment_append_for_node(const struct trace_header *header,
     environment_append(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
 
     const bool has_client = set_has(header_client_nodes(header), node);
-    for (int i = 0; i < JOB_COUNT; i++) {
+    for (int i = 0; i < JOB_FRESH_CLIENT; i++) {
         if (has_client || i < JOB_WRITE)
             append_command(out, member_job_variables[i], config->command[i],
                            config->is_user_command[i] ? "" : node_options.data);
@@ -279,6 +279,8 @@ void environment_append_for_external_client(const struct trace_header *header,
         environment_append(out, member_job_variables[JOB_AGENT], config->command[JOB_AGENT]);
     environment_append(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
     environment_append(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
+    environment_append(out, member_job_variables[JOB_FRESH_CLIENT],
+                       config->command[JOB_FRESH_CLIENT]);
 }
 
 /* The variable is set even if the list is empty, so that it is not inherited. */

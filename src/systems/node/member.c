@@ -15,6 +15,9 @@
  *     JOB_LOOKUP    looks up single numbers       lookup    looked-up
  *     JOB_REPLICA   reads this member's replica   replica   replica-line, -done, -fails
  *
+ * Beside the external client, the request `fresh-client` starts JOB_FRESH_CLIENT, a second instance
+ * of JOB_WRITE for one number.  If it is acknowledged, the report is `fresh-client-served`.
+ *
  * Other requests are freeze, thaw, shutdown, disk and clock.  Other reports are client-exits, note,
  * warning and error.  The external client has only JOB_AGENT, JOB_WRITE and JOB_LOOKUP.
  *
@@ -72,12 +75,13 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/requests.h"
 
-const char *const member_job_verbs[JOB_COUNT] = { "start", "agent", "state",  "settings",
-                                                  "write", "read",  "lookup", "replica" };
-const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START",  "RINGLEADER_AGENT",
-                                                      "RINGLEADER_STATE",  "RINGLEADER_SETTINGS",
-                                                      "RINGLEADER_WRITE",  "RINGLEADER_READ",
-                                                      "RINGLEADER_LOOKUP", "RINGLEADER_REPLICA" };
+const char *const member_job_verbs[JOB_COUNT] = { "start", "agent",  "state",   "settings", "write",
+                                                  "read",  "lookup", "replica", "write" };
+const char *const member_job_variables[JOB_COUNT] = {
+    "RINGLEADER_START",    "RINGLEADER_AGENT",   "RINGLEADER_STATE",
+    "RINGLEADER_SETTINGS", "RINGLEADER_WRITE",   "RINGLEADER_READ",
+    "RINGLEADER_LOOKUP",   "RINGLEADER_REPLICA", "RINGLEADER_FRESH_CLIENT"
+};
 const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER_BEGINS",
                                                  "RINGLEADER_ENDS" };
 
@@ -177,7 +181,8 @@ static bool captures_stderr(enum member_job kind) {
 
 /* Returns true for a job that runs once for each request.  The others run all the time. */
 static bool is_query(enum member_job kind) {
-    return kind == JOB_SETTINGS || kind == JOB_READ || kind == JOB_REPLICA;
+    return kind == JOB_SETTINGS || kind == JOB_READ || kind == JOB_REPLICA ||
+           kind == JOB_FRESH_CLIENT;
 }
 
 /* Creates the pipe for a job's stdin, or a socket where a descriptor must pass through it. */
@@ -248,7 +253,8 @@ static void start_job(struct member_process *self, enum member_job kind) {
         (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
     }
 
-    if (!is_client(kind) && kind != JOB_AGENT && !(kind == JOB_START && self->has_supervisor))
+    if (!is_client(kind) && kind != JOB_AGENT && kind != JOB_FRESH_CLIENT &&
+        !(kind == JOB_START && self->has_supervisor))
         sys_close(&job->io.stdin_fd);
 }
 
@@ -304,8 +310,14 @@ static void report_failure(const char *prefix, struct job *client, const char *d
 }
 
 static void report_write_result(struct member_process *self, const char *result) {
+    struct text redacted = text_local(2 * EVENT_TEXT_BYTES); /* it may quote a driver's error */
+    if (text_starts_with(result, "yes"))
+        text_append(&redacted, result);
+    else
+        redact_append(&redacted, result, strlen(result));
+
     if (self->is_write_pending)
-        sandbox_io_report("wrote ", result);
+        sandbox_io_report("wrote ", redacted.data);
     self->is_write_pending = false;
 }
 
@@ -336,6 +348,16 @@ static void begin_lookup(struct member_process *self, const char *number) {
 
     job->since_us = self->now_us;
     sandbox_io_write_line(job->io.stdin_fd, "", number);
+}
+
+static void begin_fresh_client(struct member_process *self, const char *number) {
+    struct job *job = &self->jobs[JOB_FRESH_CLIENT];
+    if (job->pid != 0)
+        return;
+
+    start_job(self, JOB_FRESH_CLIENT);
+    sandbox_io_write_line(job->io.stdin_fd, "", number);
+    sys_close(&job->io.stdin_fd);
 }
 
 /* Stores the newest state for the next report and extends its expiry.  An empty line only extends
@@ -490,6 +512,8 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         report_setting(line);
     if (kind == JOB_WRITE)
         report_write_result(self, line);
+    if (kind == JOB_FRESH_CLIENT && text_equal(word, "yes"))
+        sandbox_io_report("fresh-client-served", "");
     if (kind == JOB_READ)
         sandbox_io_report("found ", line);
     if (kind == JOB_REPLICA)
@@ -758,6 +782,8 @@ static void on_request(struct member_process *self, const char *line) {
         sandbox_io_write_line(client->io.stdin_fd, "", argument + 1);
     } else if (text_starts_with(line, "lookup ")) {
         begin_lookup(self, argument + 1);
+    } else if (text_starts_with(line, "fresh-client ")) {
+        begin_fresh_client(self, argument + 1);
     } else if (text_equal(line, "read")) {
         end_job(self, JOB_READ);
         start_job(self, JOB_READ);

@@ -112,10 +112,9 @@ void clients_free(struct clients *self) {
 
 /* ---- writing ---------------------------------------------------------------------------- */
 
-size_t clients_next_write(struct clients *self, uint8_t client) {
-    struct client *writer = &self->client[client];
-    if (writer->pending_number != 0 || self->now_us < writer->next_write_us ||
-        !set_is_empty(self->separated_leaders))
+/* Returns the number of a new write, or 0. */
+static size_t add_write(struct clients *self, uint8_t client) {
+    if (!set_is_empty(self->separated_leaders))
         return 0;
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 1024;
@@ -132,8 +131,20 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     self->writes[self->count] = (struct write_record){
         .invoked_us = self->now_us, .acknowledged_us = TIME_NEVER, .client = client, .node = client
     };
+    return ++self->count;
+}
+
+size_t clients_spare_number(struct clients *self) {
+    return add_write(self, CLIENT_EXTERNAL);
+}
+
+size_t clients_next_write(struct clients *self, uint8_t client) {
+    struct client *writer = &self->client[client];
+    if (writer->pending_number != 0 || self->now_us < writer->next_write_us)
+        return 0;
+
     writer->next_write_us = (self->now_us / WRITE_INTERVAL_US + 1) * WRITE_INTERVAL_US;
-    writer->pending_number = ++self->count;
+    writer->pending_number = add_write(self, client);
     return writer->pending_number;
 }
 
@@ -175,13 +186,21 @@ void clients_handle_node_down(struct clients *self, uint8_t client) {
     clients_request_read(self);
 }
 
+void clients_roll_back(struct clients *self, int64_t from_us, int64_t until_us) {
+    /* This includes the writes in flight, whose acknowledgement may be on its way. */
+    for (size_t i = 0; i < self->count; i++) {
+        struct write_record *write = &self->writes[i];
+        write->is_after_backup |= write->acknowledged_us >= from_us && write->invoked_us < until_us;
+    }
+}
+
 /* ---- looking up ------------------------------------------------------------------------- */
 
 /* Returns the last acknowledged number of a client, if that is among the newest of all and not
- * known to be lost; or else 0. */
+ * known to be lost or from before a restore; or else 0. */
 static size_t recent_number(const struct clients *self, uint8_t client) {
     const size_t number = self->client[client].last_acknowledged;
-    if (number == 0 || self->writes[number - 1].is_lost)
+    if (number == 0 || self->writes[number - 1].is_lost || self->writes[number - 1].is_after_backup)
         return 0;
     return self->writes[number - 1].invoked_us + WRITES_GAP_US >= self->newest_invoked_us ? number
                                                                                           : 0;
@@ -220,7 +239,7 @@ static enum write_outcome outcome_of(const void *context, size_t number) {
     const struct write_record *write = &self->writes[number - 1];
     if (write->acknowledged_us > self->read_round.until_us)
         return WRITES_NONE;
-    return write->is_lost ? WRITES_LOST : WRITES_DURABLE;
+    return write->is_lost || write->is_rolled_back ? WRITES_LOST : WRITES_DURABLE;
 }
 
 /* ---- reading ---------------------------------------------------------------------------- */
@@ -385,8 +404,9 @@ static bool report_lost(struct clients *self, struct node_set readers) {
         /* Skip writes that are too recent to check, or unacknowledged (TIME_NEVER). */
         if (write->is_lost || write->acknowledged_us > self->read_round.until_us)
             continue;
-        /* A write that all have found ends the run of lost ones before it. */
-        if (set_is_empty(set_minus(readers, write->found_by))) {
+        /* A write that all have found, or that may be missing, ends the run of lost ones before it.
+         */
+        if (write->is_after_backup || set_is_empty(set_minus(readers, write->found_by))) {
             events += emit(self, SYSTEM_EVENT_LOST, write->node, write->by_leader);
             events += emit_served(self, SYSTEM_EVENT_LOST, write->client);
         } else {
@@ -403,7 +423,8 @@ static struct missing_writes missing_writes(const struct clients *self, uint8_t 
     struct missing_writes missing = {};
     for (size_t i = 0; i < self->count; i++) {
         const struct write_record *write = &self->writes[i];
-        if (write->acknowledged_us > self->read_round.until_us || set_has(write->found_by, client))
+        if (write->acknowledged_us > self->read_round.until_us || write->is_after_backup ||
+            set_has(write->found_by, client))
             continue;
 
         if (missing.count++ == 0 || write->acknowledged_us < missing.from_us)
@@ -438,6 +459,27 @@ static void report_missing_writes(struct clients *self) {
         event.span_until_us = missing.until_us;
         self->sink->put(self->sink, &event);
     }
+}
+
+/* Reports the writes from after a restored backup that one of `readers` newly misses. */
+static void report_rolled_back(struct clients *self, struct node_set readers) {
+    struct write_batch batch = {};
+    for (size_t i = 0; i < self->count; i++) {
+        struct write_record *write = &self->writes[i];
+        if (!write->is_after_backup || write->is_lost || write->is_rolled_back ||
+            write->acknowledged_us > self->read_round.until_us ||
+            set_is_empty(set_minus(readers, write->found_by)))
+            continue;
+
+        write->is_rolled_back = true;
+        extend(&batch, write);
+    }
+
+    if (batch.count == 0)
+        return;
+
+    const struct event event = flush_batch(self, &batch, SYSTEM_EVENT_ROLLED_BACK, NODE_NONE);
+    self->sink->put(self->sink, &event);
 }
 
 /* Reports the writes, acknowledged or not, that one of `readers` has newly found more than once. */
@@ -501,6 +543,8 @@ struct node_set clients_emit_events(struct clients *self) {
     if (!self->stores_nothing &&
         !report_lost(self, is_separated ? set_of(most_complete(self, readers)) : readers))
         return SET_EMPTY;
+    if (!self->stores_nothing)
+        report_rolled_back(self, readers);
     if (!lookups_emit_stale_reads(&self->lookups, outcome_of, self, self->sink, self->now_us))
         return SET_EMPTY;
 

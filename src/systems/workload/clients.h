@@ -37,7 +37,8 @@ struct write_record {
     /* If by_leader is set, the leader that accepted the write.  Otherwise the client's own node. */
     uint8_t node;
     bool by_leader;
-    bool is_lost, is_duplicated;     /* already reported as such */
+    bool is_after_backup; /* a restore may have removed it; see clients_roll_back() */
+    bool is_lost, is_rolled_back, is_duplicated; /* already reported as such */
     uint8_t stored_count[NODES_MAX]; /* occurrences in each node's replica; see comparison.h */
 };
 
@@ -94,6 +95,10 @@ void clients_free(struct clients *self);
  * out. */
 size_t clients_next_write(struct clients *self, uint8_t client);
 
+/* Allocates and returns a number for a write whose result is not recorded.  Returns 0 if
+ * clients_read_separately() was called, or memory runs out. */
+size_t clients_spare_number(struct clients *self);
+
 /* Records the result of a client's write.  `leader` is the node that accepted it according to the
  * client, or NODE_NONE. */
 void clients_complete_write(struct clients *self, uint8_t client, bool acknowledged,
@@ -109,6 +114,10 @@ void clients_complete_lookup(struct clients *self, uint8_t client, enum lookup_r
 
 /* Drops the pending operations of a client whose node has gone down, and requests a new read. */
 void clients_handle_node_down(struct clients *self, uint8_t client);
+
+/* Records that the cluster was restored at until_us to its state at from_us.  If a write of that
+ * interval is missing, it is reported as rolled back instead of lost. */
+void clients_roll_back(struct clients *self, int64_t from_us, int64_t until_us);
 
 /* Discards the current read round and requests a new one.  A round that is already reporting its
  * losses continues. */
@@ -136,8 +145,9 @@ void clients_complete_read(struct clients *self, uint8_t client, bool complete);
 
 /* Bound on the events of one call.  Each client has three batches, each of which is emitted as
  * acknowledged and as lost.  Up to 2 * CLIENTS_MAX lost batches may end before those.  The rest is
- * for stale lookups, writes missing from each leader, duplicates and the end of the round. */
-enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 2 };
+ * for stale lookups, writes missing from each leader, duplicates, rolled back writes and the end of
+ * the round. */
+enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 3 };
 /* Emits the due events, at most CLIENTS_EVENTS_MAX.  Call ten times a second.  If a read round
  * ends, returns the clients whose reads failed or did not count. */
 struct node_set clients_emit_events(struct clients *self);

@@ -5,6 +5,7 @@
 #include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/trace/event.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/jobs.h"
@@ -12,6 +13,9 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
+
+/* An application may print a job's line this long before it tells the cluster. */
+#define COMMIT_DELAY_US US_PER_S
 
 static bool matches_if_set(const char *filter, const char *name) {
     return filter[0] == '\0' || text_equal(filter, name);
@@ -75,6 +79,8 @@ static struct job_record *remember(struct job_history *self, struct event *event
         record->progress = record->progress < JOB_FINISHED ? JOB_FINISHED : JOB_REPEATED;
     else if (record->progress == JOB_NEW)
         record->progress = JOB_BEGUN;
+    if (record->progress != fields->job_status)
+        record->changed_us = event->t_us;
     return record;
 }
 
@@ -108,6 +114,20 @@ void job_history_annotate_app(struct job_history *self, struct event *event) {
     }
 
     fields->job_number = record->begin_number;
+}
+
+uint32_t job_history_roll_back(struct job_history *self, int64_t backup_us) {
+    const uint32_t open_count = self->open_count;
+    for (uint64_t i = 0; i <= self->count && i < JOB_HISTORY_MAX; i++) {
+        struct job_record *record = &self->records[i];
+        if (record->changed_us < backup_us - COMMIT_DELAY_US)
+            continue;
+
+        self->open_count -= is_open(record);
+        *record = (struct job_record){ .hash = record->hash, .older = record->older };
+    }
+
+    return open_count - self->open_count;
 }
 
 const char *job_history_oldest_open(const struct job_history *self) {

@@ -22,7 +22,8 @@ struct job_history {
         uint64_t hash;  /* of its lock and its name */
         uint64_t older; /* number of the previous job in the same bucket */
         struct node_set finished_by;
-        uint8_t progress; /* enum job_status */
+        uint8_t progress;   /* enum job_status */
+        int64_t changed_us; /* when `progress` last changed */
 
         /* For an application's job whose first line matched --begins: its position among such jobs,
          * from 1.  Otherwise 0. */
@@ -39,5 +40,8 @@ void job_history_annotate(struct job_history *self, const struct system_setup *s
 /* Like job_history_annotate(), for a SYSTEM_EVENT_APP_JOB.  Open jobs are not evicted while they
  * occupy less than half of the records. */
 void job_history_annotate_app(struct job_history *self, struct event *event);
+/* Forgets the jobs that have begun or ended since a backup at backup_us, which has been restored.
+ * They need not end, and may end again.  Returns how many of them were open. */
+uint32_t job_history_roll_back(struct job_history *self, int64_t backup_us);
 /* Returns the name of the application's oldest open job, or "".  The string is stored in *self. */
 const char *job_history_oldest_open(const struct job_history *self);

@@ -33,6 +33,8 @@
 
 /* A read round waits this many failover times for a restarted node. */
 enum { REJOIN_WAIT_FAILOVERS = 4 };
+/* While the external client is not served, a fresh one is started this often. */
+#define FRESH_CLIENT_INTERVAL_US (5 * US_PER_S)
 
 void workload_init(struct workload *self, struct members *members,
                    const struct virtual_network *network, struct event_sink *sink) {
@@ -75,6 +77,30 @@ void workload_handle_node_down(struct workload *self, uint8_t id) {
     comparison_handle_node_down(&self->comparison, id);
     lag_meter_record(&self->lag_meter, id, (struct lag_report){}, self->clients.now_us);
     self->client_error[id][0] = '\0';
+
+    const struct host *host = self->host;
+    struct node_set live = SET_EMPTY;
+    for (uint8_t node = 0; node < host->header.elect.nodes; node++)
+        live = host->sim.network.node[node].alive ? set_with(live, node) : live;
+    rollback_handle_stop(&self->rollback,
+                         set_intersect(data_members(host), header_system_nodes(&host->header)),
+                         live);
+}
+
+void workload_handle_restart(struct workload *self, uint8_t id, struct job_history *jobs) {
+    struct network *network = &self->host->sim.network;
+    struct node_set to_restore = SET_EMPTY;
+    for (uint8_t node = 0; node < network->config.nodes; node++)
+        to_restore = network->node[node].is_restored ? set_with(to_restore, node) : to_restore;
+    if (!rollback_handle_start(&self->rollback, id, to_restore, network->now_us))
+        return;
+
+    struct event event;
+    system_event_init(&event, network->now_us, SYSTEM_EVENT_RESTORED, NODE_NONE);
+    event.span_from_us = self->rollback.from_us;
+    system_event(&event)->job_count = job_history_roll_back(jobs, self->rollback.from_us);
+    clients_roll_back(&self->clients, self->rollback.from_us, self->rollback.until_us);
+    network_emit(network, &event);
 }
 
 /* ---- results ---- */
@@ -95,6 +121,31 @@ static void emit_client_failure(struct workload *self, enum system_event_kind ki
     network_emit(network, &event);
 }
 
+/* `reply` is the external client's: `yes`, or `no` or `unknown` with an optional reason. */
+static void on_external_reply(struct workload *self, const char *reply) {
+    const char *reason = reply + strcspn(reply, " ");
+    reason += strspn(reason, " ");
+    if (text_starts_with(reply, "yes")) {
+        self->external_error[0] = '\0';
+        self->fresh_client_us = self->host->sim.network.now_us;
+        self->served_fresh_clients = 0;
+    } else if (reason[0] != '\0') {
+        text_copy(self->external_error, sizeof self->external_error, reason);
+    }
+}
+
+/* The first fresh client may only have been quicker than the running one. */
+static void on_fresh_client_served(struct workload *self) {
+    struct network *network = &self->host->sim.network;
+    if (++self->served_fresh_clients < 2)
+        return;
+
+    struct event event;
+    system_event_init(&event, network->now_us, SYSTEM_EVENT_CLIENT_STUCK, NODE_NONE);
+    text_copy(event.custom_text, sizeof event.custom_text, self->external_error);
+    network_emit(network, &event);
+}
+
 bool workload_handle_client_line(struct workload *self, uint8_t client, const char *line) {
     char result_word[24] = "", node[24] = "";
     (void)sscanf(line, "%*s %23s %23s", result_word, node);
@@ -105,6 +156,10 @@ bool workload_handle_client_line(struct workload *self, uint8_t client, const ch
                                query_find_node(self->host, node));
         if (text_equal(result_word, "yes"))
             self->client_error[client][0] = '\0';
+        if (client == CLIENT_EXTERNAL)
+            on_external_reply(self, line + strlen("wrote "));
+    } else if (text_equal(line, "fresh-client-served")) {
+        on_fresh_client_served(self);
     } else if (text_starts_with(line, "looked-up ")) {
         const enum lookup_result result = text_equal(result_word, "found")     ? LOOKUP_FOUND
                                           : text_equal(result_word, "missing") ? LOOKUP_MISSING
@@ -118,6 +173,9 @@ bool workload_handle_client_line(struct workload *self, uint8_t client, const ch
     } else if (text_starts_with(line, "client-error ")) {
         text_copy(self->client_error[client], sizeof self->client_error[client],
                   line + strlen("client-error "));
+        if (client == CLIENT_EXTERNAL)
+            text_copy(self->external_error, sizeof self->external_error,
+                      line + strlen("client-error "));
     } else {
         return false;
     }
@@ -180,6 +238,20 @@ void workload_emit_events(struct workload *self) {
 
 /* ---- writing ---- */
 
+/* Starts a second client beside an external client that is not served, to tell a cluster that is
+ * down from a driver that refuses it. */
+static void drive_fresh_client(struct workload *self) {
+    const int64_t now_us = self->host->sim.network.now_us;
+    if (now_us < self->fresh_client_us + FRESH_CLIENT_INTERVAL_US ||
+        set_is_empty(query_leaders(self->host)))
+        return;
+
+    self->fresh_client_us = now_us;
+    const size_t number = clients_spare_number(clients_of(self));
+    if (number != 0)
+        members_send(self->members, CLIENT_EXTERNAL, text_temp("fresh-client %zu", number));
+}
+
 void workload_drive_client(struct workload *self, uint8_t client, bool is_ready) {
     self->is_measuring = is_ready;
     if (client != CLIENT_EXTERNAL && !set_has(header_client_nodes(&self->host->header), client))
@@ -188,6 +260,8 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
     const size_t to_write = clients_next_write(clients_of(self), client);
     if (to_write != 0)
         members_send(self->members, client, text_temp("write %zu", to_write));
+    if (is_ready && client == CLIENT_EXTERNAL)
+        drive_fresh_client(self);
     if (!is_ready || !self->setup->has_lookups)
         return;
 

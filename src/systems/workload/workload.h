@@ -18,6 +18,8 @@
 #include "systems/workload/clients.h"
 #include "systems/workload/comparison.h"
 #include "systems/workload/lag_meter.h"
+#include "systems/workload/job_history.h"
+#include "systems/workload/rollback.h"
 
 struct workload {
     struct host *host; /* borrowed, as are the next three */
@@ -27,9 +29,15 @@ struct workload {
     struct clients clients;
     struct comparison comparison;
     struct lag_meter lag_meter;
+    struct rollback rollback;
     struct lag emitted_lag[NODES_MAX];
     char client_error[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* each client's last failure, or "" */
-    bool is_measuring;                                    /* the cluster has started */
+    char external_error[EVENT_TEXT_BYTES]; /* why the external client's last write failed, or "" */
+    /* Since the external client was last served: when a fresh client was last started beside it,
+     * and how many of those were served. */
+    int64_t fresh_client_us;
+    int served_fresh_clients;
+    bool is_measuring; /* the cluster has started */
     /* A `read` scenario command is pending, which does not wait for links to heal. */
     bool is_read_forced;
 };
@@ -41,6 +49,10 @@ void workload_init(struct workload *self, struct members *members,
 void workload_close(struct workload *self);
 
 void workload_handle_node_down(struct workload *self, uint8_t id);
+
+/* Call just before a node starts again.  If that rolls the cluster back to a backup (rollback.h),
+ * excuses the later writes and the application's later `jobs`, and emits SYSTEM_EVENT_RESTORED. */
+void workload_handle_restart(struct workload *self, uint8_t id, struct job_history *jobs);
 
 /* Handles a line that any client can send, including the external one: a write or lookup result, or
  * an error.  Returns false for other lines. */

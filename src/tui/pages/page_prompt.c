@@ -416,6 +416,8 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return status_message_error(d, "there is currently no leader, so `leader` matches no node");
     if (count == 0)
         return status_message_error(d, "no node currently matches");
+    if (command_lacks_backup(&commands[0], d->view->state->backed_up, &warning))
+        return status_message_error(d, "%s", warning.data);
     /* A drift beyond the timers' bound is applied, with a warning. */
     if (command_warn_on_drift(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         status_message_error(d, "%s", warning.data);

@@ -28,6 +28,8 @@ enum survey_sequence {
     /* Like SEQUENCE_ROLLING, with the adapter's action `upgrade`; the leader goes last. */
     SEQUENCE_UPGRADE,
     SEQUENCE_MIXED_VERSIONS, /* upgrade all nodes but the leader, then SEQUENCE_FAILOVER */
+    /* A backup, two rounds of the row `kill`, then SEQUENCE_FAILOVER. */
+    SEQUENCE_RESTORE,
 };
 
 /* Rows with a higher value start first. */

@@ -35,6 +35,7 @@ struct app_jobs {
     bool has_later_job_ended;
 
     int64_t lost;
+    int64_t rolled_back;       /* count of open jobs that began after a backup that was restored */
     int64_t late;              /* count of lost jobs that ended after the deadline */
     uint32_t last_lost_number; /* all jobs up to this number have ended or are lost */
     char first_lost_name[WORK_JOB_BYTES];

@@ -18,7 +18,7 @@ struct client_summary {
     bool has_external_client; /* if true, summary.downtime_us is that of the external client */
     int64_t client_downtime_us[CLIENTS_MAX]; /* indexed by node or CLIENT_EXTERNAL */
     bool is_client_down[CLIENTS_MAX];        /* its last outage has not ended */
-    uint64_t client_restarts, slow_writes;   /* as in struct writes */
+    uint64_t client_restarts, slow_writes, rolled_back_writes; /* as in struct writes */
     int64_t stale_reads;
     struct stale_interval longest_stale; /* only if stale_reads > 0 */
 };

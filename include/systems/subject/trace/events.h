@@ -18,11 +18,14 @@ enum system_event_kind {
     SYSTEM_EVENT_STALE,
     SYSTEM_EVENT_MISSING_WRITES,
     SYSTEM_EVENT_REPEATED,
+    SYSTEM_EVENT_RESTORED,
+    SYSTEM_EVENT_ROLLED_BACK,
     SYSTEM_EVENT_COMPARED,
     SYSTEM_EVENT_LAG,
     SYSTEM_EVENT_SERVER_EXIT,
     SYSTEM_EVENT_CLIENT_EXIT,
     SYSTEM_EVENT_CLIENT_SILENT,
+    SYSTEM_EVENT_CLIENT_STUCK,
     SYSTEM_EVENT_EXEC,
     SYSTEM_EVENT_IMPACT,
     SYSTEM_EVENT_ACTION,
@@ -73,9 +76,9 @@ extern const char *const fence_action_names[FENCE_ACTION_COUNT];
  * member, without the prefix SYSTEM_EVENT_.  These members of struct event are also used:
  *
  * - node: for the events of a client, see client_of_node().
- * - span_from_us, span_until_us: the first and last write for ACKNOWLEDGED, LOST, MISSING_WRITES
- *   and SERVED.  For STALE, the whole stale interval so far.  For STORE_WAIT, the span ends at
- *   t_us.
+ * - span_from_us, span_until_us: the first and last write for ACKNOWLEDGED, LOST, MISSING_WRITES,
+ *   ROLLED_BACK and SERVED.  For STALE, the whole stale interval so far.  For STORE_WAIT, and for
+ *   RESTORED, where it begins with the backup, the span ends at t_us.
  * - has_exited: for STORE_WAIT, the wait is over.
  * - custom_name: the lock for WORK, the action for ACTION, a connection pooler's process for
  *   APP_STATUS, and the matching rules file for LOG.
@@ -89,6 +92,7 @@ extern const char *const fence_action_names[FENCE_ACTION_COUNT];
  *     SETTING                     NAME=VALUE
  *     VERSION                     such as "Redis 7.0.15"
  *     COMPARED                    the reason for a failure
+ *     CLIENT_STUCK                the running client's last error
  *     LOG                         a struct logged_line
  *     APP_STATUS                  a struct app_status
  */
@@ -108,8 +112,9 @@ struct system_event {
         };
     };
     union {
-        uint32_t write_count;       /* ACKNOWLEDGED LOST MISSING_WRITES SERVED REPEATED */
-        uint32_t read_count;        /* STALE: stale reads.  READ: completed lookups so far */
+        uint32_t write_count; /* ACKNOWLEDGED LOST MISSING_WRITES SERVED REPEATED ROLLED_BACK */
+        uint32_t job_count;   /* RESTORED: the application's open jobs since the backup */
+        uint32_t read_count;  /* STALE: stale reads.  READ: completed lookups so far */
         uint32_t merged_line_count; /* WORK: preceding lines merged into this event */
         uint32_t process_count;     /* MANAGER SERVER: processes killed or paused */
         uint32_t app_count;         /* APP_SERVED APP_ERROR: successes or errors up to printed_us */

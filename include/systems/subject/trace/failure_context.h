@@ -17,6 +17,9 @@ struct failure_context {
     struct node_set faulty;
     bool had_empty_leader; /* before any failure, a node led after starting with a wiped disk */
     bool was_leaderless;   /* at some failed or undecided check */
+    bool had_stuck_client; /* likewise; see health_client_is_stuck() */
+    /* The highest term of a sole leader, and that of the latest; 0 if they report none. */
+    uint32_t highest_term, latest_term;
 
     /* At the first such check, if no majority of the voters was running and connected: the voters,
      * and the largest group of them that was.  Otherwise both are empty. */

@@ -60,6 +60,9 @@ struct member_health {
 };
 
 struct health {
+    /* The time of the last SYSTEM_EVENT_CLIENT_STUCK, or 0, and its untrusted text. */
+    int64_t client_stuck_us;
+    char client_error[EVENT_TEXT_BYTES];
     bool compares_data;      /* if false, all members are checked by role only */
     int64_t requested_us;    /* when the latest comparison was requested, or 0 */
     int64_t last_backoff_us; /* last time at which a node had ROLE_NAME_BACKOFF, or 0 */
@@ -97,6 +100,9 @@ struct node_set health_broken_nodes(const struct state *state, int64_t now_us);
 /* Returns true if `client` went unserved for HEALTH_PERSISTENT_US while a client on the majority
  * side was served without a gap. */
 bool health_client_is_starved(const struct state *state, uint8_t client);
+/* Returns true if, since the last fault, a fresh client was served where the external client is
+ * not. */
+bool health_client_is_stuck(const struct state *state);
 /* Returns true if machine load cannot explain an outage: no server is left, servers needed for a
  * majority have exited, or only the external client is unserved. */
 bool health_is_outage_certain(const struct state *state);
@@ -114,4 +120,6 @@ void health_describe(const struct state *state, uint8_t node, int64_t now_us, st
 /* Appends a note if the members were checked only by role or by replication status, rather than by
  * reading their data. */
 void health_describe_method(const struct health *self, struct text *out);
+/* Appends that a fresh client was served, but the external client was not.  `error` may be "". */
+void health_describe_stuck_client(const char *error, struct text *out);
 void health_describe_event(const struct event *event, struct text *out);

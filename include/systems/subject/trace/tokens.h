@@ -50,7 +50,7 @@ struct token_lock {
 
 struct tokens {
     struct token_conflict wrong, late; /* the latest of each kind */
-    int64_t wiped_us; /* Set by the caller: when the lock store's disk was last wiped, or 0. */
+    int64_t wiped_us; /* Set by the caller: when the lock store's disk was last replaced, or 0. */
     struct token_lock lock[WORK_LOCKS_MAX];
 };
 

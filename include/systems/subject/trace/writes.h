@@ -106,6 +106,7 @@ struct writes {
     int64_t separated_us; /* when the leaders were partitioned for separate read-backs, or 0 */
     uint64_t acknowledged, lost;
     uint64_t repeated;
+    uint64_t rolled_back; /* by a restore of the whole cluster; these are not lost */
     /* A write is slow if it has no reply for SLOW_WRITE_US. */
     uint64_t client_restarts, slow_writes;
     struct node_writes {
@@ -175,6 +176,8 @@ void writes_describe(const struct writes *self, struct text *out);
 void writes_describe_loss(const struct writes *self, struct text *out);
 /* Appends "2 writes were applied more than once". */
 void writes_describe_repeated(uint64_t count, struct text *out);
+/* Appends "800 writes from after the backup were rolled back by the restore". */
+void writes_describe_rolled_back(uint64_t count, struct text *out);
 /* Appends "A is missing 200 writes acknowledged from 16.0 s to 51.2 s". */
 void writes_describe_missing(uint8_t node, const struct missing_writes *missing, struct text *out);
 /* Appends " from 16.0 s to 51.2 s", or " at 16.0 s". */

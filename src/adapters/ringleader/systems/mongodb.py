@@ -408,7 +408,14 @@ class ReplicaSetClient(Client):
 
     def write(self, number: int) -> str | None:
         writes = self._cluster.ringleader.writes
-        if not writes.update_one({"_id": number}, {"$inc": {"count": 1}}, upsert=True).acknowledged:
+        try:
+            result = writes.update_one({"_id": number}, {"$inc": {"count": 1}}, upsert=True)
+        except pymongo.errors.ServerSelectionTimeoutError as error:
+            # The driver's message has the servers' errors only after a long description.
+            servers = self._cluster.topology_description.server_descriptions().values()
+            reasons = sorted({str(server.error) for server in servers if server.error})
+            raise Failed("; ".join([str(error).partition(", Timeout:")[0], *reasons])) from error
+        if not result.acknowledged:
             raise Failed("w=0 requests no acknowledgement")
         return self._last.node
 

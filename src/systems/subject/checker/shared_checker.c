@@ -14,18 +14,19 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
 
-/* A node may legitimately exit when its disk is wiped, full or failing.  It may notice only after
- * the repair, so it stays exempt until the next fault. */
+/* A node may legitimately exit when its disk is replaced, full or failing.  It may notice only
+ * after the repair, so it stays exempt until the next fault. */
 static void track_damage(struct monitor *monitor, const struct command *command) {
     struct node_set *bad = &system_monitor(monitor)->bad_disks;
     if (command->kind == COMMAND_DISK) {
         *bad = command->is_full || command->fails ? set_union(*bad, command->nodes)
                                                   : set_minus(*bad, command->nodes);
         monitor->disk_damaged = set_union(monitor->disk_damaged, *bad);
-    } else if (command->kind == COMMAND_WIPE) {
+    } else if (command_replaces_disk(command->kind)) {
         monitor->disk_damaged = set_union(monitor->disk_damaged, command->nodes);
     } else if (command_disturbs(command) && !command_has_trait(command, ENDS_FAULT)) {
-        monitor->disk_damaged = set_union(*bad, state_wiped(&monitor->state));
+        monitor->disk_damaged = set_union(
+            *bad, set_union(state_wiped(&monitor->state), state_restored(&monitor->state)));
     }
 }
 

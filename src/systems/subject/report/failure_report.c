@@ -3,6 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/trace/term.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -56,4 +57,19 @@ void failure_report_describe_return(const struct finished_run *run, struct text 
                      short_seconds(context->returned_us).data,
                      short_names(context->returned_leader).data,
                      short_names(context->successor).data);
+}
+
+void failure_report_describe_stuck_client(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
+    const struct failure_context *context = &state->failure;
+    const int64_t stuck_us = state->health.client_stuck_us;
+    if (!context->had_stuck_client && stuck_us <= state->writes.client[CLIENT_EXTERNAL].last_us)
+        return;
+
+    text_appendf(out, "At %s ", short_seconds(stuck_us).data);
+    health_describe_stuck_client(state->health.client_error, out);
+    text_append_char(out, '\n');
+    if (context->latest_term < context->highest_term)
+        text_appendf(out, "The leader's term went back from %s to %s.\n",
+                     short_term(context->highest_term).data, short_term(context->latest_term).data);
 }

@@ -13,3 +13,6 @@ void failure_report_advise(const struct finished_run *run, enum property violate
 
 /* Appends a line if an old leader has replaced a successor that no fault had hit. */
 void failure_report_describe_return(const struct finished_run *run, struct text *out);
+/* Appends lines if a fresh client was served, but the external client was not: at a failed check,
+ * or from then on. */
+void failure_report_describe_stuck_client(const struct finished_run *run, struct text *out);

@@ -337,6 +337,7 @@ static void describe_findings(const struct finished_run *run, struct text *out,
     const struct system_state *state = run->private_state;
     app_report_describe(run, out, advice);
     failure_report_describe_return(run, out);
+    failure_report_describe_stuck_client(run, out);
 
     const struct work_overlap worst = work_metrics(&state->work, run->end_us).longest_overlap;
     if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {

@@ -339,6 +339,7 @@ const struct subject_scenario system_scenario = {
         [FEATURE_CLOCK] = { .is_supported = true },
         [FEATURE_DISK] = { .is_supported = true },
         [FEATURE_STORE] = { .is_supported = true },
+        [FEATURE_BACKUP] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_SHUTDOWN] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_VOLUME] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; plain `unplug` works for all "
@@ -367,6 +368,7 @@ const struct subject_scenario service_scenario = {
         [FEATURE_WIPE] = { .is_supported = true },
         [FEATURE_CLOCK] = { .is_supported = true },
         [FEATURE_DISK] = { .is_supported = true },
+        [FEATURE_BACKUP] = { .is_supported = true },
         [FEATURE_SHUTDOWN] = { .is_supported = true },
         [FEATURE_VOLUME] = { .is_supported = true },
         [FEATURE_STORE] = { true, "this run has no store; a service that is run with --store has "

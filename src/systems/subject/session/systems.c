@@ -644,6 +644,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
         [JOB_READ] = setup->client_command,
         [JOB_LOOKUP] = setup->client_command,
         [JOB_REPLICA] = "",
+        [JOB_FRESH_CLIENT] = setup->client_command,
     };
 
     err = adapter_file_format_path(&file, config.path, info);
@@ -657,7 +658,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
 
     /* The user's client handles several jobs, and gets the verb as an argument. */
     for (int i = 0; err == ERR_NONE && i < JOB_COUNT; i++) {
-        if (((i == JOB_WRITE || i == JOB_READ) && !setup->has_clients) ||
+        if (((i == JOB_WRITE || i == JOB_READ || i == JOB_FRESH_CLIENT) && !setup->has_clients) ||
             (i == JOB_AGENT && !file.is_class) || (i == JOB_STATE && setup->has_roles_by_work) ||
             (i == JOB_SETTINGS && !setup->reports_settings) ||
             (i == JOB_LOOKUP && !setup->has_lookups) ||

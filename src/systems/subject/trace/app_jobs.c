@@ -47,10 +47,18 @@ static void on_deadline(struct app_jobs *self, const struct event *status) {
     self->last_lost_number = self->last_awaited_number;
 }
 
+static void on_restore(struct app_jobs *self, int64_t count) {
+    self->rolled_back += count;
+    self->open = time_max(self->open - count, 0);
+    self->stage = APP_JOBS_NEED_RECOVERY;
+}
+
 void app_jobs_handle_event(struct app_jobs *self, const struct event *event, bool is_recovered) {
     const enum system_event_kind kind = system_event_kind(event);
     if (kind == SYSTEM_EVENT_APP_JOB)
         on_line(self, event);
+    if (kind == SYSTEM_EVENT_RESTORED)
+        on_restore(self, system_event(event)->job_count);
 
     if (self->stage == APP_JOBS_NEED_RECOVERY && is_recovered) {
         self->stage = APP_JOBS_AWAITED;

@@ -83,6 +83,7 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     clients->has_external_client = system->writes.has_external_client;
     clients->client_restarts = system->writes.client_restarts;
     clients->slow_writes = system->writes.slow_writes;
+    clients->rolled_back_writes = system->writes.rolled_back;
     clients->stale_reads = SUMMARY_UNMEASURED;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
         clients->client_downtime_us[client] = SUMMARY_UNMEASURED;
@@ -186,6 +187,12 @@ void summary_describe_client_anomalies(const struct summary *self, const char *p
         text_append_char(out, '\n');
     }
 
+    if (clients->rolled_back_writes > 0) {
+        text_append(out, prefix);
+        writes_describe_rolled_back(clients->rolled_back_writes, out);
+        text_append_char(out, '\n');
+    }
+
     if (clients->client_restarts > 0)
         text_appendf(out, "%s%s client%s exited and had to be restarted\n", prefix,
                      short_count(clients->client_restarts).data, plural(clients->client_restarts));
@@ -223,6 +230,8 @@ static void write_clients(struct writer *self, const struct summary *summary) {
 
     writer_end(self);
     writer_put(self, "restarts", clients->client_restarts);
+    if (clients->rolled_back_writes > 0)
+        writer_put(self, "rolled_back_writes", clients->rolled_back_writes);
     writer_measured(self, "stale_reads", clients->stale_reads);
     if (clients->stale_reads > 0) {
         writer_begin(self, "longest_stale", '{');

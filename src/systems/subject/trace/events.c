@@ -37,6 +37,15 @@ static void describe_repeated(const struct event *event, struct text *out) {
     writes_describe_repeated(system_event(event)->write_count, out);
 }
 
+static void describe_restored(const struct event *event, struct text *out) {
+    text_appendf(out, "all data is restored to the backup at %s",
+                 short_seconds(event->span_from_us).data);
+}
+
+static void describe_rolled_back(const struct event *event, struct text *out) {
+    writes_describe_rolled_back(system_event(event)->write_count, out);
+}
+
 static void describe_lag(const struct event *event, struct text *out) {
     const struct system_event *payload = system_event(event);
     text_appendf(out, "%s's lag is ", node_name(event->node));
@@ -57,6 +66,10 @@ static void describe_client_exit(const struct event *event, struct text *out) {
 static void describe_client_silent(const struct event *event, struct text *out) {
     text_appendf(out, "%s has been waiting on one write for %s",
                  client_name(client_of_node(event->node)).data, short_seconds(SLOW_WRITE_US).data);
+}
+
+static void describe_client_stuck(const struct event *event, struct text *out) {
+    health_describe_stuck_client(event->custom_text, out);
 }
 
 static void describe_fence(const struct event *event, struct text *out) {
@@ -190,6 +203,23 @@ const struct event_info system_events[] = {
         .fields = FIELDS(NUMBER("count", payload.write_count, ALWAYS)),
         .describe = describe_repeated,
     },
+    [SYSTEM_EVENT_RESTORED] = {
+        .name = "restored",
+        .traits = IS_CLUSTER_WIDE,
+        .help = "all nodes that hold data start from backups, so later writes and jobs may be gone",
+        .fields = FIELDS(POSITIVE_TIME("backup_us", event.span_from_us, ALWAYS),
+                         NUMBER("open_jobs", payload.job_count, SET)),
+        .describe = describe_restored,
+    },
+    [SYSTEM_EVENT_ROLLED_BACK] = {
+        .name = "rolled_back",
+        .traits = IS_CLUSTER_WIDE,
+        .help = "writes that were acknowledged after a backup are gone since its restore",
+        .fields = FIELDS(NUMBER("count", payload.write_count, ALWAYS),
+                         POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
+                         POSITIVE_TIME("until_us", event.span_until_us, ALWAYS)),
+        .describe = describe_rolled_back,
+    },
     [SYSTEM_EVENT_COMPARED] = {
         .name = "compared",
         .traits = IS_ROUTINE,
@@ -232,6 +262,13 @@ const struct event_info system_events[] = {
         .help = "a client got no reply to a write within 15 s",
         .fields = FIELDS(CLIENT),
         .describe = describe_client_silent,
+    },
+    [SYSTEM_EVENT_CLIENT_STUCK] = {
+        .name = "client_stuck",
+        .traits = IS_CLUSTER_WIDE,
+        .help = "a fresh client was served on the external client's host, but the running one was not",
+        .fields = FIELDS(FIELD("error", TEXT, event.custom_text, SET)),
+        .describe = describe_client_stuck,
     },
     [SYSTEM_EVENT_EXEC] = {
         .name = "exec",

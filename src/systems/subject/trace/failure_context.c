@@ -3,6 +3,7 @@
 
 #include "core/trace/cuts.h"
 #include "core/trace/property.h"
+#include "core/trace/term.h"
 #include "systems/subject/trace/state.h"
 
 static void track_faults(struct failure_context *self, const struct state *state) {
@@ -36,6 +37,14 @@ static void track_leaders(struct failure_context *self, struct node_set leaders,
     self->past_leaders = set_with(self->past_leaders, leader);
 }
 
+static void track_term(struct failure_context *self, uint32_t term) {
+    if (term == TERM_NONE)
+        return;
+
+    self->latest_term = term;
+    self->highest_term = term > self->highest_term ? term : self->highest_term;
+}
+
 /* If all running voters are connected and have a leader, the system has done without the others:
  * Galera, for example, no longer counts a member that was shut down. */
 static void count_voters(struct failure_context *self, const struct state *state, bool has_leader) {
@@ -62,6 +71,8 @@ void failure_context_handle_event(struct state *state, const struct event *event
         self->faulty = set_union(self->faulty, event->command.nodes);
     if (!system->writes.is_multi_primary)
         track_leaders(self, leaders, event->t_us);
+    if (set_count(leaders) == 1)
+        track_term(self, state->node[set_first(leaders)].term);
     for (uint8_t node = 0; node < state->elect.nodes && !self->has_failed; node++)
         self->had_empty_leader |=
             set_has(leaders, node) && state->node[node].started_with_empty_disk;
@@ -73,5 +84,6 @@ void failure_context_handle_event(struct state *state, const struct event *event
         !(event->kind == EVENT_VIOLATION && property_is_safety(event->property)))
         count_voters(self, state, !set_is_empty(leaders));
     self->has_failed = true;
+    self->had_stuck_client |= health_client_is_stuck(state);
     self->was_leaderless |= set_is_empty(leaders) || state_store_is_unavailable(state);
 }

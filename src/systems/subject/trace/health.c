@@ -73,6 +73,10 @@ void health_handle_event(struct state *state, const struct event *event) {
 
     if (event->kind == EVENT_COMMAND)
         on_command(self, event);
+    if (system_event_kind(event) == SYSTEM_EVENT_CLIENT_STUCK) {
+        self->client_stuck_us = event->t_us;
+        text_copy(self->client_error, sizeof self->client_error, event->custom_text);
+    }
     if (event->node >= state->elect.nodes)
         return;
 
@@ -185,13 +189,19 @@ bool health_client_is_starved(const struct state *state, uint8_t client) {
     return false;
 }
 
+bool health_client_is_stuck(const struct state *state) {
+    const struct system_state *system = system_state(state);
+    return system->health.client_stuck_us >
+           time_max(system->writes.client[CLIENT_EXTERNAL].last_us, state->disturbed_us);
+}
+
 bool health_is_outage_certain(const struct state *state) {
     const struct node_set exited = health_exited_nodes(state);
     const struct node_set left = set_minus(state_running(state), exited);
     if (set_is_empty(left) || (!set_is_empty(exited) && !state_is_majority(state, left)))
         return true;
     return system_state(state)->writes.has_external_client &&
-           health_client_is_starved(state, CLIENT_EXTERNAL);
+           (health_client_is_starved(state, CLIENT_EXTERNAL) || health_client_is_stuck(state));
 }
 
 bool health_is_any_client_served(const struct state *state, int64_t for_us, int64_t now_us) {
@@ -290,6 +300,12 @@ void health_describe(const struct state *state, uint8_t node, int64_t now_us, st
     } else {
         text_append(out, "'s data has not been compared yet");
     }
+}
+
+void health_describe_stuck_client(const char *error, struct text *out) {
+    text_append(out, "a fresh client was served, but the running external client was not");
+    if (error[0] != '\0')
+        text_appendf(out, "; its last error: %s", error);
 }
 
 void health_describe_method(const struct health *self, struct text *out) {

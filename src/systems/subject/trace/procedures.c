@@ -6,12 +6,14 @@
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
 /* The rows that consist of one fault, in the order in which their procedures run.  The cluster must
  * be back before a node can rejoin it. */
 static const char *const rows[] = {
+    "restore",
     "kill-all",
     "wipe",
     "kill",
@@ -120,15 +122,15 @@ static void on_fault(struct state *state, const struct command *command) {
     }
 }
 
-/* The procedure for an empty disk replaces those for the faults that the node had before. */
-static void on_empty_disk(struct state *state, uint8_t node) {
+/* The procedure for another disk replaces those for the faults that the nodes had before. */
+static void on_other_disk(struct state *state, const char *fault, struct node_set nodes) {
     struct procedures *self = &system_state(state)->procedures;
-    if (!add_due(state, "wipe", set_of(node)))
+    if (!add_due(state, fault, nodes))
         return;
 
     for (struct procedure *other = self->list; other < self->list + self->count; other++) {
-        if (!text_equal(other->fault, "wipe"))
-            other->due_nodes = set_without(other->due_nodes, node);
+        if (!text_equal(other->fault, fault))
+            other->due_nodes = set_minus(other->due_nodes, nodes);
     }
 }
 
@@ -155,7 +157,9 @@ static struct command next_call(const struct procedures *self) {
 
 void procedures_handle_event(struct state *state, const struct event *event) {
     struct procedures *self = &system_state(state)->procedures;
-    if (self->count == 0 || (event->kind != EVENT_COMMAND && event->kind != EVENT_START))
+    const bool is_restored = system_event_kind(event) == SYSTEM_EVENT_RESTORED;
+    if (self->count == 0 ||
+        (event->kind != EVENT_COMMAND && event->kind != EVENT_START && !is_restored))
         return;
 
     if (event->kind == EVENT_COMMAND && command_action(&event->command) != NULL)
@@ -163,6 +167,8 @@ void procedures_handle_event(struct state *state, const struct event *event) {
     if (event->kind == EVENT_COMMAND && command_is_fault(&event->command))
         on_fault(state, &event->command);
     if (event->kind == EVENT_START && state->node[event->node].is_wiped)
-        on_empty_disk(state, event->node);
+        on_other_disk(state, "wipe", set_of(event->node));
+    if (is_restored)
+        on_other_disk(state, "restore", system_state(state)->system_nodes);
     state->due_procedure = next_call(self);
 }

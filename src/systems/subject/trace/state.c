@@ -83,7 +83,7 @@ static void on_command(struct state *state, const struct command *command) {
         set_union(packet_rules_nodes(&system->packet_rules), system->addresses.unresolved);
     system->had_firewall_rule |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
 
-    if (command->kind == COMMAND_WIPE && system->has_store &&
+    if (command_replaces_disk(command->kind) && system->has_store &&
         !set_is_empty(set_intersect(command->nodes, system->system_nodes)))
         system->tokens.wiped_us = state->now_us;
     if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)

@@ -374,6 +374,8 @@ void writes_handle_event(struct writes *self, const struct event *event) {
 
     if (kind == SYSTEM_EVENT_REPEATED)
         self->repeated += payload->write_count;
+    if (kind == SYSTEM_EVENT_ROLLED_BACK)
+        self->rolled_back += payload->write_count;
     if (kind == SYSTEM_EVENT_CLIENT_SILENT)
         self->slow_writes++;
     if (kind == SYSTEM_EVENT_CLIENT_EXIT) {
@@ -566,6 +568,11 @@ void writes_describe_loss(const struct writes *self, struct text *out) {
 void writes_describe_repeated(uint64_t count, struct text *out) {
     text_appendf(out, "%s %s applied more than once", short_count(count).data,
                  count == 1 ? "write was" : "writes were");
+}
+
+void writes_describe_rolled_back(uint64_t count, struct text *out) {
+    text_appendf(out, "%s write%s from after the backup %s rolled back by the restore",
+                 short_count(count).data, plural(count), count == 1 ? "was" : "were");
 }
 
 void writes_describe_event(const struct event *event, struct text *out) {
