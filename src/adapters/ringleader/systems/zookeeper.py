@@ -11,7 +11,18 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from ringleader import Advice, Client, Cost, Failed, Library, Role, System, UsageError, action
+from ringleader import (
+    Advice,
+    Client,
+    Cost,
+    Failed,
+    Library,
+    Refused,
+    Role,
+    System,
+    UsageError,
+    action,
+)
 from ringleader.errors import attempt, register_failure, wait_until
 from ringleader.formats.zookeeper import (
     FORCED,
@@ -26,6 +37,7 @@ from ringleader.membership import activate_spare, register_as, require_spare, sp
 from ringleader.network import Reconnector
 from ringleader.node import (
     CLIENT_HOSTS,
+    IS_EXTERNAL_CLIENT,
     IS_SINGLE_NODE,
     NODE,
     NODE_DIR,
@@ -173,10 +185,31 @@ class Session:
         threading.Thread(target=attempt, args=[end], daemon=True).start()
 
 
+class LastingDriver:
+    """One driver for all servers, which reconnects by itself, as in an application. Unlike a new
+    session, it remembers the latest zxid that it has seen. It is used like a Reconnector."""
+
+    host = None  # the driver does not say which server it uses
+
+    def __init__(self, timeout_s: float) -> None:
+        self._timeout_s = timeout_s
+        self.driver = new_session(CLIENT_HOSTS)
+        self._is_connected = self.driver.start_async()
+
+    def __enter__(self) -> "LastingDriver":
+        if not self._is_connected.wait(self._timeout_s):
+            raise Refused(f"kazoo has no connection, and is in the state {self.driver.state}")
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        return
+
+
 class ZnodeClient(Client):
     def __init__(self, timeout_s: float) -> None:
         self._timeout_s = timeout_s
-        self._link = Reconnector(lambda host: Session(host, timeout_s), CLIENT_HOSTS)
+        self._local = Reconnector(lambda host: Session(host, timeout_s), CLIENT_HOSTS)
+        self._link = LastingDriver(timeout_s) if IS_EXTERNAL_CLIENT else self._local
 
     def write(self, number: int) -> None:
         """Creates a znode. The server forwards the write, so the leader is unknown."""
@@ -192,7 +225,7 @@ class ZnodeClient(Client):
     def read(self) -> Iterable[int]:
         """Writes first, so the session sees all earlier writes. `sync` does not consult a
         majority."""
-        with self._link as session:
+        with self._local as session:
             session.driver.set_async("/writes", b"").get(timeout=5)
             return session.numbers()
 
@@ -204,8 +237,8 @@ class ZooKeeper(System):
     syncLimit ticks, but acknowledges no write.
 
     Our client creates a znode for each write. It uses its local server, and opens a new session
-    after each failure. The external client then tries the next server. A lookup is a plain read,
-    which any node serves from its own copy.
+    after each failure. The external client keeps one driver, which knows all servers and reconnects
+    by itself. A lookup is a plain read, which any node serves from its own copy.
 
         ringleader survey zookeeper --config zoo.cfg
         ringleader -n 4 -- zookeeper tickTime=1000 syncLimit=2 D:peerType=observer
