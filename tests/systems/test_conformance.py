@@ -146,6 +146,7 @@ TABLE = {
         REPLICATION_STATUS,
         cannot_fail_over=TWO_NODES,
         logged_reason=None,
+        own_client="rabbitmqctl list_vhosts",
         wipe=Wipe(".erlang.cookie rabbitmq.conf", procedure="replace"),
     ),
     "redis": SENTINEL,

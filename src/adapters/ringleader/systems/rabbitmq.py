@@ -58,6 +58,7 @@ pika = Library("pika", errors=("exceptions.AMQPError",))
 
 PORT = 5672
 QUEUE = "writes"
+COOKIE = "ring"
 HAS_QUEUE = Marker("has-queue")
 IS_JOINING = Marker("joining", RUN_DIR)  # an action stands in for `rabbitmqctl join_cluster`
 STUCK_S = 2
@@ -165,8 +166,11 @@ class RabbitMQ(System):
     beside it, if there is one. An upgrade enables no feature flags.
 
     Only the leader delivers messages, so a replica is checked by the Raft index that it has
-    applied. After a `wipe`, call `replace` immediately: with RabbitMQ 4.2.5, an empty node that
-    booted under its old name has deleted the virtual host of the whole cluster.
+    applied.
+
+    An empty node must be forgotten (`remove`) before it starts under its old name. Otherwise, with
+    RabbitMQ 4.2.5, healthy nodes may delete the messages of their classic queues. Our quorum queue
+    does not show that loss, but their logs do. After `wipe` and `revive`, call `replace` at once.
 
     Roles: leader, stuck, follower, candidate, waiting and the other states of Ra; observer, which
     serves clients but has no replica of the queue; and stopped, where only Erlang runs.
@@ -243,6 +247,9 @@ class RabbitMQ(System):
             "RABBITMQ_PORT": str(port),
         }
 
+    def exec_variables(self) -> Mapping[str, str | None]:
+        return {"RABBITMQ_CTL_ERL_ARGS": f"-setcookie {COOKIE}"}
+
     # ---- starting ----
 
     def _environment(self) -> dict[str, str]:
@@ -284,7 +291,7 @@ class RabbitMQ(System):
 
         cookie = NODE_DIR / ".erlang.cookie"
         cookie.touch(0o600)
-        cookie.write_text("ring")
+        cookie.write_text(COOKIE)
         return ["rabbitmq-server", "-eval", EVALUATOR]
 
     def start(self) -> int:
