@@ -90,6 +90,7 @@ TABLE = {
         logged_reason="became (pre-)?candidate",
         own_client="etcdctl member list" if shutil.which("etcdctl") else "true",  # a separate package
         wipe=Wipe(stored_id="adapter.raft_status()['id']", procedure="rejoin"),
+        reschedule=PASS,
     ),
     "galera": Adapter(
         LOCAL_READ,
@@ -97,6 +98,7 @@ TABLE = {
         logged_reason="primary = no|(?i:non.primary)",
         own_client="mariadb -e 'show tables'",
         wipe=Wipe("data", stored_id="adapter.status_of(NODE)['wsrep_gcomm_uuid']"),
+        reschedule=PASS,
     ),
     "keepalived": Adapter(
         ROLE_ONLY,
@@ -113,6 +115,7 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="cannot see a majority",
+        reschedule=PASS,
     ),
     "mysql": Adapter(
         LOCAL_READ,
@@ -125,6 +128,7 @@ TABLE = {
         LOCAL_READ,
         cannot_fail_over=Cluster(settings="stream.num_replicas=2"),
         logged_reason="NO quorum",
+        reschedule=PASS,
         # In NATS 2.9, a former leader's file can keep a message in place of an acknowledged one.
         known_defect="that the leader does not have",
     ),
@@ -141,6 +145,7 @@ TABLE = {
         logged_reason="DCS|No more machines",
         own_client="psql -c 'select 1' && patronictl list | grep Leader",
         wipe=Wipe("etcd patroni.yml", procedure="replace-etcd"),  # the new etcd is running by then
+        reschedule=PASS,
     ),
     "rabbitmq": Adapter(
         REPLICATION_STATUS,
@@ -148,6 +153,7 @@ TABLE = {
         logged_reason=None,
         own_client="rabbitmqctl list_vhosts",
         wipe=Wipe(".erlang.cookie rabbitmq.conf", procedure="replace"),
+        reschedule=PASS,
     ),
     "redis": SENTINEL,
     "redis-cluster": replace(SHARDED, wipe=replace(SHARDED.wipe, failure="no node took over")),
@@ -158,6 +164,7 @@ TABLE = {
         logged_reason="not configured for automatic failover",
         own_client="psql -c 'select 1' && repmgr node status",
         wipe=Wipe(procedure="recover"),
+        reschedule=PASS,
     ),
     "valkey": SENTINEL,
     "valkey-cluster": SHARDED,
@@ -166,12 +173,14 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="Election timeout reached|[Pp]re-?vote",
         own_client="vault secrets list",
+        reschedule=PASS,
     ),
     "zookeeper": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
         logged_reason="Notification time out",
         wipe=Wipe("myid zoo.cfg"),
+        reschedule=PASS,
     ),
 }
 

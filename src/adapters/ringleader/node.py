@@ -69,9 +69,13 @@ def address_of(node: str) -> str:
         raise
 
 
-def node_at(address: str) -> str | None:
-    """Returns the node that has this IP address, or had it before `readdress`."""
-    first = _first_generation(address)
+def node_at(host: str) -> str | None:
+    """Returns the node that has this name or IP address, or had it before `readdress`. Servers may
+    report a name in lower case."""
+    if named := [node for node in NODES if node.lower() == host.lower()]:
+        return named[0]
+
+    first = _first_generation(host)
     return next((node for node in NODES if _first_generation(address_of(node)) == first), None)
 
 

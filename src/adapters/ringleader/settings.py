@@ -9,6 +9,11 @@ Tree = dict[str, Any]  # nested settings, as from YAML
 _SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 
 
+def nested(path: str, value: object) -> Tree:
+    name, _, rest = path.partition(".")
+    return {name: nested(rest, value) if rest else value}
+
+
 def flatten(settings: Mapping[str, Any], prefix: str = "") -> Tree:
     """Flattens nested settings to dotted names."""
     result: Tree = {}

@@ -30,6 +30,7 @@ RULES = Rules(
         Reason.ACCESS: "host-whitelist",
     },
     local="listen-metrics-urls listen-client-http-urls",
+    lasting="initial-cluster initial-advertise-peer-urls",
 )
 
 PEER_URLS = "initial-advertise-peer-urls"

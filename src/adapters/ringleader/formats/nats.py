@@ -8,9 +8,10 @@ from pathlib import PurePath
 from typing import Any
 
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
+from ringleader.config import ConfigFile, Reason, Rules, has_host_name, literal_name, specific_host
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
-from ringleader.settings import Tree, flatten
+from ringleader.node import NODE
+from ringleader.settings import Tree, flatten, merge, nested
 
 CLIENT = {"user": "ringleader", "pass": "ringleader"}
 OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # in the system account
@@ -29,6 +30,7 @@ _COMMON_NAMES = (
 )
 # Names that remain settings even when they are also used as variables.
 _ALSO_SETTINGS = re.compile(r"default_permissions|write_deadline|(max|ping|lame_duck)_\w+")
+_ANNOUNCED = "client_advertise cluster.advertise cluster.cluster_advertise"
 _RULES = Rules(
     replaced={
         Reason.ADDRESS: "server_name listen host net port http http_port monitor_port "
@@ -37,8 +39,7 @@ _RULES = Rules(
         Reason.PATH: "store_dir storedir jetstream.store jetstream.store_dir jetstream.storedir",
     },
     dropped={
-        Reason.ADDRESS: "client_advertise cluster.advertise cluster.cluster_advertise "
-        "http_base_path prof_port",
+        Reason.ADDRESS: f"{_ANNOUNCED} http_base_path prof_port",
         Reason.SERVICE: "websocket ws mqtt",
         Reason.BEHAVIOUR: "gateway leaf leafnodes jetstream.extension_hint",
         Reason.CERTIFICATE: "tls cluster.tls https https_port ocsp* jetstream.tpm",
@@ -48,6 +49,7 @@ _RULES = Rules(
     },
     secrets="jetstream.*key jetstream.ek",
     local="http",
+    lasting="cluster.routes",
 )
 
 
@@ -126,6 +128,19 @@ def _parse(file: ConfigFile, environment: Mapping[str, str]) -> Tree:
     return {name.lower(): value for name, value in resolve.items()}
 
 
+def _take_announced_names(file: ConfigFile, tree: Tree) -> Tree:
+    """Removes the settings that announce a host name, and returns them with this node's. Without
+    them, the server would announce its IP address. It adds the port itself."""
+    announced: Tree = {}
+    for name in _ANNOUNCED.split():
+        section, _, key = name.rpartition(".")
+        settings = tree.get(section, {}) if section else tree
+        if has_host_name(settings.get(key)):
+            file.accepts(name, settings.pop(key), Rules(replaced={Reason.ADDRESS: name}))
+            announced = merge(announced, nested(name, NODE))
+    return announced
+
+
 def filter_settings(file: ConfigFile) -> Tree:
     tree = _parse(file, os.environ)
     _record_missing_includes(file)
@@ -143,7 +158,8 @@ def filter_settings(file: ConfigFile) -> Tree:
 
     if "resolver" in tree and tree.pop("system_account", None):
         file.mark_dropped("system_account", Reason.ACCESS)
-    kept = file.filter(tree, _RULES)
+    announced = _take_announced_names(file, tree)
+    kept = merge(file.filter(tree, _RULES), announced)
     if _is_hashed(kept.get("authorization", {}).get("token")):
         file.mark_dropped("authorization.token", Reason.ACCESS)
         del kept["authorization"]["token"]

@@ -6,7 +6,7 @@ from typing import Any
 
 from ringleader import UsageError
 from ringleader.assignment import Assignment, FileKind
-from ringleader.config import ConfigFile, Reason, Rules, specific_host, yaml
+from ringleader.config import ConfigFile, Reason, Rules, has_host_name, specific_host, yaml
 from ringleader.formats.postgres import filter_parameters, is_on
 from ringleader.peers import host_key, relocate
 from ringleader.settings import Tree, merge, pick
@@ -147,13 +147,9 @@ def _is_dynamic(file: ConfigFile) -> bool:
 
 def _address(file: ConfigFile) -> dict[str, str]:
     """Includes the ports, the only difference between members on one machine."""
-    tree, address = file.yaml(), {}
+    address = {}
     for section in "restapi", "postgresql":
-        configured = (
-            get_path(tree, f"{section}.connect_address")
-            or get_path(tree, f"{section}.listen")
-            or ""
-        )
+        configured = connect_address([file], section)
         address[f"{section} host"] = specific_host(configured).rpartition(":")[0] or specific_host(
             configured
         )
@@ -189,6 +185,25 @@ def _rename_upstreams(config: Assignment, trees: Mapping[ConfigFile, Tree]) -> N
             file.mark_dropped("tags.replicatefrom", Reason.BEHAVIOUR)
 
 
+def _etcd_hosts(section: Tree) -> tuple[str, list[str]]:
+    """Returns the name and the entries of the setting that lists etcd's hosts."""
+    name = next((name for name in ("hosts", "host", "url") if section.get(name)), "")
+    return name, re.findall(r"(?:[\w.:/-]|\$[({]?)+", str(section.get(name, "")))
+
+
+def names_etcd_hosts(files: Sequence[ConfigFile]) -> bool:
+    """Returns true if one node's files have a host name for etcd."""
+    tree = merge(*(file.yaml() for file in files))
+    sections = (tree[name] for name in ("etcd3", "etcd") if isinstance(tree.get(name), dict))
+    return any(has_host_name(host) for item in sections for host in _etcd_hosts(item)[1])
+
+
+def connect_address(files: Sequence[ConfigFile], section: str) -> object:
+    """Returns the address that one node's files announce for `restapi` or `postgresql`."""
+    tree = merge(*(file.yaml() for file in files))
+    return get_path(tree, f"{section}.connect_address") or get_path(tree, f"{section}.listen") or ""
+
+
 def _etcd_nodes(config: Assignment, files: Sequence[ConfigFile]) -> list[str] | None:
     """Returns the nodes that stand for the etcd hosts in one node's files, or [] for its own host.
     Returns None for all nodes that run etcd."""
@@ -204,12 +219,12 @@ def _etcd_nodes(config: Assignment, files: Sequence[ConfigFile]) -> list[str] | 
         if section[name]:
             files[-1].mark_dropped(f"{store}.{name}", Reason.BEHAVIOUR)
 
-    name = next((name for name in ("hosts", "host", "url") if section.get(name)), "")
-    hosts = re.findall(r"[\w.:/-]+", str(section.get(name, "")))
+    name, hosts = _etcd_hosts(section)
     own = {host_key(value) for file in files for value in _address(file).values()}
     if hosts and all(not specific_host(host) or host_key(host) in own for host in hosts):
         return []
 
+    files[-1].record_peers(f"{store}.{name}", list(filter(specific_host, hosts)))
     # A host that is no member's cannot be told from a load balancer. Three are a whole cluster.
     names = config.described_names(MEMBER_FILE)
     is_beside = {*map(host_key, hosts)} <= {host_key(item) for items in names for item in items}

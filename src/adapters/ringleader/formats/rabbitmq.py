@@ -27,6 +27,7 @@ RULES = Rules(
         Reason.PROCESS: "total_memory_available_override_value",
     },
     local="listeners.tcp* *.consul.* *.etcd.* *.k8s.*",
+    lasting="cluster_formation.classic_config.nodes.*",
 )
 
 # Prefixes of the most common setting names.

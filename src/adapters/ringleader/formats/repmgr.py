@@ -33,6 +33,7 @@ RULES = Rules(
         Reason.PROCESS: "log_facility log_level",
         Reason.ACCESS: "conninfo.password use_primary_conninfo_password",
     },
+    lasting="conninfo.host*",
 )
 
 # The usual commands, which only need our paths. Captures the arguments of repmgr.

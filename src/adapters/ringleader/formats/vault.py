@@ -28,6 +28,7 @@ RULES = Rules(
     },
     secrets="*.pin",
     local="storage.*.address",
+    lasting="cluster_addr storage.raft.retry_join",
 )
 
 NODE_ID = "node_id"

@@ -26,6 +26,7 @@ RULES = Rules(
     },
     secrets="*superDigest",
     local="admin.*",
+    lasting="server.*",
 )
 
 FORCED = {"admin.enableServer": "false", "4lw.commands.whitelist": "*"}

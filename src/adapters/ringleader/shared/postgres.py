@@ -28,6 +28,7 @@ from ringleader.node import (
     RUN_DIR,
     SHARED_DIR,
     Marker,
+    address_of,
     node_at,
     write_lines,
 )
@@ -345,14 +346,14 @@ class PostgresBase(System):
             raise Failed("it streams no WAL")
 
         # A standby streams from a sender that has lost power until a timeout, so ask both ends.
-        sender = self.connect(role.leader)
+        sender = self.connect(address_of(role.leader))
         query = "select 1 from pg_stat_replication where state = 'streaming' and client_addr = %s"
         if not sender.rows(query, IP):
             raise Failed(f"{role.leader} does not stream WAL to it")
 
         root = sender.role()
         for _ in MEMBERS:  # a standby may replicate through others
-            root = self.connect(root.leader).role() if root.leader else root
+            root = self.connect(address_of(root.leader)).role() if root.leader else root
         if root.name != "leader" or root.term != role.term:
             raise Failed(f"its timeline {role.term} does not come from a primary")
         await_position(lambda: local.role().position or 0, root.position or 0, "WAL position")

@@ -22,6 +22,7 @@ from ringleader import (
     UsageError,
     action,
 )
+from ringleader.addresses import find_fixed
 from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.etcd import (
@@ -231,6 +232,9 @@ class Etcd(System):
         timeout_ms = (self.user_config | self.overrides).get("election-timeout", 1000)
         return 2 * seconds(timeout_ms, unit_s=0.001) + 1
 
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
+
     def variables(self) -> Mapping[str, str]:
         return {
             "ETCD_ENDPOINTS": f"{{hosts:{CLIENT_PORT}}}",
@@ -322,7 +326,7 @@ class Etcd(System):
         if local["lead"] not in nodes:
             raise Failed("it knows no leader")
 
-        leader = raft_status(nodes[local["lead"]])
+        leader = raft_status(address_of(nodes[local["lead"]]))
         if leader["raftState"] != "StateLeader" or leader["term"] != local["term"]:
             raise Failed(f"{nodes[local['lead']]} does not lead in its term {local['term']}")
         if leader["progress"].get(local["id"], {}).get("state") != "StateReplicate":
@@ -490,8 +494,8 @@ class EtcdClient(Client):
 
     def _connect(self, host: str) -> Any:
         """Probes the port first: the driver cannot distinguish refused from broken connections."""
-        address = address_of(host), CLIENT_PORT
-        socket.create_connection(address, self._timeout_s).close()
+        with socket.create_connection((host, CLIENT_PORT), self._timeout_s) as probe:
+            address = probe.getpeername()
         return etcd3.client(*address, timeout=self._timeout_s, grpc_options=self.GRPC_OPTIONS)
 
     def write(self, number: int) -> None:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from ringleader import Advice, Client, Cost, Failed, Refused, Role, UsageError, action
+from ringleader.addresses import find_fixed, own_host
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import Setting, as_lines, is_off, option_file, value_of
@@ -17,7 +18,6 @@ from ringleader.membership import register_as, registered_as
 from ringleader.network import Reconnector
 from ringleader.node import (
     CLIENT_HOSTS,
-    IP,
     KIND,
     NODE,
     NODE_DIR,
@@ -176,6 +176,7 @@ class Galera(MysqlCluster):
             Reason.ACCESS: "wsrep_sst_auth",
         },
         dropped={Reason.BEHAVIOUR: "wsrep_sst_donor wsrep_start_position"},
+        lasting=seeds_name,
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
@@ -253,6 +254,9 @@ class Galera(MysqlCluster):
         libraries = [directory / "libgalera_smm.so" for directory in directories]
         return next(filter(Path.exists, libraries), libraries[-1])
 
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
+
     def always_bootstraps(self, node: str) -> bool:
         return self.seeds(node) == [] or super().always_bootstraps(node)
 
@@ -270,7 +274,7 @@ class Galera(MysqlCluster):
             "wsrep_cluster_name": self.cluster_name,
             **({} if self.seeds() is None else {self.seeds_name: self._cluster_address()}),
             "wsrep_node_name": self.config.identity_owner("wsrep_node_name"),
-            "wsrep_node_address": IP,
+            "wsrep_node_address": own_host(value_of(self.written_settings(), "wsrep_node_address")),
             "wsrep_sst_auth": "root:",
         }
         cache = {} if self.config_files else {"gcache.size": "16M"}

@@ -124,7 +124,8 @@ class Mongodb(System):
 
     Files that differ in their address, port or dbPath go to one node each. A mongod.conf has no
     members, so -n and `--set kinds` decide them. It has no users either, so access control is left
-    out, and it does not have the timeouts of rs.conf(). The command line takes:
+    out, and it does not have the timeouts of rs.conf(). The members have host names. The command
+    line takes:
 
         electionTimeoutMillis, heartbeatIntervalMillis, heartbeatTimeoutSecs, catchUpTimeoutMillis,
                            catchUpTakeoverDelayMillis and chainingAllowed, for the replica set
@@ -216,6 +217,9 @@ class Mongodb(System):
             "electionTimeoutMillis", 10_000
         )
         return 2.4 * seconds(election_ms, unit_s=0.001) + 1
+
+    def fixed_addresses(self) -> str:
+        return ""  # no file has the members, and ours have host names
 
     def variables(self) -> Mapping[str, str]:
         uri = f"mongodb://{{hosts:{PORT}}}/?replicaSet={quote(self.set_name)}"

@@ -24,6 +24,7 @@ from ringleader import (
     UsageError,
     action,
 )
+from ringleader.addresses import find_fixed
 from ringleader.config import Reason
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.blocks import Bare
@@ -48,7 +49,16 @@ from ringleader.network import Reconnector
 from ringleader.node import CLIENT_HOSTS, NODE, NODE_DIR, NODES, RUN_DIR, Marker, log, write_lines
 from ringleader.process import run_program
 from ringleader.server import Server, server_pid
-from ringleader.settings import Tree, flatten, merge, parse_value, pick, seconds, with_prefix
+from ringleader.settings import (
+    Tree,
+    flatten,
+    merge,
+    nested,
+    parse_value,
+    pick,
+    seconds,
+    with_prefix,
+)
 from ringleader.shared.http import http_request
 
 PORT = 4222
@@ -133,11 +143,6 @@ class Session:
         """Returns the next `count` messages of a consumer."""
         self._publish(f"$JS.API.CONSUMER.MSG.NEXT.{STREAM}.{consumer}", {"batch": count})
         return [self._next_message()[1] for _ in range(count)]
-
-
-def nested(path: str, value: object) -> Tree:
-    name, _, rest = path.partition(".")
-    return {name: nested(rest, value) if rest else value}
 
 
 def jetstream_report() -> Any:
@@ -237,6 +242,9 @@ class Nats(System):
 
     def failover_s(self) -> float:
         return MAX_ELECTION_TIMEOUT_S + 1
+
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
 
     def variables(self) -> Mapping[str, str]:
         names = {"user": "NATS_USER", "pass": "NATS_PASSWORD", "auth_token": "NATS_TOKEN"}

@@ -13,6 +13,7 @@ from dataclasses import replace
 from typing import Any
 
 from ringleader import Cost, Failed, Library, Option, Refused, Role, UsageError, action
+from ringleader.addresses import find_fixed, own_host
 from ringleader.config import ConfigFile, yaml
 from ringleader.errors import wait_until
 from ringleader.formats.patroni import (
@@ -20,7 +21,9 @@ from ringleader.formats.patroni import (
     MEMBER_FILE,
     TIMEOUTS,
     as_flags,
+    connect_address,
     get_path,
+    names_etcd_hosts,
     read_dynamic,
     read_etcd_nodes,
     read_members,
@@ -44,7 +47,7 @@ from ringleader.membership import (
     spare_option,
 )
 from ringleader.node import (
-    IP,
+    HAS_MOVABLE_ADDRESSES,
     KIND,
     MEMBERS,
     NODE,
@@ -120,12 +123,13 @@ def etcd_serves(node: str) -> bool:
     return "." in http_request(node, etcd.CLIENT_PORT, "/version")["etcdcluster"]
 
 
-def spawn_etcd(initial_members: Sequence[str], *flags: str) -> Process:
+def spawn_etcd(initial_members: Sequence[str], host: str, *flags: str) -> Process:
     """Starts etcd, and waits until a new member serves or exits; otherwise Patroni sleeps for 5 s.
-    etcd is shielded from SIGTERM, because Patroni needs it to hand over."""
+    etcd is shielded from SIGTERM, because Patroni needs it to hand over. Patroni replaces its own
+    list of hosts with the `host` that each member announces."""
     settings = {
         **etcd.member_settings(initial_members),
-        "advertise-client-urls": f"http://{IP}:{etcd.CLIENT_PORT}",
+        "advertise-client-urls": f"http://{host}:{etcd.CLIENT_PORT}",
         "data-dir": "etcd",
         "logger": "zap",
         "pre-vote": "true",
@@ -138,9 +142,9 @@ def spawn_etcd(initial_members: Sequence[str], *flags: str) -> Process:
     return process
 
 
-def start_etcd(initial_members: Sequence[str]) -> Process:
+def start_etcd(initial_members: Sequence[str], host: str) -> Process:
     etcd.wait_for_turn(initial_members)
-    process = spawn_etcd(initial_members)
+    process = spawn_etcd(initial_members, host)
     if process.returncode is None:
         return process
 
@@ -152,7 +156,7 @@ def start_etcd(initial_members: Sequence[str]) -> Process:
     ETCD_FAILED.set()
     wait_until(ETCD_JOIN_FLAGS.exists)
     ETCD_FAILED.clear()
-    return spawn_etcd(initial_members, *ETCD_JOIN_FLAGS.read_text().split())
+    return spawn_etcd(initial_members, host, *ETCD_JOIN_FLAGS.read_text().split())
 
 
 def run_watchdog(pipe: int) -> None:
@@ -197,7 +201,8 @@ class Patroni(PostgresCluster):
     the members. Patroni reads `bootstrap.dcs` only when a cluster is created, so add the output of
     `patronictl show-config` (dynamic.yml), which replaces it. Whichever DCS the file names, etcd is
     used. Every login is trusted, whatever pg_hba says. With a section `watchdog`, a simulated one
-    reboots the node, which meets `expect fenced`.
+    reboots the node, which meets `expect fenced`. A member announces its name if its
+    connect_address has a host name, and otherwise its current address, as a pod does.
 
     `programs` takes a directory with patroni, one with all of PostgreSQL's programs, or both with a
     colon between. Patroni ignores settings that are newer than it is, and Patroni 4 raises the
@@ -318,6 +323,9 @@ class Patroni(PostgresCluster):
         timeouts = merge(TIMEOUTS, self.dynamic, self.effective_settings)
         return int(timeouts["ttl"]) + max(int(timeouts["loop_wait"]), 5)
 
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
+
     def exec_variables(self) -> Mapping[str, str | None]:
         patronictl = {"PATRONICTL_CONFIG_FILE": str(NODE_DIR / "patroni.yml")}
         return {**super().exec_variables(), **etcd.ETCDCTL_VARIABLES, **patronictl}
@@ -330,6 +338,13 @@ class Patroni(PostgresCluster):
             if self.etcd_place == "apart"
             else registered_as("member", "witness")
         )
+
+    def _etcd_host(self, node: str) -> str:
+        has_names = any(map(names_etcd_hosts, self.config.layers(MEMBER_FILE)))
+        return node if has_names or HAS_MOVABLE_ADDRESSES else address_of(node)
+
+    def _own_host(self, section: str) -> str:
+        return own_host(connect_address(self.config.files(MEMBER_FILE), section))
 
     def _watchdog(self) -> Tree:
         """Returns the watchdog settings. Any other device would reset the real machine."""
@@ -360,7 +375,7 @@ class Patroni(PostgresCluster):
         replicator = get_path(configured, "authentication.replication.username", "replicator")
         return {
             "listen": f"0.0.0.0:{PORT}",
-            "connect_address": f"{IP}:{PORT}",
+            "connect_address": f"{self._own_host('postgresql')}:{PORT}",
             "bin_dir": str(program("postgres").parent),
             "data_dir": str(DATA),
             "pgpass": str(NODE_DIR / "pgpass"),
@@ -377,10 +392,13 @@ class Patroni(PostgresCluster):
         return [node for node in listed or [NODE] if node in running] or running
 
     def _write_file(self) -> None:
-        hosts = map(address_of, self._etcd_hosts())
+        hosts = map(self._etcd_host, self._etcd_hosts())
         managed = {
             "name": self._name_of(NODE),
-            "restapi": {"listen": f"0.0.0.0:{API_PORT}", "connect_address": f"{IP}:{API_PORT}"},
+            "restapi": {
+                "listen": f"0.0.0.0:{API_PORT}",
+                "connect_address": f"{self._own_host('restapi')}:{API_PORT}",
+            },
             "etcd3": {"hosts": [f"{host}:{etcd.CLIENT_PORT}" for host in hosts]},
             "watchdog": self._watchdog(),
             "bootstrap": self._bootstrap(),
@@ -416,7 +434,8 @@ class Patroni(PostgresCluster):
         if KIND == "member":
             require_same_settings(self.dynamic_overrides)
 
-        store = start_etcd(initial_members) if NODE in initial_members else None
+        host = self._etcd_host(NODE)
+        store = start_etcd(initial_members, host) if NODE in initial_members else None
         if not store and not WAS_READY:
             wait_until(lambda: all(map(etcd_serves, initial_members)))
 
@@ -480,7 +499,8 @@ class Patroni(PostgresCluster):
 
         cluster = patroni_request("/cluster", timeout_s=2)
         members = cluster.get("members", [])
-        entry = next((item for item in members if item.get("host") == IP), None)
+        host = self._own_host("postgresql").lower()
+        entry = next((item for item in members if item.get("host") == host), None)
         if not entry or entry["state"] not in ("running", "streaming"):
             raise Failed("Patroni has not registered it as running")
         if (entry["role"] == "leader") != self.connect(NODE).is_primary():

@@ -23,6 +23,7 @@ from ringleader import (
     System,
     action,
 )
+from ringleader.addresses import find_fixed
 from ringleader.errors import error_message, failures, wait_until
 from ringleader.formats.rabbitmq import RABBITMQ_FILE, filter_settings, seeds_of
 from ringleader.membership import (
@@ -236,6 +237,9 @@ class RabbitMQ(System):
 
         login = f"{part('user', 'guest')}:{part('pass', 'guest')}"
         return f"amqp://{login}@{host}:{port}/{part('vhost', '/')}"
+
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
 
     def variables(self) -> Mapping[str, str]:
         port = self.entry_port(PORT)

@@ -13,6 +13,7 @@ from functools import partial
 from pathlib import Path
 
 from ringleader import Cost, Failed, Refused, Role, UsageError, action
+from ringleader.addresses import find_fixed
 from ringleader.config import ConfigFile, Reason
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.postgres import (
@@ -64,7 +65,15 @@ REPMGRD_REQUESTED = Marker("repmgrd-wanted", RUN_DIR)
 NO_AUTOSTART = Marker(f"no-autostart-{NODE}")
 
 # The faults of `survey` that can leave an old primary behind, stopped or running.
-STOPPING_FAULTS = "kill", "shutdown", "crash", "server-crash", "full-disk", "clock-failover"
+STOPPING_FAULTS = (
+    "kill",
+    "shutdown",
+    "crash",
+    "server-crash",
+    "full-disk",
+    "clock-failover",
+    "reschedule",
+)
 ISOLATING_FAULTS = (
     "partition",
     "partition-outbound",
@@ -272,6 +281,9 @@ class Repmgr(PostgresCluster):
                 f"repmgr {before} to {after} is a major upgrade: it needs repmgrd stopped on all "
                 "nodes, and ALTER EXTENSION repmgr UPDATE, not a rolling restart"
             )
+
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
 
     def failover_s(self) -> float:
         if KIND == "witness":

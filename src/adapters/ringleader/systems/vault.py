@@ -22,6 +22,7 @@ from ringleader import (
     UsageError,
     action,
 )
+from ringleader.addresses import find_fixed
 from ringleader.client import PrimaryClient
 from ringleader.config import specific_host
 from ringleader.errors import attempt, wait_until
@@ -86,7 +87,7 @@ APPLICATION_TOKEN = "ringleader"
 
 # The faults of a survey that can restart a server, which is then sealed.
 SEALING_FAULTS = (
-    *("kill", "kill-all", "shutdown", "crash", "server-crash", "wipe"),
+    *("kill", "kill-all", "shutdown", "crash", "server-crash", "wipe", "reschedule"),
     *("full-disk", "rolling-restart", "clock-failover", "upgrade", "upgrade-failover"),
 )
 
@@ -376,6 +377,9 @@ class Vault(System):
         if self.storage == "etcd":
             return seconds(parameters.get("lock_timeout", 15)) + 5
         return 3.5 * (seconds(parameters.get("performance_multiplier")) or 5) + 2.5
+
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files) if self.has_raft else super().fixed_addresses()
 
     def variables(self) -> Mapping[str, str]:
         return {

@@ -23,6 +23,7 @@ from ringleader import (
     UsageError,
     action,
 )
+from ringleader.addresses import find_fixed
 from ringleader.errors import attempt, register_failure, wait_until
 from ringleader.formats.zookeeper import (
     FORCED,
@@ -327,6 +328,9 @@ class ZooKeeper(System):
         settings = {**self.zoo_cfg, **self.effective_settings}
         tick_s = seconds(settings.get("tickTime", SERVER_TICK_MS), unit_s=0.001)
         return seconds(settings.get("syncLimit"), unit_s=tick_s) + 2
+
+    def fixed_addresses(self) -> str:
+        return find_fixed(self.config_files)
 
     def variables(self) -> Mapping[str, str]:
         names = "ZOOKEEPER_HOSTS", "ZOOKEEPER_CONNECT", "ZK_HOSTS"
