@@ -73,6 +73,7 @@ SENTINEL = Adapter(
         stored_id="self.sentinel_request(NODE, 'MYID')",
         options="--max-lost 1000000",  # the empty master may stay the master, and empty its replicas
     ),
+    reschedule=PASS,
 )
 SHARDED = Adapter(
     LOCAL_READ,
@@ -81,6 +82,7 @@ SHARDED = Adapter(
     logged_reason=None,
     own_client="redis-cli exists '' | grep -x 0",  # this key belongs to another shard
     wipe=Wipe("redis.conf", stored_id="self.cluster('MYID')", procedure="join"),
+    reschedule=PASS,
 )
 
 TABLE = {

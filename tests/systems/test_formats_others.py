@@ -5,6 +5,7 @@ from configs import DATA, altered, assignment, configured, head_values
 from ringleader import UsageError
 from ringleader.formats import keepalived as keepalived_format
 from ringleader.formats.keepalived import SOURCE_IP
+from ringleader.formats.redis import SENTINEL_FILE, SERVER_FILE
 from ringleader.systems import keepalived as keepalived_adapter
 from ringleader.systems import pacemaker as pacemaker_adapter
 
@@ -263,6 +264,65 @@ def test_each_redis_follows_the_node_that_its_file_names(follows, masters):
 
     assert "".join(system.initial_masters([*"ABC"]).values()) == masters
     assert ("unset\t1.conf\treplicaof" in head_values(system, "replaced")) == (follows == "---")
+
+
+BY_NAME = "sentinel monitor shop redis-0.shop 6379 2\nsentinel resolve-hostnames yes\n"
+BY_ADDRESS = "sentinel monitor shop 192.0.2.1 6379 2\n"
+ANNOUNCED = BY_NAME + "sentinel announce-hostnames yes\n"
+
+
+@pytest.mark.parametrize(
+    "server, sentinel, names, addresses",
+    [
+        ("", "", "", "replicaof monitor"),
+        ("", BY_NAME, "replicaof monitor", ""),
+        ("", BY_ADDRESS + "sentinel monitor other redis-9 6379 2", "", "replicaof monitor"),
+        ("", ANNOUNCED, "replicaof monitor replica-announce-ip", ""),
+        ("save 9 1", ANNOUNCED + "sentinel announce-ip s-0", "replicaof monitor announce-ip", ""),
+        ("slaveof redis-0 6379", "", "replicaof monitor announce-ip", ""),
+        ("slaveof no one\nslave-announce-ip r-0", BY_ADDRESS, "replica-announce-ip", "replicaof monitor"),
+        ("replicaof 192.0.2.1 6379\nreplica-announce-ip ::2", BY_NAME, "monitor", "replicaof replica-announce-ip"),
+    ],
+)
+def test_redis_has_names_and_addresses_where_its_files_have_them(server, sentinel, names, addresses):
+    system = configured("redis", files={"redis.conf": server, "sentinel.conf": sentinel})
+    files = {"replica": SERVER_FILE, "sentinel": SENTINEL_FILE}
+    forms = {
+        name.removeprefix("sentinel "): is_name
+        for prefix, kind in files.items()
+        for name, is_name in system.host_forms(kind).items()
+        if name.startswith(prefix)
+    }
+
+    assert forms == dict.fromkeys(names.split(), True) | dict.fromkeys(addresses.split(), False)
+    resolves = "sentinel resolve-hostnames yes" in map(str, system.sentinel_lines())
+    assert resolves == ("monitor" in names)
+
+
+def test_redis_cluster_keeps_the_endpoint_that_it_gives_to_clients():
+    text = "cluster-announce-hostname redis-0.shop\ncluster-preferred-endpoint-type hostname\n"
+    system = configured("redis-cluster", files={"redis.conf": text})
+
+    assert system.host_forms(SERVER_FILE) == {"cluster-announce-hostname": True}
+    assert "cluster-preferred-endpoint-type hostname" in map(str, system.server_lines())
+
+
+@pytest.mark.parametrize(
+    "command, text, reason",
+    [
+        ("redis", BY_NAME + "bind * -::*\nsentinel known-replica shop 192.0.2.2 6379", ""),
+        ("redis", BY_ADDRESS, "`sentinel monitor`"),
+        ("redis files=fresh", BY_ADDRESS, "`sentinel monitor`"),
+        ("redis files=ask", BY_ADDRESS, ""),
+        ("redis", "replicaof redis-0 6379\nbind 192.0.2.2", "`bind`"),
+        ("redis", "appendonly yes", "name no host"),
+        ("redis-cluster", "appendonly yes", ""),
+        ("redis-cluster", "cluster-announce-ip 192.0.2.1", "`cluster-announce-ip`"),
+    ],
+)
+def test_redis_says_which_address_cannot_change(command, text, reason):
+    found = configured(*command.split(), files={"given.conf": text}).fixed_addresses()
+    assert reason in found and bool(found) == bool(reason)
 
 
 # ---- MongoDB ----

@@ -11,6 +11,7 @@ from lib import PASS, USAGE, needs_haproxy
 from ringleader import UsageError
 
 MEMBERS = {"10.0.0.1": (), "10.0.0.2": (), "10.0.0.3": ()}
+HOST_NAMES = dict(zip(MEMBERS, "ABC", strict=True))
 WITH_PROXY = {"galera", "mysql", "patroni", "rabbitmq", "redis", "repmgr", "valkey", "vault"}
 
 
@@ -26,7 +27,7 @@ def listen(*lines, servers=3, port=6379):
 def rendered(system, text, members=MEMBERS, monitors=(), files=None):
     """Returns the file that the proxy would run."""
     adapter = configured(system, files={"lb": text, **(files or {})})
-    lines = adapter.user_proxy.configs[0].render(members, monitors)
+    lines = adapter.user_proxy.configs[0].render(members, monitors, HOST_NAMES)
     return "".join(" ".join(line.words) + "\n" for line in lines)
 
 
@@ -70,20 +71,21 @@ def test_a_proxys_file_alone_leaves_the_servers_as_they_are_without_files():
 def test_failover_settings_are_kept_and_host_specific_ones_removed():
     text = rendered("patroni", example("patroni.cfg"))
     for preserved in (
-        "default-server inter 1s fall 3 rise 2 port 8008\n",
+        "default-server inter 1s fall 3 rise 2 port 8008 resolvers office\n",
+        "resolvers office\nnameserver local 127.0.0.1:10053\ndefaults\n",
         "bind 0.0.0.0:5000\n",
         "option httpchk GET /replica?lag=10MB\n",
         "tcp-request connection reject if { nbsrv(writer) gt 1 }\n",
-        "server db1 10.0.0.1:5432 check on-marked-down shutdown-sessions\n",
+        "server db1 A:5432 check on-marked-down shutdown-sessions\n",
         "timeout server 20m\n",
     ):
         assert preserved in text
-    assert not re.search("example.org|chroot|daemon|resolvers|/etc/|!office|web1|:443", text)
+    assert not re.search("example.org|chroot|daemon|:53|/etc/|!office|web1|:443", text)
 
 
 def test_a_host_is_the_same_node_in_every_backend():
     text = rendered("patroni", example("patroni.cfg"))
-    assert {*re.findall(r"server db(\d) 10.0.0.(\d)", text)} == {(n, n) for n in "123"}
+    assert {*re.findall(r"server db(\d) (\w+)", text)} == {*zip("123", "ABC", strict=True)}
 
 
 def test_clients_use_the_frontend_for_writes_and_localhost_only_those_of_the_cluster():
@@ -113,11 +115,40 @@ def test_a_server_goes_to_the_node_whose_own_file_has_its_host():
 
 def test_checks_of_sentinels_expect_the_addresses_of_the_test():
     by_name = re.sub(r"192.0.2.(\d+):", r"redis\1:", example("sentinels.cfg"))
-    for text in example("sentinels.cfg"), by_name:
+    for text, host in (example("sentinels.cfg"), "10.0.0.2"), (by_name, "B"):
         result = rendered("redis", text)
         assert re.findall(r"expect string (10\S+)", result) == [*MEMBERS]
-        assert result.count("server s2 10.0.0.2:26379\n") == 3
+        assert result.count(f"server s2 {host}:26379\n") == 3
     assert configured("redis", files={"lb": by_name}).master_name == "shop"
+
+
+def test_a_check_that_expects_a_host_name_gets_one_from_the_sentinels():
+    text = example("sentinels.cfg").replace("192.0.2.", "redis")
+    assert re.findall(r"expect string (\w)\n", rendered("redis", text)) == [*"ABC"]
+    lines = configured("redis", files={"lb": text}).sentinel_lines()
+    assert "sentinel announce-hostnames yes" in map(str, lines)
+
+
+@pytest.mark.parametrize("system", sorted(WITH_PROXY))
+def test_a_file_with_addresses_cannot_follow_a_node_of_any_system(system):
+    def reasons(text):
+        return head_values(configured(system, files={"lb": text}), "fixed-addresses")
+
+    by_address = listen(port=4711)
+    assert reasons(by_address) == ["haproxy.cfg names its servers by address"]
+    assert "haproxy.cfg" not in str(reasons(by_address.replace("192.0.2.", "db")))
+
+
+def test_a_check_that_expects_an_address_cannot_follow_a_node():
+    text = re.sub(r"192.0.2.(\d+):", r"redis\1:", example("sentinels.cfg"))
+    (reason,) = head_values(configured("redis", files={"lb": text}), "fixed-addresses")
+    assert "expects the master's address" in reason
+
+
+def test_lookups_at_the_start_and_the_implicit_resolvers_are_kept():
+    text = rendered("redis", listen("default-server resolvers default init-addr last,192.0.2.9"))
+    assert "default-server resolvers default init-addr last,libc,none\n" in text
+    assert text.endswith("resolvers default\nnameserver local 127.0.0.1:10053\n")
 
 
 def test_a_sentinel_on_another_host_needs_a_monitor():
@@ -154,7 +185,9 @@ def test_passwords_are_known_as_secrets(line):
 
 def test_a_template_of_servers_gets_one_for_each_member():
     text = listen("server-template r 8 redis.example.org:6379 check resolvers dns", servers=0)
-    assert rendered("redis", text).endswith("10.0.0.2:6379 check\nserver r3 10.0.0.3:6379 check\n")
+    assert rendered("redis", text).endswith(
+        "r2 B:6379 check resolvers dns\nserver r3 C:6379 check resolvers dns\n"
+    )
 
 
 def test_a_second_cluster_is_left_out():
@@ -254,6 +287,29 @@ def test_all_clients_reach_the_master_on_the_bound_port(cli):
 
     assert run["exit"] == PASS, run["reason"]
     assert run["config"]["proxy_port"] == 380
+
+
+@needs_haproxy
+@pytest.mark.slow
+@pytest.mark.needs("redis")
+def test_only_a_proxy_with_resolvers_follows_a_node_to_its_new_address(cli):
+    check = "option tcp-check", r"tcp-check send ROLE\r\n", "tcp-check expect string master"
+    by_name = listen(*check, "timeout connect 1s").replace("192.0.2.", "redis")
+    cli.write("follows", "resolvers dns\n parse-resolv-conf\n" + by_name.replace("6379", "6379 resolvers dns"))
+    cli.write("stays", by_name)
+    scenario = """
+        readdress C
+        kill C
+        revive C
+        expect role E stale within 60s
+        expect role C follower within 60s
+        expect role D proxy within 60s
+        expect role E proxy within 3s  # fails, so that the run does not wait for E to recover
+    """
+    options = "--set kinds=D=proxy,E=proxy --config D:follows --config E:stays --timeouts short"
+    run = cli.run(f"{options} -- redis", scenario)
+
+    assert [event["met"] for event in run.events("expect")] == [True] * 3 + [False]
 
 
 @needs_haproxy

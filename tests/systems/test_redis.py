@@ -144,6 +144,50 @@ def test_a_rejected_setting_is_reported_with_the_servers_message(cli, file, line
     assert f"does not start with this configuration: {error}" in done.stderr
 
 
+MONITOR_BY_NAME = "sentinel monitor shop redis-0.shop 6379 2\n"
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"sentinel.conf": MONITOR_BY_NAME},
+        {"sentinel.conf": "sentinel monitor shop 192.0.2.1 6379 2", "redis.conf": "replica-announce-ip r-1"},
+    ],
+    ids=["monitored", "announced"],
+)
+def test_sentinel_refuses_a_host_name_unless_it_may_resolve_it(cli, files):
+    for name, text in files.items():
+        cli.write(name, text)
+    done = cli(f"run leader-dies -q {' '.join(f'--config {name}' for name in files)} -- redis")
+
+    assert done.returncode == USAGE
+    assert "without `sentinel resolve-hostnames yes`" in done.stderr
+
+
+def test_sentinels_that_announce_names_find_the_old_master_at_a_new_address(cli):
+    switches = "sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\n"
+    cli.write("sentinel.conf", f"{MONITOR_BY_NAME}{switches}sentinel announce-ip redis-1.shop\n")
+    cli.write("redis.conf", "replicaof redis-0.shop 6379\nreplica-announce-ip redis-1.shop\n")
+    scenario = """
+        readdress A
+        unresolve A
+        kill A
+        expect leader in B C within 60s
+        expect writes within 60s
+        revive A
+        resolve A
+        expect ready within 90s
+    """
+    files = "--config redis.conf --config sentinel.conf"
+    run = cli.run(f"{files} --max-lost 1000 --timeouts short -- redis", scenario)
+    log = run.log("B.sentinel")
+
+    assert run["expectations"] == {"met": 3, "failed": 0}
+    assert "Failed to resolve hostname 'A'" in log
+    assert re.search(r"\+switch-master shop A 6379 [BC] 6379", log)
+    assert "10.77." not in log
+
+
 def test_the_server_and_sentinel_stop_and_start_separately(cli):
     scenario = """
         # A stopped server saves its data and stays down, unlike one that has crashed.

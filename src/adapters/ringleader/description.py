@@ -135,6 +135,11 @@ def file_kinds(system: System, has_proxy: bool) -> list[str]:
     return [kind.name for kind in system.config_kinds] + [haproxy.NAME] * has_proxy
 
 
+def _fixed_addresses(system: System) -> str:
+    proxy = system.user_proxy
+    return (proxy and proxy.fixed_addresses()) or system.fixed_addresses()
+
+
 def _cluster_lines(system: System) -> dict[str, object]:
     targets = {
         name: target_of(action)
@@ -157,7 +162,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
         "quorum": system.quorum_kind,
-        "fixed-addresses": system.fixed_addresses(),
+        "fixed-addresses": _fixed_addresses(system),
         "preempts": system.preempts,
         "durable-terms": not system.has_durable_terms and "no",
         "failover": system.defines("failover_s") and whole_seconds(system.failover_s()),

@@ -5,24 +5,26 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ringleader.config import ConfigFile, Reason, Rules, find_secrets
+from ringleader.config import ConfigFile, Reason, Rules, find_secrets, has_host_name
 from ringleader.settings import seconds
 
 NAME = "haproxy.cfg"
 STAND_IN_CHECK_PORT = 9200  # our health check replies here, in place of a script of the user's
+NAMESERVER = "127.0.0.1", 10053  # ours, in place of those in a `resolvers` section
+NAMESERVER_LINE = f"nameserver local {NAMESERVER[0]}:{NAMESERVER[1]}"
 
 _PROXIES = ("listen", "frontend", "backend")
 _DROPPED_SECTIONS = {
-    "resolvers": Reason.ADDRESS,
     "peers": Reason.BEHAVIOUR,
     "program": Reason.COMMAND,
     "http-errors": Reason.PATH,
     **dict.fromkeys(("crt-store", "acme"), Reason.CERTIFICATE),
     **dict.fromkeys(("mailers", "ring", "log-forward", "traces", "fcgi-app"), Reason.SERVICE),
 }
-_SECTIONS = {"global", "defaults", "userlist", "cache", *_PROXIES, *_DROPPED_SECTIONS}
+_SECTIONS = {"global", "defaults", "userlist", "cache", "resolvers", *_PROXIES, *_DROPPED_SECTIONS}
 
 _RULES = Rules(
+    replaced={Reason.ADDRESS: "nameserver parse-resolv-conf"},
     dropped={
         Reason.ADDRESS: "source",
         Reason.PEERS: "localpeer",
@@ -32,7 +34,7 @@ _RULES = Rules(
         Reason.PROCESS: "daemon master-worker user group uid gid nbproc nbthread thread-group* "
         "cpu-map *bind-process ulimit-n strict-limits quiet zero-warning log log-send-hostname",
         Reason.SERVICE: "email-alert",
-    }
+    },
 )
 
 # Dropped options of `bind`, `server` and similar lines. "=" marks an argument.
@@ -41,8 +43,7 @@ _DROPPED_OPTIONS = {
     "verifyhost= sni= check-sni= alpn= check-alpn= npn= ciphers= ciphersuites= curves= strict-sni "
     "ssl-min-ver= ssl-max-ver= no-sslv3 no-tlsv10 no-tlsv11 no-tls-tickets force-tlsv12 "
     "force-tlsv13",
-    Reason.ADDRESS: "resolvers= resolve-prefer= resolve-opts= resolve-net= init-addr= "
-    "source= usesrc= interface= namespace= transparent v4v6 v6only",
+    Reason.ADDRESS: "resolve-net= source= usesrc= interface= namespace= transparent v4v6 v6only",
     Reason.BEHAVIOUR: "addr= peers= accept-proxy send-proxy send-proxy-v2 check-send-proxy",
     Reason.PROCESS: "process= thread=",
 }
@@ -182,6 +183,11 @@ def _sections(file: ConfigFile) -> list[Section]:
         elif line.name not in _PROXIES:
             defaults = []
         sections.append(Section(line, defaults[-1] if defaults else None))
+
+    # HAProxy makes up this section from /etc/resolv.conf.
+    is_used = any(re.search(r" resolvers default(?!\S)", item.text) for item in sections)
+    if is_used and all(item.head.text != "resolvers default" for item in sections):
+        sections.append(Section(Line(1, ["resolvers", "default"])))
     return sections
 
 
@@ -353,15 +359,43 @@ class HaproxyConfig:
         text = "\n".join(item.text for item in [*self._sentinels, *self._backends])
         return max([2, *(seconds(item, 0.001) for item in re.findall(r"inter (\S+)", text))])
 
+    def expected_masters(self) -> list[str]:
+        """Returns the addresses and host names that checks expect a Sentinel to reply with."""
+        sections = *self._sentinels, *self._backends
+        lines = (line for item in sections for line in item.named("tcp-check expect"))
+        hosts = (self._host_in(_unquote(word)) for line in lines for word in line.words[2:])
+        return [host.replace("\\", "") for host in hosts if host]
+
+    def _host_in(self, text: str) -> str:
+        """Returns the IP address in the argument of a check, or the server that it is, or ""."""
+        address = _IP_ADDRESS.search(text)
+        return address[0] if address else text if text in self.members else ""
+
+    def fixed_addresses(self) -> str:
+        """See System.fixed_addresses()."""
+        servers = self._servers(*self._backends, *self._sentinels)
+        if not all(has_host_name(item.host) for item in servers):
+            return f"{NAME} names its servers by address"
+        if not all(map(has_host_name, self.expected_masters())):
+            return f"a check in {NAME} expects the master's address"
+        return ""
+
     def _separate_sentinels(self) -> list[tuple[str, int | None]]:
         servers = (item for item in self._servers(*self._sentinels) if not item.is_template)
         return list(dict.fromkeys((s.host, s.port) for s in servers if s.host not in self.members))
 
     # ---- rendering ----
 
-    def render(self, members: Mapping[str, Collection[str]], monitors: Sequence[str]) -> list[Line]:
+    def render(
+        self,
+        members: Mapping[str, Collection[str]],
+        monitors: Sequence[str],
+        host_names: Mapping[str, str],
+    ) -> list[Line]:
         """Returns the adapted lines, and records the changes. `members` maps each member's address
-        to its names in the user's other files."""
+        to its names in the user's other files. Where the file has a host name, an address is
+        replaced by its entry in `host_names`, if there is one."""
+        self._host_names = host_names
         self._members = list(members)
         self._addresses = self._match_members(members)
         sentinels = self._separate_sentinels()
@@ -404,6 +438,8 @@ class HaproxyConfig:
             return
 
         yield section.head
+        if section.kind == "resolvers":
+            yield Line(section.head.number, NAMESERVER_LINE.split())
         servers = {server.line.number: server for server in self._servers(section)}
         for line in section.lines:
             if server := servers.get(line.number):
@@ -486,9 +522,13 @@ class HaproxyConfig:
 
         options = line.words[4 if server.is_template else 3 :]
         for name, address in addresses.items():
-            start = ["server", name, f"{address or '127.0.0.1'}:{port}"]
+            start = ["server", name, f"{self._like(server.host, address) or '127.0.0.1'}:{port}"]
             words = self._with_options(section, line, start, options)
             yield words if address else [*words, "disabled"]  # -n has no node for it
+
+    def _like(self, configured: str, address: str) -> str:
+        """Returns a node's address, or its host name if the user's file has one in this place."""
+        return self._host_names.get(address, address) if has_host_name(configured) else address
 
     def _is_in_use(self, section: Section) -> bool:
         return any(section in item.with_defaults() for item in [*self._backends, *self._sentinels])
@@ -505,11 +545,19 @@ class HaproxyConfig:
                 self.file.mark_dropped(f"{line.name} {word}", reason)
                 if has_argument:
                     next(rest, None)
+            elif word == "init-addr":
+                words += [word, self._initial_address(line, next(rest, ""))]
             elif word == "port" and self._is_in_use(section):
                 words += [word, str(self._check_port(section, line, next(rest, "")))]
             else:
                 words.append(word)
         return words
+
+    def _initial_address(self, line: Line, methods: str) -> str:
+        """Replaces a fixed address in `init-addr` by a lookup, so that it is the member's."""
+        if _IP_ADDRESS.search(methods):
+            self.file.mark_replaced(f"{line.name} init-addr", Reason.ADDRESS)
+        return _IP_ADDRESS.sub("libc,none", methods)
 
     def _check_port(self, section: Section, line: Line, word: str) -> int:
         target, configured = self._target, self._port_number(word, line)
@@ -541,12 +589,12 @@ class HaproxyConfig:
         return _quote(text)
 
     def _with_address(self, line: Line, word: str) -> str:
-        """Rewrites the master address that a Sentinel check expects."""
+        """Rewrites the master's address or host name that a Sentinel check expects."""
         text = _unquote(word)
-        if not (address := _IP_ADDRESS.search(text)) and text not in self.members:
+        if not (written := self._host_in(text)):
             return word
 
-        host = address[0].replace("\\", "") if address else text
+        host = written.replace("\\", "")
         keys = {key: key for key in self.members}
         if host not in keys:  # the servers have host names; assume the checks are in the same order
             lines = (item for section in self._sentinels for item in section.named(line.name))
@@ -558,5 +606,5 @@ class HaproxyConfig:
             )
 
         self.file.mark_replaced(line.name, Reason.ADDRESS)
-        replacement = self._addresses.get(keys[host], "no-such-node")
-        return _quote(text.replace(address[0], replacement) if address else replacement)
+        address = self._addresses.get(keys[host], "no-such-node")
+        return _quote(text.replace(written, self._like(host, address)))

@@ -7,14 +7,16 @@ import socket
 import subprocess
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
-from ringleader import haproxy
+from ringleader import dns, haproxy
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError, attempt, wait_until
 from ringleader.haproxy import HaproxyConfig, Line
 from ringleader.membership import register_as, registered_as
 from ringleader.node import (
+    HAS_MOVABLE_ADDRESSES,
     IS_EXTERNAL_CLIENT,
     LETTERS,
     MEMBERS,
@@ -26,6 +28,8 @@ from ringleader.node import (
     WAS_READY,
     Marker,
     address_of,
+    log,
+    node_at,
     write_lines,
 )
 from ringleader.process import Process, run_program
@@ -36,6 +40,8 @@ _SOCKET = RUN_DIR / "haproxy.sock"
 # The user's `maxconn` may exceed our limit on open files.
 _GLOBAL = ("global", "no strict-limits", "nbthread 1", f"stats socket {_SOCKET}")
 _CHECK_MARGIN_S = 15
+
+_log_once = cache(log)
 
 
 def http_check(path: str) -> list[str]:
@@ -48,6 +54,7 @@ def _require_haproxy() -> None:
 
 
 def _server(*options: str, on_start: Callable[[Process], object] | None = None) -> Server:
+    dns.serve_in_background(haproxy.NAMESERVER)
     command = ["haproxy", "-db", "-f", str(_FILE), *options]
     return Server(
         command, restart="always", config_error=r"\[ALERT\][^:]*: (.+)", on_start=on_start
@@ -57,6 +64,21 @@ def _server(*options: str, on_start: Callable[[Process], object] | None = None) 
 def _is_listening(port: int) -> bool:
     """Checks for a listening socket without connecting, which would reach a member."""
     return f":{port:04X} 00000000:0000 0A" in Path("/proc/net/tcp").read_text()
+
+
+def _role(port: int) -> str | None:
+    """Returns `stale` while HAProxy looks for a node at an address that the node has left."""
+    if not _is_listening(port):
+        return None
+
+    servers = attempt(_statistics) if HAS_MOVABLE_ADDRESSES else None
+    addresses = {item["addr"].rpartition(":")[0] for item in servers or ()}
+    left = {
+        node: item for item in addresses if (node := node_at(item)) and address_of(node) != item
+    }
+    for node, address in left.items():
+        _log_once(f"HAProxy still has {address} for {node}. Only `resolvers` can update it.")
+    return "stale" if left else "proxy"
 
 
 @dataclass(frozen=True)
@@ -82,6 +104,8 @@ class Proxy:
         lines = [
             *_GLOBAL,
             "maxconn 200",
+            "resolvers nodes",
+            haproxy.NAMESERVER_LINE,
             "listen members",
             f"bind :{self.port}",
             f"mode {self.mode}",
@@ -92,16 +116,21 @@ class Proxy:
             "timeout server 30m",
             *self.check,
             f"default-server {check} fall 3 rise 2 on-marked-down shutdown-sessions",
-            *(f"server {node} {node}:{self.port}" for node in MEMBERS),
+            *map(self._server_line, MEMBERS),
         ]
         write_lines(_FILE, lines)
         return _server().run()
 
-    def is_listening(self) -> bool:
-        return _is_listening(self.port)
+    def _server_line(self, node: str) -> str:
+        if HAS_MOVABLE_ADDRESSES:
+            return f"server {node} {node}:{self.port} resolvers nodes init-addr libc,none"
+        return f"server {node} {address_of(node)}:{self.port}"
+
+    def role(self) -> str | None:
+        return _role(self.port)
 
     def is_ready(self) -> bool:
-        return self.is_listening()
+        return _is_listening(self.port)
 
 
 class UserProxy:
@@ -145,7 +174,11 @@ class UserProxy:
     def preview(self) -> list[list[Line]]:
         """Renders each file for a placeholder cluster, and records the changes."""
         members = {f"127.0.1.{number}": () for number in range(len(LETTERS))}
-        return [config.render(members, ()) for config in self.configs]
+        return [config.render(members, (), {}) for config in self.configs]
+
+    def fixed_addresses(self) -> str:
+        """See System.fixed_addresses()."""
+        return next(filter(None, (item.fixed_addresses() for item in self.configs)), "")
 
     def validate(self) -> None:
         """Raises UsageError if HAProxy rejects a file. Works outside a node."""
@@ -166,13 +199,14 @@ class UserProxy:
         register_as("proxy")
         members = {address_of(node): {node, *self._names_of(node)} for node in MEMBERS}
         monitors = [address_of(node) for node in registered_as("monitor")]
-        write_lines(_FILE, _render_text(self._config.render(members, monitors)))
+        host_names = {address_of(node): node for node in NODES}
+        write_lines(_FILE, _render_text(self._config.render(members, monitors, host_names)))
         # Without a limit, HAProxy reserves memory for as many files as the machine allows.
         limit = [] if self._config.has_global("maxconn") else ["-n", "2000"]
         return _server(*limit, on_start=self._require_passing_check).run()
 
-    def is_listening(self) -> bool:
-        return _is_listening(self.port)
+    def role(self) -> str | None:
+        return _role(self.port)
 
     def is_ready(self) -> bool:
         """Returns true after the first health checks. Until then HAProxy considers all servers

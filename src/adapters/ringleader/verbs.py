@@ -219,9 +219,7 @@ def verb_handlers(system: System) -> dict[str, Callable[[], int | None]]:
     }
     if KIND == "proxy" and (proxy := system.user_proxy or system.proxy):
         verbs["start"] = proxy.run
-        verbs["state"] = lambda: report_roles(
-            lambda: proxy.is_listening() and "proxy", proxy.is_ready
-        )
+        verbs["state"] = lambda: report_roles(proxy.role, proxy.is_ready)
         verbs["settings"] = lambda: None
         del verbs["server"], verbs["manager"]
     return verbs

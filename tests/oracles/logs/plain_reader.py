@@ -111,7 +111,7 @@ def variants_of_line(line):
 
 Rule = namedtuple("Rule", "regex literal means block says has_least")
 NAME = r"[\w\[][\w.:@/*%\]' -]*?"
-FIELDS = {**dict.fromkeys(("me", "who", "as", "w", "ip", "key"), NAME),
+FIELDS = {**dict.fromkeys(("me", "who", "as", "ip", "key"), NAME), "w": f":?{NAME}",
           **dict.fromkeys(("port", "term", "count", "ns", "ms", "s"), r"[\d.]+"),
           "n": r"[\da-fA-Fx]+", "hex": r"[\da-fA-Fx]+", "long": r"\d[\w.]*", "group": r".+?"}
 TOKEN = re.compile(r"(\.\.\.|\$$|\{(?:%s|[^{}]*\|[^{}]*)\}|\|)" % "|".join(FIELDS))

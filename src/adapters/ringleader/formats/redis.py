@@ -9,14 +9,13 @@ from ringleader.config import ConfigFile, Reason, Rules, specific_host
 
 RULES = Rules(
     replaced={
-        Reason.ADDRESS: "bind port",
+        Reason.ADDRESS: "bind port *announce-ip cluster-announce-hostname",
         Reason.ACCESS: "protected-mode",
         Reason.PEERS: "replicaof slaveof sentinel?known-* sentinel?myid",
         Reason.PATH: "dir logfile cluster-config-file",
     },
     dropped={
-        Reason.ADDRESS: "*announce-ip* *announce-*port *announce-hostname *announce-client-* "
-        "bind-source-addr cluster-port cluster-preferred-endpoint-type rdma-*",
+        Reason.ADDRESS: "*announce-*port *announce-client-* bind-source-addr cluster-port rdma-*",
         Reason.PEERS: "sentinel?*-epoch",
         Reason.PATH: "pidfile unixsocket*",
         Reason.INSTALLED: "loadmodule",
@@ -30,6 +29,15 @@ RULES = Rules(
 _WORD = re.compile(r"""(?=\S)([^\s"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|[^'])*)'|(\S*))""")
 _ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "a": "\a"}
 _REPLICAOF = ("replicaof", "slaveof")
+# The directives that name a host, by their current names, and the index of that argument.
+_HOST_ARGUMENTS = {
+    "replicaof": 0,
+    "sentinel monitor": 1,
+    "replica-announce-ip": 0,
+    "sentinel announce-ip": 0,
+    "cluster-announce-ip": 0,
+    "cluster-announce-hostname": 0,
+}
 _NAME = re.compile(r"(sentinel )?[a-z][\w.-]*")
 # Nearly all other directives contain a dash, unlike the names in other formats.
 _KNOWN_NAME = re.compile(
@@ -120,6 +128,37 @@ def master_address(files: Sequence[ConfigFile]) -> str:
     return "" if address.lower() == "no:one" else address
 
 
+def named_hosts(files: Sequence[ConfigFile]) -> dict[str, str]:
+    """Returns the host name or address in each directive that names the master or this node."""
+    lines = [line for file in files for line in _with_includes(file)]
+    master = next((line.words[0] for line in lines if line.name == "sentinel monitor"), "")
+    hosts = {}
+    for line in lines:
+        name = line.name.replace("slave", "replica")
+        if name in _HOST_ARGUMENTS and (name != "sentinel monitor" or line.words[0] == master):
+            is_off = line.text.lower().split() == ["no", "one"]
+            hosts[name] = "" if is_off else "".join(line.words[_HOST_ARGUMENTS[name] :][:1])
+    return {name: host for name, host in hosts.items() if host}
+
+
+def known_hosts(files: Sequence[ConfigFile], master: str, directive: str) -> list[str]:
+    """Returns the hosts that a Sentinel has recorded as `known-replica` or `known-sentinel`."""
+    lines = (line for file in files for line in _with_includes(file) if line.words[0] == master)
+    name = f"sentinel {directive}"
+    named = (line for line in lines if line.name.replace("slave", "replica") == name)
+    return [host for line in named for host in line.words[1:2]]
+
+
+def bound_hosts(files: Sequence[ConfigFile]) -> list[str]:
+    """Returns the hosts in `bind`, except wildcards and loopback."""
+    lines = [line for file in files for line in _with_includes(file) if line.name == "bind"]
+    return [host for line in lines[-1:] for word in line.words if (host := _specific(word))]
+
+
+def _specific(bind_word: str) -> str:
+    return specific_host(bind_word.lstrip("-"))
+
+
 # ---- file detection ----
 
 
@@ -150,7 +189,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
     hosts = (word for line in lines if line.name == "bind" for word in line.words)
     announced = (line for line in lines if line.name.endswith(("announce-ip", "announce-port")))
     return {
-        "bind": " ".join(filter(None, (specific_host(host.lstrip("-")) for host in hosts))),
+        "bind": " ".join(filter(None, map(_specific, hosts))),
         "port": value_of(lines, "port").lstrip("0"),
         **{line.name.replace("slave", "replica"): line.text for line in announced},
     }

@@ -11,17 +11,29 @@ from urllib.parse import quote
 
 from ringleader import Advice, Failed, Library, Refused, Role, System, UsageError
 from ringleader.assignment import FileKind
+from ringleader.config import has_host_name
 from ringleader.errors import attempt
 from ringleader.formats.redis import (
     SENTINEL_FILE,
     SERVER_FILE,
     Directive,
+    bound_hosts,
     directives,
     filter_directives,
+    named_hosts,
     value_of,
 )
 from ringleader.membership import await_position
-from ringleader.node import IP, NODE, NODES, RUN_DIR, USE_SHORT_TIMEOUTS, WAS_READY, write_lines
+from ringleader.node import (
+    IP,
+    NODE,
+    NODES,
+    RUN_DIR,
+    USE_SHORT_TIMEOUTS,
+    WAS_READY,
+    address_of,
+    write_lines,
+)
 from ringleader.process import add_wrapper, run_program
 from ringleader.proxy import port_of
 from ringleader.server import raise_config_error
@@ -57,6 +69,15 @@ def raise_startup_error(output: str) -> None:
 def initial_id(node: str) -> str:
     """Returns the initial ID of a Sentinel or cluster node."""
     return f"{NODES.index(node) + 1:02x}" * 20
+
+
+def host_of(node: str, by_name: bool) -> str:
+    return node if by_name else address_of(node)
+
+
+def ip_of(host: str) -> str:
+    """Returns the address that a server means by `host`. One that a node has left stays so."""
+    return address_of(host) if host in NODES else host
 
 
 class RedisConnection:
@@ -176,6 +197,28 @@ class RedisBase(System):
             add_wrapper(name, [*self.cli_flags(), *login])
         return {"REDISCLI_AUTH": None, "VALKEYCLI_AUTH": None}
 
+    # ---- host names and addresses ----
+
+    def host_forms(self, kind: FileKind, node: str = NODE) -> dict[str, bool]:
+        """Returns the directives that name a host in a node's file, each with true for a host name
+        and false for an address."""
+        hosts = named_hosts(self.config.files(kind, node))
+        return {name: has_host_name(host) for name, host in hosts.items()}
+
+    def announcing_lines(self, kind: FileKind) -> list[str]:
+        """Returns the directives with which this node tells its peers where it is."""
+        forms = self.host_forms(kind)
+        return [f"{name} {host_of(NODE, forms[name])}" for name in forms if "announce" in name]
+
+    def fixed_addresses(self) -> str:
+        for kind in self.config_kinds:
+            for files in self.config.layers(kind):
+                hosts = [*named_hosts(files).items(), *(("bind", h) for h in bound_hosts(files))]
+                for name, host in hosts:
+                    if not has_host_name(host):
+                        return f"{kind.name} has an IP address in `{name}`"
+        return ""
+
     # ---- redis.conf ----
 
     def server_lines(self) -> list[Directive]:
@@ -252,10 +295,11 @@ class RedisBase(System):
         }
 
     def connection(self, host: str = NODE, port: int = PORT, timeout_s: float = 1) -> Any:
-        """Returns a cached redis.Redis."""
-        key = host, port, timeout_s
+        """Returns a cached redis.Redis for monitoring, which needs no name to resolve."""
+        address = ip_of(host)
+        key = address, port, timeout_s
         if key not in self._connections:
-            self._connections[key] = redis.Redis(host, port, **self.driver_options(timeout_s))
+            self._connections[key] = redis.Redis(address, port, **self.driver_options(timeout_s))
         return self._connections[key]
 
     def admin_connection(self, host: str = NODE, port: int = PORT) -> Any:
@@ -322,7 +366,7 @@ class RedisBase(System):
         if master["role"] != "master" or master["master_replid"] != local["master_replid"]:
             raise Failed(f"it does not have the history of a master at {host}")
         replicas = (item for item in master.values() if isinstance(item, dict))
-        if not any(item["ip"] == IP and item["state"] == "online" for item in replicas):
+        if not any(ip_of(item["ip"]) == IP and item["state"] == "online" for item in replicas):
             raise Failed("the master does not list it as online")
 
         await_position(

@@ -10,8 +10,9 @@ from dataclasses import replace
 from typing import Any
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
+from ringleader.assignment import FileKind
 from ringleader.client import Connection, PrimaryClient
-from ringleader.config import ConfigFile, Reason, specific_host
+from ringleader.config import ConfigFile, Reason, has_host_name, specific_host
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.redis import (
     SENTINEL_FILE,
@@ -21,7 +22,9 @@ from ringleader.formats.redis import (
     Directive,
     directives,
     filter_directives,
+    known_hosts,
     master_address,
+    named_hosts,
     value_of,
 )
 from ringleader.membership import (
@@ -34,6 +37,7 @@ from ringleader.membership import (
 )
 from ringleader.network import is_listening
 from ringleader.node import (
+    HAS_MOVABLE_ADDRESSES,
     IP,
     IS_EXTERNAL_CLIENT,
     IS_SINGLE_NODE,
@@ -55,14 +59,16 @@ from ringleader.node import (
 from ringleader.peers import host_key
 from ringleader.process import Process
 from ringleader.proxy import Proxy, proxies
-from ringleader.server import Server, run_manager
+from ringleader.server import Server, raise_config_error, run_manager
 from ringleader.settings import seconds
 from ringleader.shared.redis import (
     CONFIG_ERROR,
     PORT,
     USER,
     RedisBase,
+    host_of,
     initial_id,
+    ip_of,
     raise_startup_error,
     redis,
 )
@@ -75,6 +81,8 @@ ELECTION_S = 10  # Sentinel's election timeout
 
 PING_PERIOD_MS = 1000
 SYNC_DELAY, DEFAULT_SYNC_DELAY_S = "repl-diskless-sync-delay", 5
+
+ANNOUNCING = {SERVER_FILE: "replica-announce-ip", SENTINEL_FILE: "sentinel announce-ip"}
 
 SENTINEL_STARTED = Marker("sentinel-started", RUN_DIR)
 SKIPS_SYNC_DELAY = Marker("skips-sync-delay", RUN_DIR)
@@ -126,6 +134,16 @@ def is_responsive(instance: Mapping[str, Any]) -> bool:
     return not flags and instance["last-ping-sent"] < PING_PERIOD_MS
 
 
+def raise_sentinel_error(output: str) -> None:
+    """Raises UsageError if a Sentinel's output shows that it rejected its configuration."""
+    if re.search(r"Can't resolve (master )?instance hostname", output):
+        raise UsageError(
+            "Sentinel refuses a host name, in its file or from a peer that announces one, without "
+            "`sentinel resolve-hostnames yes`"
+        )
+    raise_config_error(CONFIG_ERROR, output)
+
+
 def wait_for_listener(process: Process, port: int) -> bool:
     """Waits until `process` listens on `port`. Returns false if it exits first."""
     wait_until(lambda: process.poll() is not None or is_listening(NODE, port), every_s=0.03)
@@ -150,6 +168,11 @@ class Redis(RedisBase):
     that `include` or `aclfile` names is used if you pass it with --config, too. Where there are
     passwords, our clients get a user of their own. The command line takes any setting of
     redis.conf, and Sentinel's quorum, down-after-milliseconds, failover-timeout and parallel-syncs.
+
+    Where a file has a host name, the node's name replaces it, and where it has an address, the
+    node's address. If only one of the two files is given, the other follows it. Without files, the
+    nodes use addresses, but for `reschedule` they announce and resolve names, as is usual in
+    containers. Files with addresses can be rescheduled only with files=ask.
 
     Roles:
         leader      accepts a write
@@ -235,6 +258,31 @@ class Redis(RedisBase):
         for config in proxy_configs:
             config.ports_without_login = self._ports_without_login()
 
+        layers = (files for kind in self.config_kinds for files in self.config.layers(kind))
+        named = [item for files in layers for item in named_hosts(files).items()]
+        named += [("", host) for item in proxy_configs for host in item.expected_masters()]
+        self._complete_hosts(named)
+
+    def _complete_hosts(self, named: Sequence[tuple[str, str]]) -> None:
+        """Chooses host names or addresses for what is in no file, to match the directives and
+        hosts that are."""
+        forms = [has_host_name(host) for _, host in named]
+        masters = [has_host_name(host) for name, host in named if "announce" not in name]
+        by_name = [*masters, *forms, HAS_MOVABLE_ADDRESSES and not self.config_files][0]
+        self._has_host_names = any(forms)
+        self._names_master_by_name = by_name
+
+        # Sentinel's manual asks for names everywhere if they are announced.
+        switches = (value_of(lines, "sentinel announce-hostnames") for lines in self.sentinel_files)
+        self._announces_by_default = by_name and all(item.lower() == "yes" for item in switches)
+        if not self.config.files(SENTINEL_FILE):
+            wanted = {"resolve": by_name or any(forms), "announce": self._announces_by_default}
+            names = (f"sentinel {verb}-hostnames" for verb in wanted if wanted[verb])
+            self.user_sentinel_config += directives(dict.fromkeys(names, "yes"))
+        if self._announces_by_default:
+            kinds = (kind for kind in ANNOUNCING if not self.config.layers(kind))
+            self.list_defaults(ANNOUNCING[kind] for kind in kinds)
+
     def _ports_without_login(self) -> set[int]:
         """Returns the ports of servers without a user file, which have no password."""
         has_file = {
@@ -279,6 +327,14 @@ class Redis(RedisBase):
             **({"REDIS_SENTINEL_PASSWORD": password} if password else {}),
         }
 
+    def fixed_addresses(self) -> str:
+        if self.files == "ask":  # a script writes the current addresses at each start
+            return ""
+        if reason := super().fixed_addresses():
+            return reason
+        has_names = self._has_host_names or not self.config_files
+        return "" if has_names else "the files name no host, so the nodes know only addresses"
+
     def cli_flags(self) -> Sequence[str]:
         return "-p", str(PORT if NODE in MEMBERS else SENTINEL_PORT)
 
@@ -297,6 +353,12 @@ class Redis(RedisBase):
             *self.user_sentinel_config,
             *self._for_master(self.sentinel_overrides),
         ]
+
+    def host_forms(self, kind: FileKind, node: str = NODE) -> dict[str, bool]:
+        forms = dict.fromkeys(("replicaof", "sentinel monitor"), self._names_master_by_name)
+        if self._announces_by_default and not self.config.files(kind, node):
+            forms[ANNOUNCING[kind]] = True
+        return forms | super().host_forms(kind, node)
 
     def _sentinels_by_id(self) -> dict[str, str]:
         """Returns the Sentinels by ID. Among duplicates only one can be known; this node wins."""
@@ -337,29 +399,48 @@ class Redis(RedisBase):
         master, masters = self._initial_master(), self.initial_masters(registered_as("member"))
         return [node for node in masters if masters[node] == master != node]
 
+    def _known_peer(self, directive: str, node: str, kind: FileKind) -> str:
+        """Returns the start of a peer's line. Its host has the form of those that the user's
+        Sentinel has recorded, or else the one that the peer announces."""
+        recorded = known_hosts(self.config.files(SENTINEL_FILE), self.master_name, directive)
+        forms = set(map(has_host_name, recorded))
+        announces_name = self.host_forms(kind, node).get(ANNOUNCING[kind], False)
+        host = host_of(node, forms.pop() if len(forms) == 1 else announces_name)
+        return f"{directive} {self.master_name} {host}"
+
     def _known_peer_lines(self) -> Iterator[str]:
         """Yields the known peers, which Sentinel would take up to ten seconds to discover."""
         for node in self._initial_replicas():
-            yield f"sentinel known-replica {self.master_name} {address_of(node)} {PORT}"
+            yield f"sentinel {self._known_peer('known-replica', node, SERVER_FILE)} {PORT}"
 
         for identity, node in self._sentinels_by_id().items():
-            other = f"known-sentinel {self.master_name} {address_of(node)} {SENTINEL_PORT}"
+            other = f"{self._known_peer('known-sentinel', node, SENTINEL_FILE)} {SENTINEL_PORT}"
             yield f"sentinel {'myid' if node == NODE else other} {identity}"
 
+    def _followed_host(self, node: str) -> str:
+        """Returns the host with which this node's `replicaof` names a node."""
+        return host_of(node, self.host_forms(SERVER_FILE)["replicaof"])
+
     def _write_files(self, current_master: str | None = None) -> None:
-        """Writes the files for the master at this address, or else as they were first deployed.
+        """Writes the files for the master at this host, or else as they were first deployed.
         Only the first start gets a Sentinel's ID and peers, which are state."""
-        master = current_master or address_of(self._initial_master())
+        by_name = self.host_forms(SENTINEL_FILE)["sentinel monitor"]
+        master = current_master or host_of(self._initial_master(), by_name)
         initial = self.initial_masters(registered_as("member")).get(NODE)
-        followed = address_of(initial) if initial and not current_master else master
-        follows = [] if followed == IP else [f"replicaof {followed} {PORT}"]
-        server = [*self.server_lines(), *self.listening_lines(PORT), *follows]
+        followed = self._followed_host(initial) if initial and not current_master else master
+        server = [
+            *self.announcing_lines(SERVER_FILE),
+            *self.server_lines(),
+            *self.listening_lines(PORT),
+            *([] if ip_of(followed) == IP else [f"replicaof {followed} {PORT}"]),
+        ]
         write_lines(NODE_DIR / "redis.conf", server)
 
         quorum = self.quorum or len(sentinel_nodes()) // 2 + 1
         sentinel = [
             f"sentinel monitor {self.master_name} {master} {PORT} {quorum}",
             *(() if WAS_READY else self._known_peer_lines()),
+            *self.announcing_lines(SENTINEL_FILE),
             *self.sentinel_lines(),
             *self.listening_lines(SENTINEL_PORT),
         ]
@@ -402,7 +483,7 @@ class Redis(RedisBase):
 
         if NODE not in MEMBERS:
             return Server(
-                self._sentinel_command(), config_error=CONFIG_ERROR, on_start=self._tune
+                self._sentinel_command(), config_error=raise_sentinel_error, on_start=self._tune
             ).run()
         self.check_directives()
         return Server(
@@ -441,8 +522,8 @@ class Redis(RedisBase):
         if sentinel.returncode and not WAS_READY:
             server.kill()
             server.wait()
-            match = re.search(CONFIG_ERROR, errors.read_text(errors="replace"))
-            raise UsageError(": ".join(filter(None, match.groups())) if match else "Sentinel exits")
+            raise_sentinel_error(errors.read_text(errors="replace"))
+            raise UsageError("Sentinel exits")
 
     def _tune(self, sentinel: Process) -> None:
         """Shortens the 30 s TILT period that follows a pause. Redis 6 cannot change it."""
@@ -465,7 +546,7 @@ class Redis(RedisBase):
         return self.admin_connection(node, SENTINEL_PORT).execute_command("SENTINEL", *words)
 
     def named_master(self, node: str) -> str:
-        """Returns the address of the master according to this node's Sentinel."""
+        """Returns the master's address or host name according to this node's Sentinel."""
         # In redis-py 6.4, sentinel_master() and sentinel_sentinels() raise TypeError.
         reply = self.connection(node, SENTINEL_PORT).execute_command(
             "SENTINEL MASTER", self.master_name
@@ -499,7 +580,7 @@ class Redis(RedisBase):
         """Raises Failed unless a node's Sentinel is ready to replace the master."""
         sentinel, name = self.connection(node, SENTINEL_PORT), f"the Sentinel on {node}"
         master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
-        if master["ip"] != master_ip:
+        if ip_of(master["ip"]) != master_ip:
             raise Failed(f"{name} names {master['ip']} as the master")
         if not is_responsive(master):
             raise Failed(f"{name} awaits a reply or a failover of the master ({master['flags']})")
@@ -508,12 +589,12 @@ class Redis(RedisBase):
 
         known = sentinel.sentinel_slaves(self.master_name)
         known += sentinel.execute_command("SENTINEL SENTINELS", self.master_name)
-        linked = {(item["ip"], item["port"]) for item in known if is_responsive(item)}
+        linked = {(ip_of(item["ip"]), item["port"]) for item in known if is_responsive(item)}
         linked |= {(master_ip, PORT), (address_of(node), SENTINEL_PORT)}
         expected = [(peer, PORT) for peer in MEMBERS]
         expected += [(peer, SENTINEL_PORT) for peer in self._sentinels_by_id().values()]
         for peer, port in expected:
-            if (address_of(peer), port) not in linked and is_listening(peer, port):
+            if (endpoint := (address_of(peer), port)) not in linked and is_listening(*endpoint):
                 raise Failed(f"{name} has no link to {peer}:{port}")
 
     def _check_backoff(self) -> None:
@@ -530,14 +611,14 @@ class Redis(RedisBase):
 
     def check_replication(self) -> None:
         super().check_replication()
-        master_ip = address_of(self.connection().info("replication").get("master_host", IP))
+        master_ip = ip_of(self.connection().info("replication").get("master_host", IP))
         if self.runs_sentinel:
             self._check_sentinel(NODE, master_ip)
             self._check_backoff()
 
         # Only members are checked, so the master answers for the monitors.
         for node in sentinel_nodes() if master_ip == IP else ():
-            if node not in MEMBERS and is_listening(node, SENTINEL_PORT):
+            if node not in MEMBERS and is_listening(address_of(node), SENTINEL_PORT):
                 self._check_sentinel(node, master_ip)
 
     def _voters(self) -> list[str]:
@@ -569,14 +650,14 @@ class Redis(RedisBase):
         """Returns true if a node's Sentinel lists this replica. Sentinel learns of replicas from
         the master, so it never finds or reconfigures the replica of a replica."""
         sentinel = self.connection(node, SENTINEL_PORT, timeout_s=0.3)
-        return any(item["ip"] == IP for item in sentinel.sentinel_slaves(self.master_name))
+        return any(ip_of(item["ip"]) == IP for item in sentinel.sentinel_slaves(self.master_name))
 
-    def _sentinel_has_work(self, followed: str | None) -> bool:
+    def _sentinel_has_work(self, followed: str) -> bool:
         """Returns true if a failover is due and possible, or this replica has missed one."""
         sentinel = self.connection(port=SENTINEL_PORT, timeout_s=0.3)
         master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
         if not master["is_odown"]:
-            is_astray = master["ip"] != followed and not master["is_sdown"]
+            is_astray = ip_of(master["ip"]) != ip_of(followed) and not master["is_sdown"]
             return is_astray and any(attempt(self._is_known_to, node) for node in sentinel_nodes())
 
         # Raises without a quorum.
@@ -588,8 +669,8 @@ class Redis(RedisBase):
         role, now_s = self._local_role(), time.monotonic()
         if now_s > self._sentinel_checked_s + 1:
             self._sentinel_checked_s = now_s
-            may_wait = self.runs_sentinel and bool(role.leader)
-            has_work = may_wait and attempt(self._sentinel_has_work, role.leader)
+            followed = role.leader if self.runs_sentinel else None
+            has_work = followed and attempt(self._sentinel_has_work, followed)
             self._sentinel_waited_s = self._sentinel_waited_s + 1 if has_work else 0
 
         waits = role.leader and self._sentinel_waited_s > ELECTION_S
@@ -617,7 +698,7 @@ class Redis(RedisBase):
 
     def fail_over(self, *options: str) -> str:
         for node in sentinel_nodes():
-            if attempt(self.named_master, node) == IP:
+            if attempt(self.named_master, node) in (NODE, IP):
                 self.sentinel_request(node, "FAILOVER", self.master_name, *options)
                 return f"the Sentinel on {node} has begun a failover"
         raise Refused(f"no Sentinel names {NODE} as the master")
@@ -636,7 +717,7 @@ class Redis(RedisBase):
     @action
     def follow(self, target: str) -> str:
         """REPLICAOF TARGET"""
-        self.admin_connection().execute_command("REPLICAOF", address_of(target), PORT)
+        self.admin_connection().execute_command("REPLICAOF", self._followed_host(target), PORT)
         return f"{NODE} is a replica of {target}"
 
     @action
@@ -655,7 +736,7 @@ class Redis(RedisBase):
     @action
     def remove(self, target: str) -> str:
         """SENTINEL RESET on all others, so that they forget the target, which has to be down."""
-        if is_listening(target, PORT) or is_listening(target, SENTINEL_PORT):
+        if any(is_listening(address_of(target), port) for port in (PORT, SENTINEL_PORT)):
             raise Refused(f"{target} still runs, and would be found again")
 
         has_sentinel(target).clear()
@@ -700,7 +781,7 @@ class SentinelClient(PrimaryClient):
         count = len(sentinel_nodes())
         majority = count // 2 + 1 if count > 2 else 1
         votes: Counter[str] = Counter()
-        for master in self._system.masters():
+        for master in map(ip_of, self._system.masters()):
             votes[master] += 1
             if votes[master] == majority:
                 return super().connect_to_primary(master).numbers()

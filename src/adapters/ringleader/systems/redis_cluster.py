@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
+from ringleader.assignment import FileKind
 from ringleader.client import Connection, PrimaryClient
 from ringleader.config import Reason
 from ringleader.errors import attempt, wait_until
@@ -26,6 +27,7 @@ from ringleader.membership import (
 from ringleader.network import is_listening
 from ringleader.node import (
     CLIENT_HOSTS,
+    HAS_MOVABLE_ADDRESSES,
     NODE,
     NODE_DIR,
     NODES,
@@ -39,7 +41,7 @@ from ringleader.node import (
 )
 from ringleader.server import Server
 from ringleader.settings import seconds
-from ringleader.shared.redis import PORT, RedisBase, initial_id, raise_startup_error
+from ringleader.shared.redis import PORT, RedisBase, initial_id, ip_of, raise_startup_error
 
 BUS_PORT = 16379
 SLOTS = 16384
@@ -53,7 +55,7 @@ class Entry:
         self.id, address, flags, self.master_id, _, _, self.epoch, _, *slots = line.split()
         self.flags = flags.split(",")
         self.is_failing = bool({"fail", "fail?"} & {*self.flags})
-        self.node = host if "myself" in self.flags else node_at(address.partition(":")[0])
+        self.node = host if "myself" in self.flags else node_at(ip_of(address.partition(":")[0]))
 
         self._bounds = [word.split("-") for word in slots if not word.startswith("[")]
         self.has_slots = bool(self._bounds)
@@ -82,7 +84,9 @@ class RedisCluster(RedisBase):
     cluster-require-full-coverage is off while a shard has no replica. With one, the loss of such a
     shard stops all others by default: `-n 6` and replicas=spread give each shard a replica.
 
-    Our client writes to one slot. After a failure it asks its own node for that slot's master.
+    Our client writes to one slot. After a failure it asks its own node for that slot's master, and
+    connects to the address or host name in the reply. For `reschedule` without a redis.conf, each
+    node starts with its current address in cluster-announce-ip, as is usual in a container.
 
         ringleader survey redis-cluster --config redis.conf
         ringleader -n 6 -- redis-cluster replicas=spread --cluster-node-timeout 5000
@@ -158,6 +162,11 @@ class RedisCluster(RedisBase):
             + super().server_lines()
         )
 
+    def host_forms(self, kind: FileKind, node: str = NODE) -> dict[str, bool]:
+        if HAS_MOVABLE_ADDRESSES and not self.config_files:
+            return {"cluster-announce-ip": False}
+        return super().host_forms(kind, node)
+
     def _initial_shard(self, index: int) -> int:
         """Returns the shard of the member with this index."""
         return index % self.shards if index < self.shards or self.replicas == "spread" else 0
@@ -197,6 +206,7 @@ class RedisCluster(RedisBase):
         lines = [
             "cluster-enabled yes",
             *([] if keeps_default else ["cluster-require-full-coverage no"]),
+            *self.announcing_lines(SERVER_FILE),
             *self.server_lines(),
             *self.listening_lines(PORT),
         ]
@@ -261,7 +271,7 @@ class RedisCluster(RedisBase):
         # A master votes only for a node that it knows as a replica of the failed master.
         myself, *others = self.table()
         for peer in others:
-            if not peer.node or not is_listening(peer.node, PORT):
+            if not peer.node or not is_listening(address_of(peer.node), PORT):
                 continue
             seen = next((item for item in self.table(peer.node) if item.id == myself.id), None)
             if not seen or seen.master_id != myself.master_id or seen.is_failing:
@@ -353,9 +363,11 @@ class SlotClient(PrimaryClient):
         self._system = system
 
     def connect_to_primary(self, host: str) -> Connection:
-        for item in self._system.table(host):
-            if item.is_leader and item.node:
-                return self.connect(item.node)
+        """Uses the endpoint that `host` tells clients. An empty one means `host` itself."""
+        slots = self._system.connection(host).execute_command("CLUSTER", "SLOTS")
+        for first, last, (endpoint, *_), *_ in slots:
+            if first <= SLOT <= last:
+                return self.connect(endpoint or host)
         raise Refused("no master serves the clients' slot")
 
     def is_local_primary(self) -> bool:
