@@ -45,6 +45,15 @@ class Wipe:
 
 
 @dataclass(frozen=True)
+class Restore:
+    """What happens when all nodes start from an older backup."""
+
+    change: Cluster = Cluster()  # added to `healthy`
+    procedure: str | None = None
+    failure: str | None = None  # a pattern for the reason, if the real system fails the row
+
+
+@dataclass(frozen=True)
 class Adapter:
     comparison: str
     cannot_fail_over: Cluster  # added to `healthy`; the cluster must still start and serve clients
@@ -54,6 +63,7 @@ class Adapter:
     wipe: Wipe = Wipe()
     # The row `reschedule`: PASS, a pattern for the reason of a true failure, or None if it is skipped.
     reschedule: int | str | None = None
+    restore: Restore = Restore()
     known_defect: str | None = None  # a pattern for a true failure that only some runs show
 
 
@@ -68,6 +78,7 @@ SENTINEL = Adapter(
     cannot_fail_over=Cluster(settings="--quorum 3 --appendonly yes"),
     logged_reason=None,
     own_client="redis-cli role | grep master",
+    restore=Restore(Cluster(settings="--appendonly yes")),  # by default, the writes are not on disk
     wipe=Wipe(
         "redis.conf sentinel.conf",
         stored_id="self.sentinel_request(NODE, 'MYID')",
@@ -118,6 +129,7 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="cannot see a majority",
         reschedule=PASS,
+        restore=Restore(failure="a fresh client was served"),  # the running driver refuses the lower term
     ),
     "mysql": Adapter(
         LOCAL_READ,
@@ -413,6 +425,21 @@ def test_a_rescheduled_leader_rejoins_or_is_reported(cli, system):
     else:
         assert row["exit"] == FAIL, row["reason"]
         assert re.search(expected, row["reason"])
+
+
+def test_a_restored_cluster_serves_its_running_clients_or_is_reported(cli, system):
+    expected = TABLE[system].restore
+    row = kill_leader(cli, system, expected.change, row="restore", RINGLEADER_ASSUME_QUIET="")
+
+    assert row.events("restored"), row["reason"]
+    assert row["phases"]["recovery"].get("procedure", {}).get("action") == expected.procedure
+    if expected.failure:
+        assert row["exit"] == FAIL, row["reason"]
+        assert re.search(expected.failure, row["reason"])
+    else:
+        backup_us = row.events("restored")[0]["backup_us"]
+        assert row["exit"] == PASS, row["reason"]
+        assert all(lost["from_us"] >= backup_us for lost in row.events("lost"))  # despite --max-lost
 
 
 @pytest.mark.applies_to(*SERVICE_CHECKS)

@@ -462,6 +462,17 @@ static void note_bypass(struct results *results, const struct survey_row *row) {
         results_add_lines(results, &results->notes, text_temp("%s.", note.data));
 }
 
+/* A row that passes has no explanation that would mention them. */
+static void note_rolled_back_writes(struct results *results, const struct campaign_run *run) {
+    const uint64_t count = system_state(&run->result.details)->writes.rolled_back;
+    if (count == 0)
+        return;
+
+    struct text note = text_local(DESCRIPTION_BYTES);
+    writes_describe_rolled_back(count, &note);
+    results_add_lines(results, &results->notes, text_temp("%s, as expected.", note.data));
+}
+
 static void note_clause(struct results *results, struct text *clause) {
     if (clause->length == 0)
         return;
@@ -518,6 +529,8 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
         add_label(results, run->private_data, entry);
         if (entry->is_skipped)
             note_bypass(results, run->private_data);
+        if (entry->exit_code == EXIT_PASS)
+            note_rolled_back_writes(results, run);
         note_methods(results, run);
         note_caveats(results, run);
         note_assumptions(results, run);

@@ -241,13 +241,16 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
                : end_phase(self, phase, PHASE_INCONCLUSIVE);
 }
 
-/* Returns true, and records the failure, if the cluster serves without a member, and that is
- * accepted.  The phase then goes on to check the application. */
-static bool tolerates_member(const struct row_step *self, struct phase_evidence *phase,
-                             enum phase_problem problem) {
-    const uint32_t checks = CHECK_BIT(CHECK_UNHEALTHY_MEMBER);
-    if (!accepts(self, checks) || !record_problem(self, phase, problem) ||
-        missed_checks(self, phase) != checks)
+/* Returns true, and records the failure, if the cluster serves, but without a member or not the
+ * running client, and that is accepted.  The phase then goes on to check the application. */
+static bool tolerates_problem(const struct row_step *self, struct phase_evidence *phase,
+                              enum phase_problem problem) {
+    const uint32_t tolerable = CHECK_BIT(CHECK_UNHEALTHY_MEMBER) | CHECK_BIT(CHECK_STUCK_CLIENT);
+    if (!record_problem(self, phase, problem))
+        return false;
+
+    const uint32_t checks = missed_checks(self, phase);
+    if (!accepts(self, checks) || (checks & ~tolerable) != 0)
         return false;
 
     self->row->failed_checks |= checks;
@@ -473,7 +476,7 @@ static bool await_goal(const struct row_step *self, struct phase_evidence *phase
         record_unhealthy(self, phase, SET_EMPTY);
     } else {
         const enum phase_problem problem = diagnose_problem(self, phase, is_served);
-        if (!tolerates_member(self, phase, problem))
+        if (!tolerates_problem(self, phase, problem))
             return end_phase_at_deadline(self, phase, problem);
     }
 

@@ -9,7 +9,8 @@ void rollback_handle_backup(struct rollback *self, struct node_set nodes, int64_
 }
 
 void rollback_handle_stop(struct rollback *self, struct node_set holders, struct node_set live) {
-    if (!set_is_empty(set_intersect(holders, live)))
+    /* An outage continues as long as only restored nodes have run. */
+    if (!set_is_empty(set_intersect(holders, live)) || !set_is_empty(self->holders))
         return;
 
     self->holders = holders;
@@ -19,6 +20,11 @@ void rollback_handle_stop(struct rollback *self, struct node_set holders, struct
 
 bool rollback_handle_start(struct rollback *self, uint8_t node, struct node_set to_restore,
                            int64_t now_us) {
+    /* A node that is restored again also loses what it has acknowledged since. */
+    if (!set_is_empty(set_intersect(self->restored, to_restore)))
+        self->until_us = TIME_NEVER;
+    self->restored = set_minus(self->restored, to_restore);
+
     const struct node_set waiting = set_minus(self->holders, self->restored);
     if (!set_has(waiting, node))
         return false;

@@ -10,6 +10,7 @@ The nodes exchange all their numbers, as the bits of one integer.  An arbiter do
 writes.  A proxy has no ledger: its client writes to A.
 
 Options: `careless` members need no majority, and with `forgetful` they send only new numbers.
+`durable` members store their numbers.  A `wary` client refuses a ledger that lacks its last write.
 """
 import os
 import socket
@@ -19,13 +20,15 @@ import time
 verb, options = sys.argv[1], sys.argv[2:]
 if verb == "version":
     sys.exit(print("Ledger 1.0"))
-node, kind, link = os.environ["NODE"], os.environ["KIND"], socket.socket(type=socket.SOCK_DGRAM)
-server = ("A" if kind == "proxy" else node, 7000)
+node, kind, link = os.environ["NODE"], os.getenv("KIND"), socket.socket(type=socket.SOCK_DGRAM)
+servers = os.environ["PEERS"].split() if node == "external" else ["A" if kind == "proxy" else node]
 needed = 0 if "careless" in options else 1  # other nodes; the tests have three that vote
 
 
 def serve():
-    numbers, heard_s, held, waiting, sent_s = 0, {}, {}, {}, 0
+    heard_s, held, waiting, sent_s = {}, {}, {}, 0
+    disk = os.open(os.environ["NODE_DIR"] + "/numbers", os.O_RDWR | os.O_CREAT)
+    numbers = stored = int(os.read(disk, 9000) or "0", 16)
     link.bind(("", 7000))
     link.settimeout(0.1)
     while True:
@@ -48,6 +51,9 @@ def serve():
         elif word == b"read":
             link.sendto(b"%x" % numbers, sender)
 
+        if "durable" in options and numbers != stored:
+            stored = numbers
+            os.pwrite(disk, b"%x" % numbers, 0)
         if new_bits or now_s > sent_s + 0.1:
             sent_s = now_s
             for peer in os.environ["PEERS"].split():
@@ -61,10 +67,11 @@ def ask(request):
     with socket.socket(type=socket.SOCK_DGRAM) as asking:
         asking.settimeout(2)
         try:
-            asking.connect(server)
+            asking.connect((servers[0], 7000))
             asking.send(request.encode())
             return asking.recv(9000).decode()
         except OSError:
+            servers.append(servers.pop(0))
             return None
 
 
@@ -76,5 +83,12 @@ while verb == "state":
 if verb == "read":
     numbers = int(ask("read -"), 16)
     sys.exit(print(*(number for number in range(numbers.bit_length()) if numbers >> number & 1), sep="\n"))
+last_bit = 0
 for number in sys.stdin:
-    print("yes" if ask(f"write {number}") else "unknown")
+    if "wary" in options and ~int(ask("read -") or "-1", 16) & last_bit:
+        print("no the ledger has gone back")
+    elif ask(f"write {number}"):
+        last_bit = 1 << int(number)
+        print("yes")
+    else:
+        print("unknown")

@@ -762,6 +762,31 @@ TEST(a_job_that_ends_twice_fails_unless_that_is_allowed) {
     assert_reason("your application ended 2 jobs twice");
 }
 
+TEST(a_restore_excuses_only_the_jobs_that_changed_after_its_backup) {
+    for (int is_earlier_job_lost = 0; is_earlier_job_lost < 2; is_earlier_job_lost++) {
+        begin_jobs(0, 0);
+        const int64_t backup_us = now_us;
+        put_job(WORK_ENDS, 1);
+        put_job(WORK_BEGINS, 3);
+        put_job(WORK_BEGINS, 4);
+
+        struct event event;
+        system_event_init(&event, now_us, SYSTEM_EVENT_RESTORED, NODE_NONE);
+        system_event(&event)->job_count = job_history_roll_back(&history, backup_us);
+        monitor_handle_event(&monitor, &event);
+        put_job(WORK_ENDS, 1);
+        if (!is_earlier_job_lost)
+            put_job(WORK_ENDS, 2);
+        put_job(WORK_BEGINS, 5);
+        put_job(WORK_ENDS, 5);
+
+        assert_int_equal(finish(fast), is_earlier_job_lost ? EXIT_VIOLATED : EXIT_PASS);
+        assert_int_equal(verdict().summary.app.lost_jobs, is_earlier_job_lost);
+        assert_int_equal(verdict().summary.app.duplicate_jobs, 0);
+        assert_non_null(strstr(report(), "2 unfinished jobs from after the backup"));
+    }
+}
+
 TEST(an_open_job_is_remembered_however_many_others_end) {
     begin_jobs(0, 0);
     for (int job = 3; job < JOB_HISTORY_MAX + 10; job++) {

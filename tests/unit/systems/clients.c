@@ -390,3 +390,39 @@ TEST(clients_write_ten_times_a_second_between_the_round_times_of_a_scenario) {
         clients_complete_write(&clients, A, true, B);
     }
 }
+
+/* ---- restores ---- */
+
+/* Writes for 3 s, takes a backup, writes for 4 s, and removes the later writes. */
+static void restore_backup(void) {
+    start(B);
+    look_up_for(3000, KEEPS, SEES_DURABLE);
+    const int64_t backup_us = clients.now_us + 1;
+    const size_t backed_up = clients.count;
+
+    look_up_for(4000, KEEPS, SEES_DURABLE);
+    memset(stored + backed_up + 1, 0, clients.count - backed_up);
+    clients_roll_back(&clients, backup_us, clients.now_us + 1);
+}
+
+TEST(rolled_back_writes_are_counted_once_and_are_neither_lost_nor_downtime_nor_stale) {
+    restore_backup();
+    for (int twice = 0; twice < 2; twice++) {
+        look_up_for(2000, KEEPS, SEES_DURABLE);
+        EXPECT_TEXT(stale_after_reading(), "no stale reads");
+    }
+
+    assert_int_equal(writes.rolled_back, 80);
+    assert_int_equal(writes.lost, 0);
+    EXPECT_TEXT(cost_since(0), "longest pause 0.0 s, [...]");
+}
+
+TEST(a_restore_excuses_no_write_from_before_the_backup_or_after_the_restart) {
+    restore_backup();
+    stored[60] = false; /* the last before the backup */
+    write_for(100, LOSES, KEEPS);
+    (void)stale_after_reading();
+
+    assert_int_equal(writes.rolled_back, 80);
+    assert_int_equal(writes.lost, 2);
+}

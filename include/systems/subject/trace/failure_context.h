@@ -15,9 +15,12 @@
 struct failure_context {
     /* Nodes that were ever down, paused or cut off from a majority, or had a faulty disk. */
     struct node_set faulty;
-    bool had_empty_leader; /* before any failure, a node led after starting with a wiped disk */
-    bool was_leaderless;   /* at some failed or undecided check */
-    bool had_stuck_client; /* likewise; see health_client_is_stuck() */
+    bool had_empty_leader;    /* before any failure, a node led after starting with a wiped disk */
+    bool had_restored_leader; /* likewise, from a backup */
+    bool was_all_wiped;       /* before any failure, all members ran with wiped disks */
+    bool was_rolled_back;     /* likewise, SYSTEM_EVENT_RESTORED */
+    bool was_leaderless;      /* at some failed or undecided check */
+    bool had_stuck_client;    /* likewise; see health_client_is_stuck() */
     /* The highest term of a sole leader, and that of the latest; 0 if they report none. */
     uint32_t highest_term, latest_term;
 

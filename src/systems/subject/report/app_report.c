@@ -93,6 +93,11 @@ static void describe_jobs(const struct system_state *state, const struct trace_h
     const struct app_jobs *jobs = &state->app.jobs;
     const struct system_setup *setup = system_setup(header);
 
+    if (jobs->rolled_back > 0)
+        text_appendf(out, "The restore rolled back %s unfinished job%s from after the backup.\n",
+                     short_count((uint64_t)jobs->rolled_back).data,
+                     plural((uint64_t)jobs->rolled_back));
+
     if (jobs->lost > 0) {
         text_appendf(out, "The job `%s` began, but was still unfinished %s after the recovery.",
                      jobs->first_lost_name, short_duration(jobs->timeout_us).data);

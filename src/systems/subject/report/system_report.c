@@ -374,6 +374,11 @@ static const char *advice_for_overlap(const struct work_overlap *overlap) {
 static const char *choose_advice(const struct finished_run *run, enum property violated) {
     const struct system_setup *setup = system_setup(run->header);
     const struct system_state *state = run->private_state;
+    if (violated == PROPERTY_DURABILITY && state->failure.was_rolled_back)
+        return setup->advice[ADVICE_LOST_ON_RESTART]; /* the writes were not in the backup */
+    if (violated == PROPERTY_DURABILITY &&
+        (state->failure.was_all_wiped || state->failure.had_restored_leader))
+        return ""; /* no setting brings back a disk */
     if (violated == PROPERTY_DURABILITY && state->failure.had_empty_leader)
         return setup->advice[ADVICE_LOST_ON_WIPE];
     if (violated == PROPERTY_DURABILITY && !set_is_empty(state->failure.returned_leader))

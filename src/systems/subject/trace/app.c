@@ -14,6 +14,7 @@
 #include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
@@ -68,7 +69,7 @@ void app_init(struct state *state, const struct trace_header *header) {
 
 static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
     const struct system_state *system = system_state(state);
-    if (system->writes.has_external_client)
+    if (system->writes.has_external_client && !health_client_is_stuck(state))
         return system->writes.client[CLIENT_EXTERNAL].last_us;
     if (system->has_clients)
         return system->writes.last_us;

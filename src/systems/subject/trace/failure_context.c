@@ -2,8 +2,11 @@
 #include "systems/subject/trace/failure_context.h"
 
 #include "core/trace/cuts.h"
+#include "core/trace/kinds.h"
 #include "core/trace/property.h"
 #include "core/trace/term.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/state.h"
 
 static void track_faults(struct failure_context *self, const struct state *state) {
@@ -45,6 +48,21 @@ static void track_term(struct failure_context *self, uint32_t term) {
     self->highest_term = term > self->highest_term ? term : self->highest_term;
 }
 
+static void track_disks(struct failure_context *self, const struct state *state,
+                        const struct event *event, struct node_set leaders) {
+    struct node_set intact =
+        set_minus(system_state(state)->system_nodes, kinds_non_members(&state->voters.kinds));
+    for (uint8_t id = 0; id < state->elect.nodes; id++) {
+        const struct state_node *node = &state->node[id];
+        self->had_empty_leader |= set_has(leaders, id) && node->started_with_empty_disk;
+        self->had_restored_leader |= set_has(leaders, id) && node->started_from_backup;
+        intact = node->started_with_empty_disk ? set_without(intact, id) : intact;
+    }
+
+    self->was_all_wiped |= set_is_empty(intact);
+    self->was_rolled_back |= system_event_kind(event) == SYSTEM_EVENT_RESTORED;
+}
+
 /* If all running voters are connected and have a leader, the system has done without the others:
  * Galera, for example, no longer counts a member that was shut down. */
 static void count_voters(struct failure_context *self, const struct state *state, bool has_leader) {
@@ -73,9 +91,8 @@ void failure_context_handle_event(struct state *state, const struct event *event
         track_leaders(self, leaders, event->t_us);
     if (set_count(leaders) == 1)
         track_term(self, state->node[set_first(leaders)].term);
-    for (uint8_t node = 0; node < state->elect.nodes && !self->has_failed; node++)
-        self->had_empty_leader |=
-            set_has(leaders, node) && state->node[node].started_with_empty_disk;
+    if (!self->has_failed)
+        track_disks(self, state, event, leaders);
     if (!is_failure)
         return;
 

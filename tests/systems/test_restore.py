@@ -1,0 +1,67 @@
+"""The verdicts after a restore, on a small fake system. backups.txt tests the copies."""
+
+# slow: it waits for real clusters.
+# workers: 2
+
+import json
+
+from lib import FAIL, PASS
+
+LEDGER = "tests/data/systems/ledger.py"
+STUCK = "a fresh client was served, but the running external client was not"
+
+RESTORE = """
+    2s  backup all
+    +2s crash all
+    +0s restore {nodes}
+    +0s revive {nodes}
+    +0s expect writes within 60s
+"""
+
+
+def restore(cli, options, nodes="all"):
+    """Runs a restore, and checks that its trace has the same verdict."""
+    scenario = RESTORE.format(nodes=nodes)
+    run = cli.run(f"--set external-client=yes -- {LEDGER} {options}", scenario)
+    (replayed,) = json.loads(cli.explain(run.trace, "--format json"))["runs"]
+
+    assert (replayed["exit"], replayed["reason"]) == (run["exit"], run["reason"])
+    return run
+
+
+def test_writes_after_the_backup_are_rolled_back_but_not_lost(cli):
+    run = restore(cli, "durable")
+
+    assert run["exit"] == PASS, run["reason"]
+    assert run["clients"]["rolled_back_writes"] > 0
+    assert run["writes"]["lost"] == 0
+
+
+def test_writes_before_the_backup_must_survive(cli):
+    run = restore(cli, "")
+    (restored,) = run.events("restored")
+
+    assert run["exit"] == FAIL
+    assert run["writes"]["lost"] > 0
+    assert all(lost["until_us"] < restored["backup_us"] for lost in run.events("lost"))
+
+
+def test_a_restore_of_some_nodes_excuses_nothing(cli):
+    run = restore(cli, "durable", nodes="A B")
+
+    assert run["exit"] == FAIL
+    assert run["writes"]["lost"] > 0
+    assert not run.events("rolled_back")
+
+
+def test_the_row_names_a_stuck_client_and_its_error_and_can_accept_it(cli):
+    options = f"--set external-client=yes,wait-timeout=20s -- {LEDGER} durable wary"
+    cli.write("known.expected", "restore stuck-client\n")
+    row = cli.survey("restore", f"--expected known.expected {options}")
+
+    assert row["exit"] == PASS, row["reason"]
+    assert row["failure_kinds"] == ["stuck-client"]
+    assert len(row["passed_rounds"]) == 2
+    assert row["phases"]["recovery"]["unhealthy"] == []
+    assert row.events("client_stuck")[-1]["error"] == "the ledger has gone back"
+    assert f"{STUCK}; its last error: the ledger has gone back" in str(row["display"])
