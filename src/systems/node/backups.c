@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/launcher.h"
@@ -100,7 +101,9 @@ static bool is_in_sandbox(struct procfs_process process, const pid_t sandboxes[N
 }
 
 static bool has_stopped(pid_t pid, bool awaits_blocked) {
-    DIR *threads = opendir(text_temp("/proc/%ld/task", (long)pid));
+    char path[64];
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/task", (long)pid));
+    DIR *threads = opendir(path);
     if (threads == NULL)
         return true;
 
@@ -143,6 +146,7 @@ static enum err begin_copy(struct backups *self, uint8_t node, const char *comma
                            struct err_info *info) {
     struct text variables = text_local_exact(2 * sizeof(struct process_path));
     environment_append(&variables, "DISK", process_node_dir(&self->host->node[node].process).data);
+    ENSURE(!variables.truncated);
     return process_start_with_env(&self->copier[node], self->host->launcher, command,
                                   variables.data, info);
 }

@@ -5,6 +5,7 @@
 #include "core/base/node.h"
 #include "core/trace/term.h"
 #include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 

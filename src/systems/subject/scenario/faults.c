@@ -78,7 +78,7 @@ const struct fault_template sandbox_faults[] = {
              .expected_impact = IMPACT_NODES_STOPPED, .sequence = SEQUENCE_ROLLING,
              .priority = PRIORITY_LONG) },
     { "restore", .based_on = "crash", .repair = "restore all\nrevive all",
-      SURVEY("After two failovers, all nodes start from an older backup.",
+      SURVEY("After two failovers, all nodes start from a backup.",
              .expected_impact = IMPACT_NODES_STOPPED, .sequence = SEQUENCE_RESTORE,
              .priority = PRIORITY_LONG, .target = "all", .is_total_outage = true) },
     { "upgrade", "call upgrade {target}", "", .traits = TRAIT_NOT_RANDOM,
