@@ -339,7 +339,7 @@ class RedisBase(System):
         elif "Finished with success" in line or "Successful partial resync" in line:
             self._is_syncing = False
             attempt(SYNC_ERROR.unlink)
-        elif self._is_syncing and " # " in line:
+        elif self._is_syncing and " # " in line and "with success" not in line:
             self._is_syncing = False
             attempt(write_lines, SYNC_ERROR, [line.partition(" # ")[2].strip()])
 
