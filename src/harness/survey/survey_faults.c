@@ -76,13 +76,12 @@ const char *survey_fault_procedure_key(const struct fault_template *self,
         return system_setup(header)->has_app ? self->based_on : self->name;
     case SEQUENCE_REPEATED:
         return self->based_on;
-    case SEQUENCE_RESTORE:
-        return action_for_fault(system_setup(header)->post_fault_actions, self->name).data[0] !=
-                       '\0'
-                   ? self->name
-                   : "kill-all";
-    default:
-        return self->name;
+    default: {
+        const bool has_own =
+            action_for_fault(system_setup(header)->post_fault_actions, self->name).data[0] != '\0';
+        return has_own || self->survey->procedure_of == NULL ? self->name
+                                                             : self->survey->procedure_of;
+    }
     }
 }
 

@@ -47,11 +47,12 @@ struct fault_survey {
     enum survey_scope scope;
     enum survey_sequence sequence;
     enum survey_priority priority;
-    const char *target;     /* node selector; NULL means the leader */
-    const char *clock_jump; /* a duration such as "90s" */
-    bool is_total_outage;   /* no system can stay available, so the row has no failover phase */
-    bool moves_leader;      /* the leader must change */
-    bool moves_address;     /* the row needs the setting `movable-addresses` */
+    const char *target;       /* node selector; NULL means the leader */
+    const char *procedure_of; /* the row whose procedure applies if this one has none, or NULL */
+    const char *clock_jump;   /* a duration such as "90s" */
+    bool is_total_outage;     /* no system can stay available, so the row has no failover phase */
+    bool moves_leader;        /* the leader must change */
+    bool moves_address;       /* the row needs the setting `movable-addresses` */
 };
 
 /* Returns true if the row needs the action `upgrade`. */

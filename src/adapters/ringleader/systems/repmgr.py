@@ -72,7 +72,6 @@ STOPPING_FAULTS = (
     "server-crash",
     "full-disk",
     "clock-failover",
-    "reschedule",
 )
 ISOLATING_FAULTS = (
     "partition",

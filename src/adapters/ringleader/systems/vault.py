@@ -87,7 +87,7 @@ APPLICATION_TOKEN = "ringleader"
 
 # The faults of a survey that can restart a server, which is then sealed.
 SEALING_FAULTS = (
-    *("kill", "kill-all", "shutdown", "crash", "server-crash", "wipe", "reschedule"),
+    *("kill", "kill-all", "shutdown", "crash", "server-crash", "wipe"),
     *("full-disk", "rolling-restart", "clock-failover", "upgrade", "upgrade-failover"),
 )
 

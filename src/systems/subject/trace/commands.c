@@ -155,7 +155,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_UNRESOLVE] = {
         .keyword = "unresolve",
         .syntax = "unresolve WHO...",
-        .help = "the node's host name stops resolving on all other hosts, until `resolve` or `heal`",
+        .help = "the node's host name stops resolving on other hosts, until `resolve` or `heal`",
         .shape = SHAPE_NODES,
         .traits = FOLLOWS_STOP,
     },
