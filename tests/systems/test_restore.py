@@ -5,6 +5,7 @@
 
 import json
 
+import pytest
 from lib import FAIL, PASS
 
 LEDGER = "tests/data/systems/ledger.py"
@@ -16,6 +17,14 @@ RESTORE = """
     +0s restore {nodes}
     +0s revive {nodes}
     +0s expect writes within 60s
+"""
+
+STORE_RESTORE = """
+    1s  backup store
+    +1s crash store
+    +0s restore store
+    +0s revive store
+    +0s expect leader within 60s
 """
 
 
@@ -52,6 +61,15 @@ def test_a_restore_of_some_nodes_excuses_nothing(cli):
     assert run["exit"] == FAIL
     assert run["writes"]["lost"] > 0
     assert not run.events("rolled_back")
+
+
+@pytest.mark.needs("redis")
+def test_the_writes_of_a_lock_store_are_rolled_back_too(cli):
+    service = "--lease 5s --works processing -- /usr/bin/python3 assets/services/worker-fixed.py"
+    run = cli.run(f"-n 2 --store 'redis --appendonly yes' --max-lost 0 {service}", STORE_RESTORE)
+
+    assert run["exit"] == PASS, run["reason"]
+    assert run.events("rolled_back")
 
 
 def test_the_row_names_a_stuck_client_and_its_error_and_can_accept_it(cli):

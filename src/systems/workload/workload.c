@@ -82,9 +82,8 @@ void workload_handle_node_down(struct workload *self, uint8_t id) {
     struct node_set live = SET_EMPTY;
     for (uint8_t node = 0; node < host->header.elect.nodes; node++)
         live = host->sim.network.node[node].alive ? set_with(live, node) : live;
-    rollback_handle_stop(&self->rollback,
-                         set_intersect(data_members(host), header_system_nodes(&host->header)),
-                         live);
+    const struct node_set store = header_store_nodes(&host->header);
+    rollback_handle_stop(&self->rollback, set_is_empty(store) ? data_members(host) : store, live);
 }
 
 void workload_handle_restart(struct workload *self, uint8_t id, struct job_history *jobs) {
