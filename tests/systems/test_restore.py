@@ -27,6 +27,27 @@ STORE_RESTORE = """
     +0s expect leader within 60s
 """
 
+# An application that fails for good once the ledger lacks a number that it had 3 s ago.
+WARY_APP = """
+import socket, time
+hosts, seen = ["A", "B", "C"], [0] * 30
+while True:
+    time.sleep(0.1)
+    with socket.socket(type=socket.SOCK_DGRAM) as link:
+        link.settimeout(0.5)
+        try:
+            link.sendto(b"read -", (hosts[0], 7000))
+            numbers = int(link.recv(9000), 16)
+        except OSError:
+            hosts.append(hosts.pop(0))
+            continue
+    if seen[-30] & ~numbers:
+        print("error: the ledger has gone back", flush=True)
+    else:
+        seen.append(numbers)
+        print("served", flush=True)
+"""
+
 
 def restore(cli, options, nodes="all"):
     """Runs a restore, and checks that its trace has the same verdict."""
@@ -72,13 +93,14 @@ def test_the_writes_of_a_lock_store_are_rolled_back_too(cli):
     assert run.events("rolled_back")
 
 
-def test_the_row_names_a_stuck_client_and_its_error_and_can_accept_it(cli):
-    options = f"--set external-client=yes,wait-timeout=20s -- {LEDGER} durable wary"
-    cli.write("known.expected", "restore stuck-client\n")
-    row = cli.survey("restore", f"--expected known.expected {options}")
+def test_the_row_can_accept_a_stuck_client_and_still_checks_the_application(cli):
+    cli.write("app.py", WARY_APP)
+    cli.write("known.expected", "restore stuck-client app-outage app-no-recovery\n")
+    options = "--set external-client=yes,wait-timeout=20s --app 'python3 app.py' --works served"
+    row = cli.survey("restore", f"--expected known.expected {options} -- {LEDGER} durable wary")
 
     assert row["exit"] == PASS, row["reason"]
-    assert row["failure_kinds"] == ["stuck-client"]
+    assert row["failure_kinds"] == ["stuck-client", "app-outage", "app-no-recovery"]
     assert len(row["passed_rounds"]) == 2
     assert row["phases"]["recovery"]["unhealthy"] == []
     assert row.events("client_stuck")[-1]["error"] == "the ledger has gone back"

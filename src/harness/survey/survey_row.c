@@ -1071,8 +1071,9 @@ static bool ends_row(const struct survey_row *self, enum survey_phase which) {
         return false;
     if (phase->result == PHASE_ACCEPTED)
         return (self->failed_checks & CHECKS_STILL_DOWN) != 0;
-    return phase->problem != PROBLEM_NONE ||
-           (phase->until_us > 0 && phase->result == PHASE_NOT_REACHED);
+    /* A phase with a tolerated problem may still be waiting for the application. */
+    return phase->until_us > 0 &&
+           (phase->problem != PROBLEM_NONE || phase->result == PHASE_NOT_REACHED);
 }
 
 /* Returns the current step, or NULL at the end. */
