@@ -112,7 +112,7 @@ class Clients(unittest.TestCase):
         streams = {"stdin": ["1"] * 5, "stdout": io.StringIO(), "stderr": io.StringIO()}
         with mock.patch.multiple(sys, **streams):
             verbs.serve_writes(client)
-        self.assertEqual(streams["stdout"].getvalue(), "yes\nyes B\nno\nunknown\nunknown\n")
+        self.assertEqual(streams["stdout"].getvalue(), "yes\nyes B\nno Refused\nunknown Failed\nunknown TimeoutError\n")
 
     def test_a_client_that_keeps_failing_during_the_start_logs_why(self):
         for count, lines in (verbs.STARTUP_FAILURES, 0), (verbs.STARTUP_FAILURES + 5, 1):
