@@ -764,6 +764,7 @@ static void back_up(struct system *self, struct node_set nodes) {
     if (network->err != ERR_NONE || !cluster_begin_step(&self->base))
         return;
 
+    workload_handle_backup(&self->workload);
     const int64_t pause_us = (sys_real_ns() - paused_ns) / 1000;
     if (pause_us > network->config.timers.vote_timeout_us / HARMLESS_PAUSE_DIVISOR)
         network_emit_note(

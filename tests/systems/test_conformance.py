@@ -93,6 +93,7 @@ SHARDED = Adapter(
     logged_reason=None,
     own_client="redis-cli exists '' | grep -x 0",  # this key belongs to another shard
     wipe=Wipe("redis.conf", stored_id="self.cluster('MYID')", procedure="join"),
+    restore=SENTINEL.restore,
     reschedule=PASS,
 )
 
@@ -137,6 +138,7 @@ TABLE = {
         logged_reason="not able to reach a majority",
         # The procedure may have created the data directory by then.
         wipe=Wipe("data", stored_id="adapter.admin_query('select @@server_uuid')", procedure="provision"),
+        restore=Restore(procedure="restart-group"),
     ),
     "nats": Adapter(
         LOCAL_READ,
@@ -178,6 +180,7 @@ TABLE = {
         logged_reason="not configured for automatic failover",
         own_client="psql -c 'select 1' && repmgr node status",
         wipe=Wipe(procedure="recover"),
+        restore=Restore(procedure="start-repmgrd"),
         reschedule=PASS,
     ),
     "valkey": SENTINEL,
@@ -194,6 +197,7 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="Notification time out",
         wipe=Wipe("myid zoo.cfg"),
+        restore=Restore(failure="a fresh client was served"),  # the running driver has seen a later zxid
         reschedule=PASS,
     ),
 }
@@ -291,6 +295,12 @@ def killed_node(row):
     return row.events("stop")[0]["node"]
 
 
+def excuse_known_defect(system, row):
+    defect = TABLE[system].known_defect
+    if defect and row["exit"] == FAIL and re.search(defect, row["reason"]):
+        pytest.xfail(row["reason"])
+
+
 def quotes_if_failed(cli, row):
     """Returns the log lines that a passing row would quote if each phase after its fault failed."""
     baseline, met, rest = row.trace.read_text().partition('"met":true')
@@ -330,9 +340,7 @@ def test_a_healthy_cluster_passes(cli, system):
 
 def test_a_healthy_cluster_fails_over_three_times(cli, system):
     row = kill_leader(cli, system, row="repeated-failover", RINGLEADER_ASSUME_QUIET="")
-    defect = TABLE[system].known_defect
-    if defect and row["exit"] == FAIL and re.search(defect, row["reason"]):
-        pytest.xfail(row["reason"])
+    excuse_known_defect(system, row)
     rounds = row["passed_rounds"]
 
     assert row["exit"] == PASS, row["reason"]
@@ -430,6 +438,7 @@ def test_a_rescheduled_leader_rejoins_or_is_reported(cli, system):
 def test_a_restored_cluster_serves_its_running_clients_or_is_reported(cli, system):
     expected = TABLE[system].restore
     row = kill_leader(cli, system, expected.change, row="restore", RINGLEADER_ASSUME_QUIET="")
+    excuse_known_defect(system, row)
 
     assert row.events("restored"), row["reason"]
     assert row["phases"]["recovery"].get("procedure", {}).get("action") == expected.procedure
@@ -440,6 +449,7 @@ def test_a_restored_cluster_serves_its_running_clients_or_is_reported(cli, syste
         backup_us = row.events("restored")[0]["backup_us"]
         assert row["exit"] == PASS, row["reason"]
         assert all(lost["from_us"] >= backup_us for lost in row.events("lost"))  # despite --max-lost
+        assert not row.events("repeated")
 
 
 @pytest.mark.applies_to(*SERVICE_CHECKS)

@@ -1,9 +1,14 @@
 /* Selects the clients that write and read, and describes what they are waiting for. */
 #include "systems/workload/workload.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "core/base/macros.h"
 #include "core/base/node.h"
@@ -86,6 +91,31 @@ void workload_handle_node_down(struct workload *self, uint8_t id) {
     rollback_handle_stop(&self->rollback, set_is_empty(store) ? data_members(host) : store, live);
 }
 
+struct consumed_path {
+    char data[PATH_MAX];
+};
+
+static struct consumed_path consumed_path(const struct workload *self) {
+    struct consumed_path path;
+    snprintf(path.data, sizeof path.data, "%s/consumed", self->members->shared_dir);
+    return path;
+}
+
+void workload_handle_backup(struct workload *self) {
+    struct stat status;
+    self->consumed_bytes = lstat(consumed_path(self).data, &status) == 0 ? status.st_size : 0;
+}
+
+/* A node could have put a link there, which must not be followed outside its sandbox. */
+static void roll_back_consumed(struct workload *self) {
+    const int fd = open(consumed_path(self).data, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    if (fd < 0 ? errno != ENOENT : ftruncate(fd, self->consumed_bytes) != 0)
+        network_emit_note(&self->host->sim.network, NOTE_WARNING,
+                          text_temp("cannot roll back $SHARED_DIR/consumed: %s", strerror(errno)));
+    if (fd >= 0)
+        close(fd);
+}
+
 void workload_handle_restart(struct workload *self, uint8_t id, struct job_history *jobs) {
     struct network *network = &self->host->sim.network;
     struct node_set to_restore = SET_EMPTY;
@@ -100,6 +130,7 @@ void workload_handle_restart(struct workload *self, uint8_t id, struct job_histo
     system_event(&event)->job_count = job_history_roll_back(jobs, self->rollback.from_us);
     clients_roll_back(&self->clients, self->rollback.from_us, self->rollback.until_us);
     network_emit(network, &event);
+    roll_back_consumed(self);
 }
 
 /* ---- results ---- */

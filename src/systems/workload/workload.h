@@ -30,6 +30,7 @@ struct workload {
     struct comparison comparison;
     struct lag_meter lag_meter;
     struct rollback rollback;
+    int64_t consumed_bytes; /* see workload_handle_backup() */
     struct lag emitted_lag[NODES_MAX];
     char client_error[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* each client's last failure, or "" */
     char external_error[EVENT_TEXT_BYTES]; /* why the external client's last write failed, or "" */
@@ -49,6 +50,11 @@ void workload_init(struct workload *self, struct members *members,
 void workload_close(struct workload *self);
 
 void workload_handle_node_down(struct workload *self, uint8_t id);
+
+/* Call while the nodes are paused for a backup.  Clients whose reads empty a queue append what they
+ * took to $SHARED_DIR/consumed.  That file is part of the data, so a rollback cuts it back to the
+ * size that it has now. */
+void workload_handle_backup(struct workload *self);
 
 /* Call just before a node starts again.  If that rolls the cluster back to a backup (rollback.h),
  * excuses the later writes and the application's later `jobs`, and emits SYSTEM_EVENT_RESTORED. */

@@ -480,7 +480,7 @@ class QueueClient(Client):
 
     def read(self) -> Iterable[int]:
         """Drains the queue into a file shared by all readers. The file is complete once the queue
-        is empty, including unacknowledged messages."""
+        is empty, including unacknowledged messages. A restore of all nodes rolls it back, too."""
         path = SHARED_DIR / "consumed"
         with time_limit(15), path.open("a", buffering=1) as consumed:
             channel = self._system.channel(NODE)

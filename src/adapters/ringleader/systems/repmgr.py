@@ -34,6 +34,7 @@ from ringleader.node import (
     KIND,
     MEMBERS,
     NODE,
+    NODE_DIR,
     NODES,
     RUN_DIR,
     USE_SHORT_TIMEOUTS,
@@ -62,7 +63,7 @@ from ringleader.systems import _remote_shell as remote_shell
 
 CONFIGURATION = RUN_DIR / "repmgr.conf"
 REPMGRD_REQUESTED = Marker("repmgrd-wanted", RUN_DIR)
-NO_AUTOSTART = Marker(f"no-autostart-{NODE}")
+NO_AUTOSTART = Marker("no-autostart", NODE_DIR)  # like start.conf, it is part of a backup
 
 # The faults of `survey` that can leave an old primary behind, stopped or running.
 STOPPING_FAULTS = (
