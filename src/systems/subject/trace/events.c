@@ -266,7 +266,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_CLIENT_STUCK] = {
         .name = "client_stuck",
         .traits = IS_CLUSTER_WIDE,
-        .help = "a fresh client was served on the external client's host, but the running one was not",
+        .help = "a fresh client was served beside the external client, which was not",
         .fields = FIELDS(FIELD("error", TEXT, event.custom_text, SET)),
         .describe = describe_client_stuck,
     },
