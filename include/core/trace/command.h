@@ -56,10 +56,6 @@ enum command_trait {
       "nodes it is `kill`")                                                                        \
     X(WIPE, "wipe", SHAPE_NODES, FOLLOWS_STOP, "wipe WHO...",                                      \
       "the node's disk is empty at its next start; a running node continues until it is stopped")  \
-    X(BACKUP, "backup", SHAPE_NODES, 0, "backup WHO...",                                           \
-      "copies the disks of a real system's nodes during a brief pause, like a volume snapshot")    \
-    X(RESTORE, "restore", SHAPE_NODES, FOLLOWS_STOP, "restore WHO...",                             \
-      "like `wipe`, but the node's next start finds the disk of its latest `backup`")              \
     X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
       "the node restarts with its stored state, unless that was wiped")                            \
     X(PAUSE, "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                 \
@@ -103,6 +99,10 @@ enum command_trait {
       "\"TEXT\", only for paths that contain TEXT), hangs, or works again")                        \
     X(SHUTDOWN, "shutdown", SHAPE_NODES, NEEDS_LIVE_NODE, "shutdown WHO...",                       \
       "graceful shutdown of a node of a real system, with SIGTERM")                                \
+    X(BACKUP, "backup", SHAPE_NODES, 0, "backup WHO...",                                           \
+      "copies the disks of a real system's nodes during a brief pause, like a volume snapshot")    \
+    X(RESTORE, "restore", SHAPE_NODES, FOLLOWS_STOP, "restore WHO...",                             \
+      "like `wipe`, but the node's next start finds the disk of its latest `backup`")              \
     X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a note to the trace")
 
 enum command_kind {

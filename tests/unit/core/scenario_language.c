@@ -134,9 +134,10 @@ TEST(blanks_comments_and_order_do_not_matter) {
 }
 
 #define COMMAND_WORDS                                                                              \
-    "one of kill, crash, wipe, backup, restore, revive, pause, resume, resign, tell, partition, "  \
+    "one of kill, crash, wipe, revive, pause, resume, resign, tell, partition, "                   \
     "isolate, unplug, plug, heal, cut, hold, delay, loss, duplicate, reorder, drift, clock, "      \
-    "disk, shutdown, note, crash-manager, crash-server, pause-manager, pause-server, "             \
+    "disk, shutdown, backup, restore, note, crash-manager, crash-server, pause-manager, "          \
+    "pause-server, "                                                                               \
     "stop-manager, stop-server, call, block, unblock, reset, unresolve, resolve, readdress"
 #define ALL_WORDS                                                                                  \
     COMMAND_WORDS                                                                                  \
@@ -505,8 +506,9 @@ static void complete(const char *line, struct text *out) {
 TEST(completion_offers_what_can_come_at_the_cursor) {
     SCRIPT(
         complete,
-        "_ => kill,crash,wipe,backup,restore,revive,pause,resume,resign,tell,partition,isolate,"
-        "unplug,plug,heal,cut,hold,delay,loss,duplicate,reorder,drift,clock,disk,shutdown,note,"
+        "_ => kill,crash,wipe,revive,pause,resume,resign,tell,partition,isolate,"
+        "unplug,plug,heal,cut,hold,delay,loss,duplicate,reorder,drift,clock,disk,shutdown,backup,"
+        "restore,note,"
         "crash-manager,crash-server,pause-manager,pause-server,stop-manager,stop-server,call,block,"
         "unblock,reset,unresolve,resolve,readdress,read,expect,repair,say,ask,wait,choice,answer,"
         "riddle,stop-clock,slow,hide,end\n"
