@@ -278,6 +278,7 @@ ANNOUNCED = BY_NAME + "sentinel announce-hostnames yes\n"
         ("", BY_NAME, "replicaof monitor", ""),
         ("", BY_ADDRESS + "sentinel monitor other redis-9 6379 2", "", "replicaof monitor"),
         ("", ANNOUNCED, "replicaof monitor replica-announce-ip", ""),
+        ("", ANNOUNCED + "sentinel known-replica shop 192.0.2.2 6379", "replicaof monitor", ""),
         ("save 9 1", ANNOUNCED + "sentinel announce-ip s-0", "replicaof monitor announce-ip", ""),
         ("slaveof redis-0 6379", "", "replicaof monitor announce-ip", ""),
         ("slaveof no one\nslave-announce-ip r-0", BY_ADDRESS, "replica-announce-ip", "replicaof monitor"),

@@ -275,6 +275,10 @@ class Redis(RedisBase):
         # Sentinel's manual asks for names everywhere if they are announced.
         switches = (value_of(lines, "sentinel announce-hostnames") for lines in self.sentinel_files)
         self._announces_by_default = by_name and all(item.lower() == "yes" for item in switches)
+        # A replica that Sentinel has recorded by address announces no name.
+        for files in self.config.layers(SENTINEL_FILE):
+            recorded = known_hosts(files, self.master_name, "known-replica")
+            self._announces_by_default &= all(map(has_host_name, recorded))
         if not self.config.files(SENTINEL_FILE):
             wanted = {"resolve": by_name or any(forms), "announce": self._announces_by_default}
             names = (f"sentinel {verb}-hostnames" for verb in wanted if wanted[verb])
