@@ -12,6 +12,7 @@
 
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/network/network.h"
@@ -97,7 +98,8 @@ struct consumed_path {
 
 static struct consumed_path consumed_path(const struct workload *self) {
     struct consumed_path path;
-    snprintf(path.data, sizeof path.data, "%s/consumed", self->members->shared_dir);
+    ENSURE(
+        text_format_exact(path.data, sizeof path.data, "%s/consumed", self->members->shared_dir));
     return path;
 }
 
