@@ -408,15 +408,14 @@ static void sync_published_address(struct system *self) {
  * then, and while there is no leader, it names the previous one. */
 static void sync_leader_name(struct system *self) {
     struct network *network = &self->host.sim.network;
-    const int64_t delay_us =
-        self->startup.is_ready ? time_max(self->setup->leader_name_delay_us, 0) : 0;
+    const int64_t delay_us = self->startup.is_ready ? self->setup->leader_name_delay_us : 0;
     if (self->app_leader == NODE_NONE || self->app_leader == self->members.resolver.leader ||
         network->now_us < self->app_leader_since_us + delay_us)
         return;
 
     self->members.resolver.leader = self->app_leader;
     members_update_hosts(&self->members);
-    if (delay_us > 0)
+    if (delay_us > LIMIT_ZERO_US)
         network_emit_note(network, NOTE_PLAIN,
                           text_temp("$LEADER_HOST now names %s", node_name(self->app_leader)));
 }

@@ -105,7 +105,9 @@ def test_an_application_that_resolves_the_leaders_name_once_fails(cli):
 
 
 def test_twin_an_application_that_resolves_the_leaders_name_again_passes(cli):
-    passes(cli, FAILOVER, f"{app('endpoint.py')} {SAVES} --set leader-name-delay=1s")
+    row = passes(cli, FAILOVER, f"{app('endpoint.py')} {SAVES} --set leader-name-delay=10s")
+
+    assert "after 10.0 s (leader-name-delay)" in explained(cli, row)
 
 
 # ---- a partial recovery ----

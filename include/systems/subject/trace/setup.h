@@ -133,6 +133,8 @@ struct system_setup {
     int64_t max_lost_jobs, max_duplicate_jobs;
     int64_t job_timeout_us; /* 0: JOB_TIMEOUT_US */
     struct app_control control;
+    /* From a change of leader until LEADER_HOST_NAME follows; 0 or LIMIT_ZERO_US for none. */
+    int64_t leader_name_delay_us;
 
     /* For nodes that print their work: a custom system or a service (assets/manual/locks.md).  For
      * a service, system_version and `title` describe the lock store. */
@@ -158,12 +160,11 @@ struct system_setup {
      * uses `clock`. */
     bool movable_clocks;
     /* The adapter configures the nodes as for containers, and variables have host names instead of
-     * addresses, so that `readdress` works.  Implied by a scenario that uses `readdress`. */
+     * addresses, so that `readdress` and `unresolve` work.  Implied by a scenario that uses either.
+     */
     bool movable_addresses;
     /* Why the configuration cannot survive `readdress`, or "" if it can. */
     char fixed_addresses[160];
-    /* From a change of leader until LEADER_HOST_NAME follows; 0 or LIMIT_ZERO_US for none. */
-    int64_t leader_name_delay_us;
     bool has_reliable_disks; /* the run injects no disk fault; not in the trace */
     /* The actions that accept a target node, and those that require one. */
     char optional_target_actions[ACTION_LIST_BYTES], required_target_actions[ACTION_LIST_BYTES];

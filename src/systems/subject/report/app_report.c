@@ -83,6 +83,16 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
 
     append_reason(app, run->header, out);
     text_append_char(out, '\n');
+
+    /* The delay of the name may be all that held the application back. */
+    const int64_t delay_us = system_setup(run->header)->leader_name_delay_us;
+    if (delay_us > LIMIT_ZERO_US && !is_worst_outage_ongoing(app)) {
+        text_appendf(out, "$LEADER_HOST followed each new leader after %s (leader-name-delay).\n",
+                     summary_time(delay_us).data);
+        if (app->worst.lag_us < delay_us + NOTABLE_US + app->baseline.all.longest_gap_us)
+            return;
+    }
+
     app_advice_append(&app->worst.evidence.connections, run->header, advice);
 }
 

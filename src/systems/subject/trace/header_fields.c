@@ -64,6 +64,7 @@ const struct json_field system_setup_fields[] = {
     NUMBER("max_lost_jobs", max_lost_jobs, SET),
     NUMBER("max_duplicate_jobs", max_duplicate_jobs, SET),
     POSITIVE_TIME("job_timeout_us", job_timeout_us, SET),
+    POSITIVE_TIME("leader_name_delay_us", leader_name_delay_us, SET),
     { "control", FIELD_OBJECT, WHEN_SET, MEMBER(control),
       .inner = FIELDS(NUMBER("successes", control.successes, ALWAYS),
                       POSITIVE_TIME("window_us", control.window_us, ALWAYS),
