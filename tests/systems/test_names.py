@@ -133,7 +133,7 @@ def start(cli):
 
 
 def test_a_name_stops_resolving_except_on_its_own_node(start):
-    cluster = start()
+    cluster = start("--set movable-addresses")
     for repair in "resolve B", "heal", "repair":
         cluster.do("unresolve B")
         assert [cluster.address(host, "B") for host in ("A", "app", "B")] == ["", "", "10.77.0.2"]
@@ -167,11 +167,11 @@ def test_a_node_returns_at_a_new_address_and_the_old_one_is_silent(start):
     assert cluster.do("kill leader; readdress leader; repair")["nodes"][0]["address"] == "10.77.2.1"
 
 
-def test_readdress_needs_movable_addresses(start):
-    done = start().call("do", "readdress A")
-
-    assert done.returncode == USAGE
-    assert "needs --set movable-addresses" in done.stderr
+def test_the_statements_need_movable_addresses(start):
+    cluster = start()
+    for done in cluster.call("do", "readdress A"), cluster.call("do", "unresolve A"):
+        assert done.returncode == USAGE
+        assert "needs --set movable-addresses" in done.stderr
 
 
 def test_fixed_addresses_skip_the_row_and_reject_the_statement(cli):
@@ -181,6 +181,7 @@ def test_fixed_addresses_skip_the_row_and_reject_the_statement(cli):
 
     assert done.returncode == USAGE
     assert reason in done.stderr
+    assert "no node can lose its name" in cli("run --scenario '1s unresolve A' -- ./echo.py").stderr
     assert f"reschedule was skipped: {reason}" in " ".join(cli("survey --dry-run -- ./echo.py").stdout.split())
 
 

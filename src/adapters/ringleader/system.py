@@ -252,7 +252,7 @@ class System(ABC):
 
     def fixed_addresses(self) -> str:
         """Returns why this configuration cannot survive a node's new address, as a short clause,
-        or "" if it can. With a reason, `readdress` is rejected and `reschedule` skipped."""
+        or "" if it can. A reason rejects `readdress` and `unresolve`, and skips `reschedule`."""
         has_peers = self.store_nodes != "1"
         return "its adapter does not support that" if has_peers else ""
 

@@ -43,7 +43,7 @@ const struct fault_template sandbox_faults[] = {
     { "wipe", "crash leader\nwipe leader\nrevive all", "", .traits = TRAIT_NOT_RANDOM,
       SURVEY("The leader crashes, and restarts at once on a blank disk.",
              .expected_impact = IMPACT_DISKS_WIPED) },
-    { "reschedule", "unresolve leader\nreaddress leader\nshutdown leader",
+    { "reschedule", "readdress leader\nunresolve leader\nshutdown leader",
       "revive all\nresolve all", .traits = TRAIT_NOT_RANDOM,
       SURVEY("Like a pod, the leader restarts at a new IP address.",
              .expected_impact = IMPACT_NODES_STOPPED, .moves_leader = true, .moves_address = true,

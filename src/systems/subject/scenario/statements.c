@@ -170,7 +170,9 @@ static bool needs_replicas(const struct command *command) {
     return command_action(command) != NULL && text_equal(command_action(command), VERB_RESIGN);
 }
 
-static bool check_readdress(const struct statement *statement, const struct trace_header *run,
+/* Our clients use names even where the user's files have addresses, as do the nodes of some
+ * adapters, so a name that vanishes would cause failures that production cannot have. */
+static bool check_addresses(const struct statement *statement, const struct trace_header *run,
                             struct statement_error *error) {
     const struct system_setup *setup = system_setup(run);
     const bool may_select_system_node =
@@ -178,13 +180,17 @@ static bool check_readdress(const struct statement *statement, const struct trac
         selectors_in_use(&statement->selectors, SELECTORS_STORE | 1u << SELECTOR_ALL) ||
         !set_is_empty(set_intersect(statement->command.nodes, header_store_nodes(run)));
     if (setup->fixed_addresses[0] != '\0' && may_select_system_node)
-        return statement_fail(error, 1, "no node can change its address: %s",
+        return statement_fail(error, 1, "no node can %s: %s",
+                              system_command_kind(&statement->command) == SYSTEM_COMMAND_READDRESS
+                                  ? "change its address"
+                                  : "lose its name",
                               setup->fixed_addresses);
 
     return setup->movable_addresses ||
-           statement_fail(error, 1,
-                          "`readdress` needs --set movable-addresses, or "
-                          "`:movable-addresses` in the dashboard");
+           statement_fail(
+               error, 1,
+               "`%s` needs --set movable-addresses, or `:movable-addresses` in the dashboard",
+               command_keyword(&statement->command));
 }
 
 static bool validate_system_statement(const struct statement *statement,
@@ -199,8 +205,8 @@ static bool validate_system_statement(const struct statement *statement,
     if (needs_clients(statement) && !setup->has_clients)
         return statement_fail(error, 1,
                               "this run has no clients (--client), so try `expect ready`");
-    if (system_command_kind(command) == SYSTEM_COMMAND_READDRESS)
-        return check_readdress(statement, run, error);
+    if (command_changes_addresses(command) && command_is_fault(command))
+        return check_addresses(statement, run, error);
     if (command_targets_component(command))
         return check_component(setup, command, error);
     if (command_action(command) != NULL)

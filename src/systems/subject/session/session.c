@@ -145,7 +145,8 @@ static void apply_shared_defaults(struct run_draft *draft) {
     setup->counts_impacts = true;
     setup->movable_clocks |= has_command(draft->scenario, &command_info[COMMAND_CLOCK]);
     setup->movable_addresses |=
-        has_command(draft->scenario, &system_commands[SYSTEM_COMMAND_READDRESS]);
+        has_command(draft->scenario, &system_commands[SYSTEM_COMMAND_READDRESS]) ||
+        has_command(draft->scenario, &system_commands[SYSTEM_COMMAND_UNRESOLVE]);
 
     timers_from_failover(setup->failover_us, &draft->settings.timers);
 
