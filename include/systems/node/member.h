@@ -39,6 +39,7 @@ enum member_job {
  * (indexed by enum work_kind), and the ports of its lock store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
 #define MEMBER_GENERATION_VARIABLE "RINGLEADER_GENERATION" /* see node_address() */
+#define MEMBER_MOVABLE_VARIABLE "MOVABLE_ADDRESSES"        /* "yes" or "no"; also for adapters */
 #define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR"     /* the value of launcher.parent_dir */
 /* The node's letter, EXTERNAL_CLIENT_NAME or APP_NAME. */
 #define MEMBER_SELF_VARIABLE "RINGLEADER_SELF"

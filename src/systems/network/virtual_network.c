@@ -258,8 +258,8 @@ static void sync_interfaces(struct virtual_network *self, const struct command *
             continue;
 
         interface->is_ifdown = is_down;
-        const struct sandbox_place place = { id, self->addresses->generation[id],
-                                             self->node_count };
+        const struct sandbox_place place = { id, self->addresses->generation[id], self->node_count,
+                                             system_setup(&self->host->header)->movable_addresses };
         if (!sandbox_set_interface(interface->packet_fd, place, !is_down))
             host_report_error(
                 self->host, id,

@@ -153,6 +153,7 @@ static void append_run_variables(const struct trace_header *header, const char *
     environment_append(out, "SHARED_DIR", shared_dir);
     environment_append(out, "RINGLEADER_LOGS", setup->log_dir);
     environment_append(out, "TIMEOUTS", setup->timeouts);
+    environment_append(out, MEMBER_MOVABLE_VARIABLE, setup->movable_addresses ? "yes" : "no");
     environment_append(out, MEMBER_RELIABLE_DISK_VARIABLE, setup->has_reliable_disks ? "yes" : "");
     environment_append(out, MEMBER_SECRETS_VARIABLE, redact_secret_list());
     environment_append(out, "TMPDIR", "/run");
@@ -197,8 +198,6 @@ static void append_adapter_variables(const struct trace_header *header,
     const char *arguments = system_setup(header)->config_paths;
     environment_append(out, "PATH", config->path);
     environment_append(out, "HAS_CLIENTS", system_setup(header)->has_clients ? "yes" : "no");
-    environment_append(out, "MOVABLE_ADDRESSES",
-                       system_setup(header)->movable_addresses ? "yes" : "no");
     environment_append(out, "FIRST_NODE", node_name(set_first(header_system_nodes(header))));
 
     text_append(out, "CONFIG_FILES=");

@@ -1025,8 +1025,10 @@ void member_main(void) {
     const uint8_t node = is_external   ? SANDBOX_EXTERNAL
                          : self.is_app ? SANDBOX_APP
                                        : (uint8_t)(name[0] - 'A');
+    const char *movable = getenv(MEMBER_MOVABLE_VARIABLE);
     const struct sandbox_place place = {
-        node, (uint8_t)strtoul(pop_variable(MEMBER_GENERATION_VARIABLE), NULL, 10), nodes
+        node, (uint8_t)strtoul(pop_variable(MEMBER_GENERATION_VARIABLE), NULL, 10), nodes,
+        .has_movable_addresses = movable != NULL && text_equal(movable, "yes")
     };
 
     if (self.is_app)

@@ -296,8 +296,9 @@ static bool add_neighbor(int fd, uint8_t other, uint8_t generation) {
 static bool add_neighbors(int fd, struct sandbox_place place) {
     bool ok = place.node >= place.node_count ||
               (add_neighbor(fd, SANDBOX_EXTERNAL, 0) && add_neighbor(fd, SANDBOX_APP, 0));
+    const uint8_t generations = place.has_movable_addresses ? ADDRESS_GENERATIONS : 1;
     for (uint8_t other = 0; other < place.node_count; other++) {
-        for (uint8_t generation = 0; ok && generation < ADDRESS_GENERATIONS; generation++)
+        for (uint8_t generation = 0; ok && generation < generations; generation++)
             ok = (other == place.node && generation == place.generation) ||
                  add_neighbor(fd, other, generation);
     }
@@ -334,7 +335,8 @@ static bool configure_interfaces(int fd, struct sandbox_place place) {
         ok = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
 
-    return ok && add_cluster_route(fd) && add_neighbors(fd, place);
+    return ok && (!place.has_movable_addresses || add_cluster_route(fd)) &&
+           add_neighbors(fd, place);
 }
 
 bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],

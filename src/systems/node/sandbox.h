@@ -25,6 +25,7 @@ struct sandbox_place {
     uint8_t node;       /* or SANDBOX_EXTERNAL, or SANDBOX_APP */
     uint8_t generation; /* see node_address() */
     uint8_t node_count; /* of the cluster */
+    bool has_movable_addresses;
 };
 
 struct ethernet_frame {
