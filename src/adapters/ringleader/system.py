@@ -253,8 +253,7 @@ class System(ABC):
     def fixed_addresses(self) -> str:
         """Returns why this configuration cannot survive a node's new address, as a short clause,
         or "" if it can. A reason rejects `readdress` and `unresolve`, and skips `reschedule`."""
-        has_peers = self.store_nodes != "1"
-        return "its adapter does not support that" if has_peers else ""
+        return "its adapter does not support that"
 
     def variables(self) -> Mapping[str, str]:
         """Returns the environment variables for applications and services. {host} expands to one

@@ -67,6 +67,9 @@ class Memcached(System):
     def failover_s(self) -> float:
         return 20
 
+    def fixed_addresses(self) -> str:
+        return ""  # it has no peers
+
     def variables(self) -> Mapping[str, str]:
         return {
             "MEMCACHED_SERVERS": f"{{hosts:{PORT}}}",
