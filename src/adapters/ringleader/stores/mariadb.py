@@ -114,6 +114,9 @@ class Mariadb(MysqlBase):
         write_lines(TEMPLATE, [self._run_init(staging)] if self.init else [])
         staging.rename(DATA)
 
+    def fixed_addresses(self) -> str:
+        return ""  # it has no peers
+
     def start(self) -> int:
         if not DATA.exists():
             self._create_data()

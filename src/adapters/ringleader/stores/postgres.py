@@ -75,6 +75,9 @@ class Postgres(PostgresBase):
             psql("--dbname=template1", script="drop database postgres; create database postgres")
         psql(script=SCHEMA)
 
+    def fixed_addresses(self) -> str:
+        return ""  # it has no peers
+
     def start(self) -> int:
         if not DATA.exists():
             self.create_data()
