@@ -738,7 +738,8 @@ static void read_object(struct json_parser *parser, const char *object,
                         const struct json_field *fields, void *record) {
     const struct json_field *next = fields;
     struct json_member member;
-    uint64_t seen = 0; /* a bit for each row of the table */
+    enum { ROWS_MAX = 128 };
+    bool seen[ROWS_MAX] = {}; /* for each row of the table */
 
     while (!parser->failed && json_next(&object, &member)) {
         const struct json_field *field = next; /* they usually come in the order of the table */
@@ -750,20 +751,20 @@ static void read_object(struct json_parser *parser, const char *object,
                 continue;
         }
 
-        /* This limits a table to 64 rows. */
-        const uint64_t bit = UINT64_C(1) << (field - fields);
-        if ((seen & bit) != 0)
+        REQUIRE(field - fields < ROWS_MAX);
+        if (seen[field - fields])
             fail(parser, "field `%s` appears twice", field->name);
         else
             read_value(parser, field, member.value, record);
 
-        seen |= bit;
+        seen[field - fields] = true;
         next = field + 1;
     }
 
     /* Report the required fields that were not seen: check_type() fails for a NULL value. */
     for (int i = 0; fields[i].name != NULL; i++) {
-        if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0)
+        REQUIRE(i < ROWS_MAX);
+        if (fields[i].when == WHEN_ALWAYS && !seen[i])
             check_type(parser, &fields[i], NULL);
     }
 }
