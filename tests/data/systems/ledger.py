@@ -85,7 +85,10 @@ if verb == "read":
     sys.exit(print(*(number for number in range(numbers.bit_length()) if numbers >> number & 1), sep="\n"))
 last_bit = 0
 for number in sys.stdin:
-    if "wary" in options and ~int(ask("read -") or "-1", 16) & last_bit:
+    numbers = ask("read -") if "wary" in options else "-1"
+    if not numbers:
+        print("no the ledger does not answer")
+    elif ~int(numbers, 16) & last_bit:
         print("no the ledger has gone back")
     elif ask(f"write {number}"):
         last_bit = 1 << int(number)
