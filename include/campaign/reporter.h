@@ -16,7 +16,7 @@
 #include "campaign/save.h"
 #include "campaign/results.h"
 #include "core/base/range.h"
-#include "report/files.h"
+#include "report/report_files.h"
 
 enum results_format {
     RESULTS_TEXT,

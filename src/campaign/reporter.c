@@ -16,7 +16,7 @@
 #include "core/checker/verdict.h"
 #include "report/command_line.h"
 #include "report/document.h"
-#include "report/files.h"
+#include "report/report_files.h"
 #include "report/run_record.h"
 #include "report/terminal.h"
 #include "runtime/io/interrupt.h"

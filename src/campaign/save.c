@@ -25,7 +25,7 @@
 #include "core/trace/header.h"
 #include "report/command_line.h"
 #include "report/document.h"
-#include "report/files.h"
+#include "report/report_files.h"
 #include "report/reproduce.h"
 #include "report/run_record.h"
 #include "runtime/io/output.h"

@@ -12,7 +12,7 @@
 #include "cli/subcommands.h"
 #include "core/base/range.h"
 #include "core/base/text.h"
-#include "report/files.h"
+#include "report/report_files.h"
 
 /* Limits the temporary trace, so that a long run cannot fill TMPDIR. */
 enum { SCRATCH_BYTES_MAX = 256 << 20 };

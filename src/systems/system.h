@@ -11,7 +11,7 @@
 #include "core/trace/header.h"
 #include "runtime/program/launcher.h"
 #include "runtime/threads/cluster.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 
 /* Starts all nodes.  Copies `header` and `config`, and borrows `launcher`.  On failure nothing is
  * left open and *out is NULL.  Fails with ERR_UNSUPPORTED, ERR_USAGE (malformed config->ports),

@@ -27,7 +27,7 @@
 #include "tui/draw/screenshot.h"
 #include "tui/final_verdict.h"
 #include "tui/loop.h"
-#include "tui/model/config.h"
+#include "tui/model/user_config.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"

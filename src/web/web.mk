@@ -28,7 +28,7 @@ web-page: $(WEB)/ringleader.html
 	@:
 $(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard src/web/browser/*) $(WEB)/source.list
 	$(call progress,PAGE,$@)SOURCE='$(SOURCE)' src/web/browser/pack.py $< > $@
-# Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.  wasm-opt accepts only the
+# Asyncify lets the frame loop wait without blocking its thread: see src/web/web_imports.h.  wasm-opt accepts only the
 # instructions that the section target_features lists.
 $(WEB)/ringleader.wasm: $(WEB_OBJECTS)
 	$(call progress,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ -lwasi-emulated-getpid \

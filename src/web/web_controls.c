@@ -27,12 +27,12 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
 #include "tui/terminal/keycodes.h"
-#include "tui/widgets/input.h"
+#include "tui/widgets/input_dialog.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
-#include "web/page.h"
+#include "web/web_imports.h"
 
 /* ---- buttons, in place of the footer --------------------------------------------------------- */
 

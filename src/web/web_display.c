@@ -29,7 +29,7 @@
 #include "tui/tui_main.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "web/page.h"
+#include "web/web_imports.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 

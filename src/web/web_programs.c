@@ -15,7 +15,7 @@
 #include "runtime/program/process.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/buffer.h"
-#include "web/page.h"
+#include "web/web_imports.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 

@@ -9,7 +9,7 @@
 #include "core/base/time.h"
 #include "runtime/session/control_socket.h"
 #include "runtime/threads/sys.h"
-#include "web/page.h"
+#include "web/web_imports.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 

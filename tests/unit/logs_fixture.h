@@ -7,7 +7,7 @@
 #include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
-#include "logs/read/reader.h"
+#include "logs/read/log_reader.h"
 #include "logs/read/reader_state.h"
 
 #include "unit/test.h"

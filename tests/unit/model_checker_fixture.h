@@ -2,7 +2,7 @@
  * random moves. */
 #pragma once
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/moves.h"
 #include "core/base/require.h"
 #include "core/base/rng.h"

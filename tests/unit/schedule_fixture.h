@@ -2,7 +2,7 @@
 #pragma once
 
 #include "harness/random_faults/schedule.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 /* The fault starts after 0.5 P and lasts for 2 P.  A link fault affects the link from B to C. */
 static inline struct scheduled_fault fault_at(enum fault_trigger trigger, const char *name,

@@ -15,8 +15,8 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"

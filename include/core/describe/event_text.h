@@ -5,7 +5,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 

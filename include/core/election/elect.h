@@ -32,7 +32,7 @@
 
 #include "core/base/node.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"

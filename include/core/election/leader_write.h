@@ -9,8 +9,8 @@
 
 #include <stdint.h>
 
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 
 struct write_schedule {
     int64_t next_us; /* local clock; TIME_DISTANT_PAST: as soon as the node leads */

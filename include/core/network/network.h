@@ -13,7 +13,7 @@
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/elect.h"
 #include "core/election/leader_write.h"
 #include "core/election/message.h"

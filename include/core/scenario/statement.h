@@ -9,7 +9,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
 #include "core/trace/command.h"

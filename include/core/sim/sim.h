@@ -9,7 +9,7 @@
 
 #include "core/base/node.h"
 #include "core/base/rng.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/reasons.h"
 #include "core/network/frame.h"
 #include "core/network/network.h"

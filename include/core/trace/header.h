@@ -6,7 +6,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"

@@ -11,8 +11,8 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/trace/availability.h"
 #include "core/trace/busy.h"

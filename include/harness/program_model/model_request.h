@@ -1,7 +1,7 @@
 /* The options of a model check, independent of the number of nodes. */
 #pragma once
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
 

@@ -6,7 +6,7 @@
 #include "core/scenario/faults.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/header.h"
-#include "systems/subject/scenario/faults.h"
+#include "systems/subject/scenario/system_faults.h"
 
 enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 192 };
 

@@ -10,7 +10,7 @@
 #include "tui/draw/layout.h"
 #include "tui/model/dashboard.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 
 enum page_kind {
     PAGE_FULL,   /* fills the body; the fault and time keys work on it */

@@ -15,7 +15,7 @@
 #include "runtime/session/run_header.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 enum { LINKS_MAX = NODES_MAX * NODES_MAX };
 

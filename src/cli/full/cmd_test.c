@@ -27,7 +27,7 @@
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define SIMULATED_TIME_S 30
 /* Time allowed for the first run if --time is not given; enough for a busy machine. */

@@ -48,7 +48,7 @@
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/configuration.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define STATUS_POLL_US (20 * US_PER_MS)
 enum { NO_STATUS = -1 };

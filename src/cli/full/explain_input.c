@@ -18,7 +18,7 @@
 #include "logs/analysis/analysis.h"
 #include "logs/read/files.h"
 #include "logs/read/load.h"
-#include "logs/read/reader.h"
+#include "logs/read/log_reader.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 #include "runtime/io/file_type.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/full/commands.h"
-#include "cli/full/completion.h"
+#include "cli/full/shell_completion.h"
 #include "cli/start.h"
 #include "cli/subcommands.h"
 #include "cli/subjects.h"

@@ -5,7 +5,7 @@
 #include <sched.h>
 #include <unistd.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "harness/test_suite/search_model.h"
 #include "cli/parse.h"

@@ -20,7 +20,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/elect.h"
 #include "core/election/reasons.h"
 #include "core/checker/hints.h"

@@ -22,7 +22,7 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"

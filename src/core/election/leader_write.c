@@ -2,8 +2,8 @@
 #include "core/election/leader_write.h"
 
 #include "core/base/time.h"
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 
 void leader_write_init(struct write_schedule *self) {
     *self = (struct write_schedule){ .next_us = TIME_DISTANT_PAST };

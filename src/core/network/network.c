@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/network/elect_node.h"

@@ -7,7 +7,7 @@
 #include "core/base/reader.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"

@@ -10,7 +10,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/timers.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"

@@ -12,7 +12,7 @@
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/reasons.h"
 #include "core/network/elect_node.h"
 #include "core/network/frame.h"

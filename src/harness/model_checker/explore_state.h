@@ -13,7 +13,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "core/base/node.h"
 #include "core/election/membership.h"
 #include "core/election/elect.h"

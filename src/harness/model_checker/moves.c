@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/partial_order.h"
 #include "harness/model_checker/reduce.h"
@@ -13,7 +13,7 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/elect.h"
 #include "core/election/leader_write.h"
 #include "core/election/message.h"

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"

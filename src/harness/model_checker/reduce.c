@@ -28,12 +28,12 @@
  */
 #include "harness/model_checker/reduce.h"
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/network/node_clock.h"

@@ -3,7 +3,7 @@
 
 #include <stdint.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/checker/violations.h"
 #include "core/trace/event.h"

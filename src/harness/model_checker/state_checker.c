@@ -9,13 +9,13 @@
 
 #include <string.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 #include "core/base/node.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 #include "harness/model_checker/pack.h"

@@ -13,7 +13,7 @@
 
 #include "harness/program_model/cache.h"
 #include "harness/program_model/program_check.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/rng.h"
 #include "runtime/threads/buffer.h"

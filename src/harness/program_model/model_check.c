@@ -3,7 +3,7 @@
 
 #include "harness/program_model/counterexample.h"
 #include "harness/program_model/model_request.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "core/election/quorum.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/program/launcher.h"

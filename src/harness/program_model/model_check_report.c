@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "harness/program_model/program_check.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "harness/model_checker/search_election.h"
 #include "campaign/results_json.h"

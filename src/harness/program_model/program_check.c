@@ -21,7 +21,7 @@
 #include "harness/program_model/recovery_check.h"
 #include "harness/program_model/symmetry.h"
 #include "harness/program_model/timed_runs.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
 #include "core/base/node.h"

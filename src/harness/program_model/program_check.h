@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
 #include "core/checker/unchecked.h"

@@ -6,7 +6,7 @@
 
 #include "harness/program_model/cache.h"
 #include "harness/program_model/model.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/require.h"

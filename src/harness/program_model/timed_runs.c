@@ -15,7 +15,7 @@
 #include "harness/program_model/cache.h"
 #include "harness/program_model/model.h"
 #include "harness/program_model/timed_state.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
 #include "core/base/macros.h"

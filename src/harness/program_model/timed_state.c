@@ -17,7 +17,7 @@
 
 #include "harness/program_model/cache.h"
 #include "harness/program_model/model.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "runtime/program/reported_state.h"
 
 enum { AFTER_BOUND_MS = UINT16_MAX };

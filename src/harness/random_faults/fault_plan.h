@@ -11,7 +11,7 @@
 #include "harness/random_faults/schedule_generator.h"
 #include "harness/random_faults/shrinker.h"
 #include "core/base/node.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"

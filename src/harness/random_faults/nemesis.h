@@ -15,7 +15,7 @@
 #include "harness/random_faults/schedule_generator.h"
 #include "core/base/node.h"
 #include "core/base/rng.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 

@@ -24,9 +24,9 @@
 #include "core/trace/kinds.h"
 #include "core/trace/subject.h"
 #include "core/trace/survives.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define TARGET(symbol) (1u << TARGET_##symbol)
 

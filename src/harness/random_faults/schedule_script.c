@@ -10,7 +10,7 @@
 #include "core/base/time.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 enum { STATEMENTS_BYTES = 128 };
 

@@ -12,7 +12,7 @@
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
 #include "runtime/session/diagnostics.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define NEW_FILE_COMMENT "# Accepted failures and limits of each row: ringleader help expected\n"
 enum { NAME_COLS = 18, TERMS_BYTES = 1024 };

@@ -12,7 +12,7 @@
 #include "core/checker/verdict.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* A line with one of these allows outages that --max-downtime would not. */
 #define CHECKS_OF_OUTAGES                                                                          \

@@ -28,7 +28,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 struct survey {
     const struct survey_request *request;

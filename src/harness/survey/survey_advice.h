@@ -4,7 +4,7 @@
 
 #include "harness/survey/survey_row.h"
 #include "core/base/text.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 struct advice {
     struct text reason; /* a clause that states why the row failed */

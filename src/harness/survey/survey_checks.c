@@ -3,7 +3,7 @@
 
 #include "core/base/time.h"
 #include "core/trace/summary.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* Lost writes are those of a period, so they vary as much as a time: an isolated Patroni primary
  * steps down after 1 to 3 s, and acknowledges 30 to 130 writes meanwhile. */

@@ -12,14 +12,14 @@
 #include "core/checker/verdict.h"
 #include "core/trace/summary.h"
 #include "report/document.h"
-#include "report/files.h"
+#include "report/report_files.h"
 #include "report/sections.h"
 #include "report/terminal.h"
 #include "runtime/io/output.h"
 #include "runtime/io/writer.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/buffer.h"
-#include "systems/subject/scenario/faults.h"
+#include "systems/subject/scenario/system_faults.h"
 
 enum { LINE_BYTES = 4000, NAME_SHOWN_BYTES = 48, FILE_SETTINGS_SHOWN_MAX = 12 };
 

@@ -14,8 +14,8 @@
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 struct control {
     int64_t length_us; /* from the end of the baseline */

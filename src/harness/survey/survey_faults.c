@@ -9,9 +9,9 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
 
 const struct fault_template *survey_fault_at(int index) {
     for (const struct fault_template *definition = sandbox_faults; definition->name != NULL;

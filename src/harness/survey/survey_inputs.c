@@ -13,7 +13,7 @@
 #include "runtime/program/redact.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/configuration.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* The maximums are far above what is ever written.  They bound the time that a damaged file
  * takes. */

@@ -5,8 +5,8 @@
 #include "core/base/text.h"
 #include "core/scenario/statement.h"
 #include "core/trace/state.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define LAST_FOLLOWER "last follower"
 

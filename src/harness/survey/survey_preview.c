@@ -22,8 +22,8 @@
 #include "systems/subject/scenario/steady.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_jobs.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 enum { LINE_BYTES = 4000 };
 

@@ -14,7 +14,7 @@
 #include "core/trace/state.h"
 #include "runtime/session/session.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 struct survey_observer {

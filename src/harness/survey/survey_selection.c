@@ -12,8 +12,8 @@
 #include "runtime/session/diagnostics.h"
 #include "systems/network/external_client.h"
 #include "systems/subject/session/machine_probe.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* What a row does to the cluster. */
 struct row_effect {

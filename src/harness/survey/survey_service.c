@@ -6,7 +6,7 @@
 #include "core/base/time.h"
 #include "core/trace/voters.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 void service_log_init(struct service_log *self) {
     *self =

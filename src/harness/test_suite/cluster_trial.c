@@ -21,8 +21,8 @@
 #include "core/trace/property.h"
 #include "runtime/session/session.h"
 #include "systems/subject/checker/properties.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define POLL_US (20 * US_PER_MS) /* the end of an episode has no event */
 

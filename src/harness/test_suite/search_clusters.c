@@ -27,7 +27,7 @@
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/report/app_report.h"
 #include "systems/subject/trace/job_describe.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 enum {
     REPEATS = 5,

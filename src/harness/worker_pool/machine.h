@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define MIB_BYTES (INT64_C(1) << 20)
 #define MACHINE_UNLIMITED INT64_MAX /* also means unknown */

@@ -20,7 +20,7 @@
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define POLL_INTERVAL_NS (100 * NS_PER_MS)
 #define MEMORY_CHECK_INTERVAL_US US_PER_S

@@ -9,7 +9,7 @@
 #include "logs/analysis/groups.h"
 #include "logs/analysis/leadership.h"
 #include "logs/analysis/nodes.h"
-#include "logs/analysis/system.h"
+#include "logs/analysis/system_detection.h"
 #include "logs/analysis/problems.h"
 #include "logs/analysis/writers.h"
 

@@ -2,14 +2,14 @@
  *
  * analysis.c runs these steps in order.  No step revises the results of an earlier one.
  *
- *     system.c      detects the system and creates an entry for each of its facts
- *     writers.c     finds the node that wrote each entry
- *     nodes.c       resolves the names in each entry to nodes
- *     clocks.c      estimates clock offsets and sorts the entries
- *     groups.c      selects one election, if there are several
- *     leadership.c  finds who led when, from each node's own log
- *     changes.c     builds the timeline of role changes, starts and stops
- *     problems.c    collects the known problems
+ *     system_detection.c  detects the system and creates an entry for each of its facts
+ *     writers.c           finds the node that wrote each entry
+ *     nodes.c             resolves the names in each entry to nodes
+ *     clocks.c            estimates clock offsets and sorts the entries
+ *     groups.c            selects one election, if there are several
+ *     leadership.c        finds who led when, from each node's own log
+ *     changes.c           builds the timeline of role changes, starts and stops
+ *     problems.c          collects the known problems
  */
 #pragma once
 
@@ -18,7 +18,7 @@
 #include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_rules.h"
 
 enum { LOG_NODES_MAX = 100, LOG_CLOCKS_MAX = 128, LOG_NODE_NONE = UINT8_MAX };
 

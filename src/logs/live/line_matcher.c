@@ -11,8 +11,8 @@
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/load.h"
+#include "logs/read/log_rules.h"
 #include "logs/read/matcher.h"
-#include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 

@@ -9,8 +9,8 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "logs/read/list.h"
+#include "logs/read/log_rules.h"
 #include "logs/read/pattern.h"
-#include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 

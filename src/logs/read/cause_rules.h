@@ -11,7 +11,7 @@
 
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_rules.h"
 #include "logs/read/slice.h"
 
 /* Returns true if `line` starts a block or belongs to one. */

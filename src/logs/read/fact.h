@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "core/base/time.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_rules.h"
 
 /* Both ends are inclusive. */
 struct span {

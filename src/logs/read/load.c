@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "core/base/error.h"
+#include "logs/read/log_reader.h"
+#include "logs/read/log_rules.h"
 #include "logs/read/no_memory.h"
-#include "logs/read/reader.h"
-#include "logs/read/rules.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 

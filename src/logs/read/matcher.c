@@ -13,11 +13,11 @@
 #include "core/base/text.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
+#include "logs/read/log_rules.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
 #include "logs/read/prefilter.h"
 #include "logs/read/regex.h"
-#include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 

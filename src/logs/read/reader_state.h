@@ -2,7 +2,7 @@
  *
  *     files.c -> input.c -> line.c, record.c, timestamp.c, date_state.c, matcher.c -> builder.c
  *
- * and reader.c, which owns all inputs, assembles `struct facts` from them.
+ * and log_reader.c, which owns all inputs, assembles `struct facts` from them.
  */
 #pragma once
 

@@ -10,7 +10,7 @@
 #include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_rules.h"
 #include "runtime/io/print.h"
 
 static void print_row(const char *name, const char *value) {

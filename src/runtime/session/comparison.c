@@ -10,7 +10,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/timers.h"
 #include "core/scenario/setting.h"
 #include "core/describe/view.h"

@@ -25,10 +25,10 @@
 #include "systems/node/impact_counter.h"
 #include "systems/node/query.h"
 #include "systems/node/sandbox.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/packet_rules.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 static void track_app_flow(struct virtual_network *self, uint8_t client,

@@ -19,13 +19,13 @@
 #include "core/trace/header.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 #include "systems/node/supervisor.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 void actions_init(struct actions *self, struct host *host, const struct system_config *config) {

@@ -13,9 +13,9 @@
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "runtime/program/host.h"
-#include "systems/node/config.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/node/node_config.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_commands.h"
 
 struct node_actions {
     char running_action[ACTION_NAME_BYTES];  /* "" if none */

@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/program/redact.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 
 /* Large enough for all variables, unless an adapter uses very many placeholders. */
 enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + REDACT_LIST_BYTES + 16384 };

@@ -15,7 +15,7 @@
 #include "runtime/threads/cluster.h"
 #include "systems/node/query.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 enum {
     CHUNK_BYTES = 32 * 1024, /* read from each log per poll; packet forwarding waits meanwhile */

@@ -21,10 +21,10 @@
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/log_search.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_setup.h"
 
 enum {
     CHUNK_BYTES = 32 * 1024, /* packet forwarding waits while a chunk is read */

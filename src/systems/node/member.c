@@ -69,7 +69,7 @@
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/port_list.h"
 #include "systems/subject/trace/writes.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/workload/app_processes.h"
 #include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"

@@ -30,15 +30,15 @@
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
 #include "systems/network/external_client.h"
-#include "systems/node/config.h"
 #include "systems/node/environment.h"
 #include "systems/node/member.h"
 #include "systems/node/member_exec.h"
+#include "systems/node/node_config.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/state_line.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 #define TERMINATE_TIMEOUT_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */

@@ -17,9 +17,9 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
 #include "systems/network/external_client.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 #include "systems/node/resolver.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 /* The state last requested from a member.  A disk fault persists across restarts. */

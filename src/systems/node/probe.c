@@ -13,10 +13,10 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/sys.h"
-#include "systems/node/config.h"
 #include "systems/node/members.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/node/node_config.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/system_setup.h"
 
 struct probe_member {
     struct host host;

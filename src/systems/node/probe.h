@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/program/launcher.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 
 /* Options for probe_run_command().  Only timeout_ns is required.  The default node is the first. */
 struct probe_options {

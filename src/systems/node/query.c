@@ -15,7 +15,7 @@
 #include "core/trace/voters.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 bool query_is_address_of(const char *text, size_t length, uint8_t node) {
     for (uint8_t generation = 0; generation < ADDRESS_GENERATIONS; generation++) {

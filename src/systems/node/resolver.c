@@ -15,7 +15,7 @@
 #include "systems/network/external_client.h"
 #include "systems/node/sandbox.h"
 #include "systems/subject/trace/app.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #ifdef __linux__
 #include <sys/mount.h>

@@ -11,10 +11,10 @@
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "systems/node/query.h"
-#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
 
 static const char request[] = "settings";
 

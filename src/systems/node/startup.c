@@ -16,7 +16,7 @@
 #include "systems/node/first_leader.h"
 #include "systems/node/query.h"
 #include "systems/node/state_failure.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/workload/application.h"
 #include "systems/workload/service.h"
 #include "systems/node/settings_query.h"

@@ -28,9 +28,9 @@
 #include "runtime/threads/sys.h"
 #include "systems/node/components.h"
 #include "systems/node/sandbox_io.h"
-#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/operator_action.h"
 
 enum { LINE_BYTES = 200 };
 #define WATCH_MS 100       /* poll interval for a component that is down or paused */

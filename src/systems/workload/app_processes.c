@@ -19,7 +19,7 @@
 #include "systems/node/sandbox_io.h"
 #include "systems/node/member.h"
 #include "systems/subject/trace/app.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"
 

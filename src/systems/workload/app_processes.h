@@ -16,7 +16,7 @@
 #include <sys/types.h>
 
 #include "core/base/error.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"
 

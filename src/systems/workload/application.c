@@ -16,7 +16,7 @@
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/workload/instance_output.h"
 #include "systems/workload/job_history.h"
 #include "systems/workload/patterns.h"

@@ -39,7 +39,8 @@ struct write_record {
     bool by_leader;
     bool is_after_backup; /* a restore may have removed it; see clients_roll_back() */
     bool is_lost, is_rolled_back, is_duplicated; /* already reported as such */
-    uint8_t stored_count[NODES_MAX]; /* occurrences in each node's replica; see comparison.h */
+    uint8_t
+        stored_count[NODES_MAX]; /* occurrences in each node's replica; see replica_comparison.h */
 };
 
 /* Writes of one node or one client that are reported in one event. */

@@ -10,7 +10,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/open_jobs.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
 

@@ -8,7 +8,7 @@
 #include "core/base/node.h"
 #include "core/trace/event.h"
 #include "systems/subject/trace/jobs.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/work.h"
 
 enum { JOB_BUCKETS = 4096 };

@@ -13,7 +13,7 @@
 #include "core/base/text.h"
 #include "runtime/program/redact.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* A line on which a pattern backtracks more often than this does not match. */
 enum { MATCH_STEPS_MAX = 200000 };

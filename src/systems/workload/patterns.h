@@ -13,7 +13,7 @@
 #include "core/trace/event.h"
 #include "runtime/program/process.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 enum { PATTERN_KINDS = WORK_ENDS + 1, PATTERN_LINE_BYTES = PROGRAM_LINE_BYTES + 2 };
 

@@ -30,7 +30,7 @@
 #include "systems/node/member.h"
 #include "systems/node/state_line.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/instance_output.h"

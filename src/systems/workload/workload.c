@@ -27,15 +27,15 @@
 #include "systems/node/members.h"
 #include "systems/node/query.h"
 #include "systems/node/state_line.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/lag.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/clients.h"
-#include "systems/workload/comparison.h"
 #include "systems/workload/lag_meter.h"
 #include "systems/workload/lookups.h"
+#include "systems/workload/replica_comparison.h"
 
 /* A read round waits this many failover times for a restarted node. */
 enum { REJOIN_WAIT_FAILOVERS = 4 };

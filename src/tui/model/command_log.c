@@ -11,7 +11,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 #include "core/network/network.h"

@@ -3,7 +3,7 @@
 
 #include "core/base/node.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"

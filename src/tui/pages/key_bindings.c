@@ -12,7 +12,7 @@
 #include "tui/model/compare_mode.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/pages/menu_examples.h"
-#include "tui/pages/save.h"
+#include "tui/pages/save_to_file.h"
 #include "tui/widgets/key.h"
 
 static void toggle_comparison(struct dashboard *d) {

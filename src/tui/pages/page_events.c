@@ -24,7 +24,7 @@
 #include "core/describe/compact.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 #include "tui/widgets/touch.h"

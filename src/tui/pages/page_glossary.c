@@ -25,7 +25,7 @@
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 

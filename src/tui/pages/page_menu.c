@@ -12,9 +12,9 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
-#include "tui/widgets/input.h"
+#include "tui/widgets/input_dialog.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
 

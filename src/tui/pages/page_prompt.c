@@ -34,7 +34,7 @@
 #include "tui/model/action.h"
 #include "tui/model/status_message.h"
 #include "tui/model/breakpoint.h"
-#include "tui/model/config.h"
+#include "tui/model/user_config.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/ingest.h"
 #include "tui/model/scenario_control.h"
@@ -47,13 +47,13 @@
 #include "tui/pages/page_glossary.h"
 #include "tui/pages/page_job.h"
 #include "tui/pages/pages.h" /* prompt_page */
-#include "tui/pages/save.h"
+#include "tui/pages/save_to_file.h"
 #include "tui/subject_tui.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/themes.h"
-#include "tui/widgets/input.h"
+#include "tui/widgets/input_dialog.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 
 enum { HISTORY_MAX = 50 };

@@ -4,7 +4,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/keycodes.h"
-#include "tui/widgets/input.h"
+#include "tui/widgets/input_dialog.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"

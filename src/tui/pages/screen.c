@@ -15,7 +15,7 @@
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/status.h"
-#include "tui/pages/timeline.h"
+#include "tui/pages/timeline_row.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"

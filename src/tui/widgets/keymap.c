@@ -16,7 +16,7 @@
 #include "tui/model/targets.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/terminal/display.h"
-#include "tui/widgets/input.h"
+#include "tui/widgets/input_dialog.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 

@@ -12,7 +12,7 @@ const PREFERENCES = Object.entries({
   reducedMotion: '(prefers-reduced-motion: reduce)',
   touch: '(pointer: coarse)',
 }).map(([name, query]) => [name, matchMedia(query)]);
-// See tui/model/config.h and progress.h.
+// See tui/model/user_config.h and progress.h.
 const PERSISTENT_FILES = ['.config/ringleader/config', '.local/state/ringleader/done'];
 const VISIBLE_RATIO = 0.3; // of the screen, needed to start
 const DOWNLOAD_WINDOW_MS = 5000; // only a file saved this soon after a key is downloaded

@@ -161,7 +161,7 @@ function systemCalls(words, options, memory) {
 //   files   initial files, as { name: text }
 //   printed(text, fd), saved(name, bytes)  callbacks for output and for written files
 //   nowMs() its monotonic clock
-//   page(memory)  returns the functions of src/web/page.h; wait(ms) returns a promise
+//   page(memory)  returns the functions of src/web/web_imports.h; wait(ms) returns a promise
 export async function main(module, words, options) {
   const memory = new Memory(), page = options.page(memory);
   let program, waiting = null;

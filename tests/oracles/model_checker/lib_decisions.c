@@ -5,8 +5,8 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 
 #include "lib_reference.h"
 

@@ -23,8 +23,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 
 enum reference_fault {
     REFERENCE_KILL,      /* messages to a dead node are dropped */

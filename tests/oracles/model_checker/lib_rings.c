@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "core/base/macros.h"
 #include "core/base/rng.h"
 #include "core/base/text.h"

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "core/base/rng.h"
 #include "core/base/text.h"
 

@@ -10,7 +10,7 @@
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"
-#include "logs/read/reader.h"
+#include "logs/read/log_reader.h"
 #include "logs/read/reader_state.h" /* struct log_input */
 #include "logs/read/slice.h"
 

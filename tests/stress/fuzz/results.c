@@ -15,7 +15,7 @@
 #include "core/base/json.h"
 #include "core/base/require.h"
 #include "report/document.h"
-#include "report/files.h"
+#include "report/report_files.h"
 #include "runtime/io/file_type.h"
 
 #include "stress/fuzz/fuzz.h"

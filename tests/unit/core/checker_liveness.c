@@ -8,7 +8,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 #include "core/trace/property.h"

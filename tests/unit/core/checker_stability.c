@@ -4,7 +4,7 @@
 
 #include "unit/checker_fixture.h"
 
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 /* A leads three programs in term 1, and both others follow it. */
 static void elect_a(void) {

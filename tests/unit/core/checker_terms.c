@@ -3,9 +3,9 @@
 #include "core/trace/property.h"
 #include "core/trace/subject.h"
 #include "runtime/session/subject_program.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #include "unit/checker_fixture.h"
 

@@ -10,9 +10,9 @@
 #include "core/trace/state.h"
 #include "core/trace/state_fold.h"
 #include "core/trace/subject.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 #include "unit/trace_fixture.h"
 

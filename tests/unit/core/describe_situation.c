@@ -3,7 +3,7 @@
  * trace_fixture.h for the notation. */
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 #include "core/describe/situation.h"

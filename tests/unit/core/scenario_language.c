@@ -3,7 +3,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/rules.h"
 #include "core/scenario/completion.h"
 #include "core/scenario/condition.h"

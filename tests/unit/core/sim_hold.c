@@ -1,7 +1,7 @@
 /* Tests how the simulator handles messages on a held link.  A hop takes 1. */
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/message.h"
 #include "core/network/frame.h"
 #include "core/network/node_kind.h"

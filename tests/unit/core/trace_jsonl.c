@@ -4,7 +4,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -17,7 +17,7 @@
 #include "core/trace/subject.h"
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/subject_program.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 #include "unit/notation.h"
 

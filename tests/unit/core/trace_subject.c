@@ -6,7 +6,7 @@
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/subject_program.h"
 #include "runtime/session/subject_session.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 #include "unit/test.h"
 

@@ -3,9 +3,9 @@
 #include "core/trace/state_fold.h"
 #include "core/trace/summary.h"
 #include "runtime/session/subject_program.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 #include "core/trace/state.h"

@@ -3,7 +3,7 @@
 #include "harness/random_faults/schedule.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"

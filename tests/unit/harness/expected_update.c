@@ -7,8 +7,8 @@
 #include "harness/survey/expected_file.h"
 #include "harness/survey/expected_update.h"
 #include "harness/survey/survey_results.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/system_setup.h"
 
 #include "unit/test.h"
 

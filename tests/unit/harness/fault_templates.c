@@ -6,7 +6,7 @@
 #include "core/scenario/subject_scenario.h"
 #include "core/scenario/waiver.h"
 #include "runtime/session/subject_builtin.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 #include "unit/tui_fixture.h"
 

@@ -1,8 +1,8 @@
 /* Tests the estimate of how many clusters fit on a machine. */
 #include "harness/worker_pool/machine.h"
 
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/system_setup.h"
 
 #include "unit/test.h"
 

@@ -1,6 +1,6 @@
 /* Tests that the model of the built-in election behaves like the election itself, with packed and
  * unpacked states. */
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 #include "harness/model_checker/pack.h"

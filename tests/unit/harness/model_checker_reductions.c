@@ -5,7 +5,7 @@
  * For `order of steps`, `unused messages` and `idle cuts`, only states in which time may advance
  * are compared.  tests/oracles/model_checker/agree.c compares whole searches, and the orders within
  * single ticks on larger rings. */
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 #include "harness/model_checker/pack.h"

@@ -2,7 +2,7 @@
 /* Tests the search of the built-in election: exact state counts on tiny rings, equal verdicts
  * without reductions, and the recovery property.  tests/oracles/model_checker checks larger rings
  * and their counterexamples. */
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 #include "harness/model_checker/pack.h"

@@ -5,7 +5,7 @@
 #include "harness/program_model/program_check.h"
 #include "harness/program_model/program_replay.h"
 #include "harness/program_model/symmetry.h"
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 #include "harness/model_checker/search.h"
 #include "core/base/error.h"
 #include "core/base/macros.h"

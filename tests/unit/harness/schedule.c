@@ -7,8 +7,8 @@
 #include "core/base/time.h"
 #include "core/scenario/scenario.h"
 #include "unit/schedule_fixture.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/system_setup.h"
 #include "unit/test.h"
 #include "core/trace/header.h"
 

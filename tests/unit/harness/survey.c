@@ -6,8 +6,8 @@
 #include "harness/survey/survey_faults.h"
 #include "runtime/session/trace_source.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 #include "unit/survey_fixture.h"
 #include "unit/test.h"

@@ -6,7 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/election/timers.h"
 #include "core/checker/monitor.h"
 #include "core/network/make_event.h"
@@ -15,7 +15,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/term.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 #include "unit/test.h"
 

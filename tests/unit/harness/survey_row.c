@@ -48,10 +48,10 @@
 #include "core/trace/header.h"
 #include "core/trace/state.h"
 #include "core/trace/term.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 
 #include "unit/survey_fixture.h"

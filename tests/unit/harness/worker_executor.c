@@ -12,8 +12,8 @@
 #include "runtime/program/launcher.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/system_setup.h"
 
 #include "unit/test.h"
 

@@ -10,8 +10,8 @@
 #include "logs/read/fact.h"
 #include "logs/read/files.h"
 #include "logs/read/input.h"
-#include "logs/read/reader.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_reader.h"
+#include "logs/read/log_rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 

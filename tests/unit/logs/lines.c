@@ -6,8 +6,8 @@
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"
-#include "logs/read/reader.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_reader.h"
+#include "logs/read/log_rules.h"
 
 #include "unit/logs_fixture.h"
 

@@ -10,7 +10,7 @@
 #include "runtime/session/run_header.h"
 #include "runtime/session/trace_file.h"
 
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "unit/test.h"
 
 static struct settings settings;

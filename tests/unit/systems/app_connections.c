@@ -13,7 +13,7 @@
 #include "systems/network/connections.h"
 #include "systems/node/sandbox.h"
 #include "systems/subject/report/app_advice.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #include "campaign/results.h"
 #include "unit/notation.h"

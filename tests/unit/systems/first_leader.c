@@ -1,7 +1,7 @@
 /* Tests when the first leader of a starting cluster counts as stable, and the wait timeout of a
  * run. */
 #include "systems/node/first_leader.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 #include "core/base/node.h"
 #include "core/base/time.h"

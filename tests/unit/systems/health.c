@@ -7,10 +7,10 @@
 #include "core/checker/verdict.h"
 #include "core/network/make_event.h"
 #include "core/scenario/statement.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 #include "unit/notation.h"
 

@@ -1,7 +1,7 @@
 /* Tests that a fault is reported as ineffective exactly if no impact can be attributed to it. */
 #include "core/trace/state_fold.h"
 #include "systems/subject/checker/ineffective_faults.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
 
 #include "core/trace/state.h"

@@ -15,9 +15,9 @@
 #include "core/checker/verdict.h"
 #include "core/network/make_event.h"
 #include "core/trace/summary.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/job_describe.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/workload/job_history.h"
 
 #include "unit/notation.h"

@@ -10,9 +10,9 @@
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/report/failure_report.h"
 #include "systems/subject/report/quote_report.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 #include "unit/notation.h"
 

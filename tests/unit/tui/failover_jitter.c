@@ -3,8 +3,8 @@
  * ring, even if each hop takes up to 50% longer than nominal. */
 #include "core/base/node.h"
 #include "core/base/rng.h"
-#include "core/election/config.h"
 #include "core/election/elect.h"
+#include "core/election/elect_config.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"

@@ -1,5 +1,5 @@
-/* The properties that are checked only for real systems and services.  systems/subject/subjects.h
- * defines both terms. */
+/* The properties that are checked only for real systems and services.
+ * systems/subject/system_subjects.h defines both terms. */
 #pragma once
 
 #include "core/trace/property.h"

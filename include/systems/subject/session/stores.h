@@ -9,7 +9,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/systems.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* The defaults of -n and --lease. */
 #define SERVICE_INSTANCES SYSTEM_NODES

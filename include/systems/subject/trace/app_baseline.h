@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "core/trace/event.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* A source of successes is either the index of an --app process, or APP_REQUESTS for the --request
  * command. */

@@ -10,7 +10,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/system_commands.h"
 
 enum { PROCEDURES_MAX = 24 };
 

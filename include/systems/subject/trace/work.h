@@ -24,7 +24,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/overlap_sum.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/open_jobs.h"
 
 enum { WORK_LOCKS_MAX = 8 };

@@ -13,7 +13,7 @@
 #include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 #define EVENTS_LAG_US                                                                              \
     (5 * US_PER_S) /* maximum delay of the events that reveal a missed deadline                    \

@@ -10,9 +10,9 @@
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/system_commands.h"
 
 #define COUNT_LAG_US (1500 * US_PER_MS) /* impacts are reported only once a second */
 

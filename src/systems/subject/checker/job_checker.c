@@ -14,8 +14,8 @@
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/job_describe.h"
 #include "systems/subject/trace/jobs.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work_summary.h"
 
 enum { REPORTED_MAX = 20 }; /* further repeated jobs are only counted */

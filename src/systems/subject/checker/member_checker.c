@@ -12,12 +12,12 @@
 #include "core/trace/state_faults.h"
 #include "systems/subject/checker/shared_checker.h"
 #include "systems/subject/checker/properties.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/packet_rules.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 /* ---- member selection ---- */
 

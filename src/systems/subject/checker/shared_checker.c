@@ -10,9 +10,9 @@
 #include "core/trace/state.h"
 #include "systems/subject/checker/ineffective_faults.h"
 #include "systems/subject/checker/member_checker.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* A node may legitimately exit when its disk is replaced, full or failing.  It may notice only
  * after the repair, so it stays exempt until the next fault. */

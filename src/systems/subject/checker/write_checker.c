@@ -23,12 +23,12 @@
 #include "systems/subject/checker/work_checker.h"
 #include "systems/subject/checker/shared_checker.h"
 #include "systems/subject/checker/properties.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/stale.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/writes.h"
 
 /* Returns how long two leaders may both acknowledge writes.  The default allows for in-flight

@@ -23,7 +23,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/job_describe.h"
 #include "systems/subject/trace/jobs.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 

@@ -17,13 +17,13 @@
 #include "core/trace/state_faults.h"
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/describe/step_kinds.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/packet_filter.h"
 #include "systems/subject/trace/stale.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/writes.h"
 
 /* ---- causes ---- */

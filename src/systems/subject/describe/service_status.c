@@ -20,7 +20,7 @@
 #include "core/trace/voters.h"
 #include "systems/subject/trace/job_describe.h"
 #include "systems/subject/trace/jobs.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/work_describe.h"
 

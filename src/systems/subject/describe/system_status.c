@@ -14,7 +14,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/packet_filter.h"
 #include "systems/subject/trace/packet_rules.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/writes.h"
 
 /* ---- multi-primary systems ---- */

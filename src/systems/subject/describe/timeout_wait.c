@@ -10,7 +10,7 @@
 #include "core/trace/failovers.h"
 #include "core/trace/state.h"
 #include "systems/subject/trace/configuration.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 /* Returns true if a fault has separated the leader from a majority that has not reacted yet. */
 static bool is_waiting(const struct state *state, int64_t now_us) {

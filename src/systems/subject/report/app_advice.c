@@ -6,7 +6,7 @@
 #include "core/base/time.h"
 #include "core/trace/kinds.h"
 #include "core/trace/summary.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define COINCIDES_US (2 * US_PER_S)
 

@@ -13,8 +13,8 @@
 #include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/job_describe.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 #define NOTABLE_US (3 * US_PER_S) /* lag behind the cluster that is worth explaining */
 #define SLOW_GAP_US US_PER_S

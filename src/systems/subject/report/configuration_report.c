@@ -12,8 +12,8 @@
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/trace/configuration.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 #define UNLISTED_CHANGES "%u more settings were replaced or left out, but are not listed."
 #define UNLISTED_SETTINGS "The trace has %u more."

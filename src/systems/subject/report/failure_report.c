@@ -6,8 +6,8 @@
 #include "core/trace/term.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 static bool has_failed(const struct finished_run *run) {
     return run->exit_code == EXIT_VIOLATED || run->exit_code == EXIT_INCONCLUSIVE;

@@ -11,8 +11,8 @@
 #include "systems/subject/report/failure_report.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/log_quotes.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 /* Errors are compared by suffix, because the two lines may have been truncated differently. */
 enum { MATCH_SUFFIX_BYTES = 32 };

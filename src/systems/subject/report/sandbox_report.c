@@ -15,10 +15,10 @@
 #include "report/sections.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/trace/commands.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/report/configuration_report.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 void sandbox_customize_phrases(struct report_phrases *phrases) {
     const char **meaning = phrases->setting;

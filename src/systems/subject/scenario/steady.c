@@ -7,7 +7,7 @@
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 

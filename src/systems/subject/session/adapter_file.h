@@ -17,7 +17,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 #include "runtime/program/launcher.h"
 
 struct adapter_file {

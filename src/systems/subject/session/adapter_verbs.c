@@ -11,11 +11,11 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/adapter_file.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
-#include "systems/subject/scenario/faults.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/scenario/system_faults.h"
 #include "systems/subject/trace/component.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 static const char reserved_verbs[] =
     "describe help new settings version start agent state write read lookup manager "

@@ -3,7 +3,7 @@
 
 #include "core/base/error.h"
 #include "runtime/threads/buffer.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 
 /* Copies the files into the directory of programs_launcher, which must be open, and stores the
  * path of each copy in `out` as a line.  `paths` has one path per line.  A path may have a node

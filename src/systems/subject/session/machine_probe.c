@@ -16,8 +16,8 @@
 #include "runtime/threads/sys.h"
 #include "systems/node/member.h"
 #include "systems/node/probe.h"
-#include "systems/subject/subjects.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/system_commands.h"
 
 #define PROBE_NS (60 * NS_PER_S)
 #define PROBE_FAILS 42 /* distinct from the shell's own error statuses */

@@ -19,7 +19,7 @@
 #include "runtime/io/output.h"
 #include "runtime/session/subject_session.h"
 #include "systems/subject/trace/app.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* Returns the name of the next log file from an earlier run, such as A.log or A.sentinel.log, or
  * NULL.  That run may have had more nodes than this one. */

@@ -14,10 +14,10 @@
 #include "core/trace/kinds.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/port_list.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/work.h"
 
 /* ---- values ---- */

@@ -23,7 +23,7 @@
 #include "systems/subject/session/adapter_file.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/workload/patterns.h"
 
 const char *const stores_common[] = { "redis",   "etcd",      "zookeeper",  "postgres",

@@ -6,7 +6,7 @@
 
 #include "core/base/node.h"
 #include "core/trace/kinds.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* Returns the length of the "NAME=VALUE" at `at`, excluding a trailing backslash. */
 static size_t variable_length(const char *at) {

@@ -5,7 +5,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
-#include "systems/node/config.h"
+#include "systems/node/node_config.h"
 #include "systems/subject/session/adapter_file.h"
 
 /* Fills in `store_name` and `variables` of *out.  Returns ERR_USAGE if the variables are too

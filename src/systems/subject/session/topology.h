@@ -7,7 +7,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/adapter_file.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 /* Sets the number of nodes, the proxy's port and its number of servers in setup->assignment, as the
  * adapter found them in the --config files.  Returns ERR_USAGE for an invalid number. */

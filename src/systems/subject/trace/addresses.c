@@ -2,7 +2,7 @@
 #include "systems/subject/trace/addresses.h"
 
 #include "core/trace/node_names.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/system_commands.h"
 
 bool addresses_apply_command(struct addresses *self, const struct command *command) {
     const struct addresses before = *self;

@@ -15,8 +15,8 @@
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/writes.h"
 
 /* Maximum delay from the cluster's reply to the application's output line. */

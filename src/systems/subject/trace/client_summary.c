@@ -12,7 +12,7 @@
 #include "core/trace/summary_source.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/trace/stale.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 

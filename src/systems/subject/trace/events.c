@@ -8,7 +8,7 @@
 #include "core/network/make_event.h"
 #include "core/trace/event.h"
 #include "core/trace/fields.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/component.h"

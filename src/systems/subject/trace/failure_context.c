@@ -7,7 +7,7 @@
 #include "core/trace/term.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 static void track_faults(struct failure_context *self, const struct state *state) {
     struct node_set faulty = set_minus(set_all(state->elect.nodes), state_running(state));

@@ -5,7 +5,7 @@
 #include "core/trace/header.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/configuration.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #define RECORD struct system_setup
 const struct json_field system_setup_fields[] = {

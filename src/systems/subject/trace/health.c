@@ -11,11 +11,11 @@
 #include "core/trace/kinds.h"
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/writes.h"
 
 enum { PERSISTENT_FAILURES = 3 };

@@ -10,8 +10,8 @@
 #include "core/trace/cuts.h"
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
-#include "systems/subject/trace/commands.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_state.h"
 
 enum { HOLDER_JOBS = 3 }; /* consecutive jobs that make an instance the holder */
 

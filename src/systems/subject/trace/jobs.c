@@ -19,8 +19,8 @@
 #include "systems/subject/trace/job_exemptions.h"
 #include "systems/subject/trace/job_timestamp.h"
 #include "systems/subject/trace/open_jobs.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 
 /* Extra time for an idle service, or an abandoned job, to wait for a lease to expire. */

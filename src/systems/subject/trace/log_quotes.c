@@ -10,7 +10,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/failure_context.h"
 #include "systems/subject/trace/health.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 const char *const match_class_names[MATCH_CLASS_COUNT] = {
     "none",  "event",    "routine",     "unreachable", "symptom", "routine-if-faulty",

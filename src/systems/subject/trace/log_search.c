@@ -5,8 +5,8 @@
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/system_commands.h"
 
 void log_search_begin(struct log_search *self, const struct command *command) {
     *self = (struct log_search){ .number = self->number + 1, .node = NODE_NONE };

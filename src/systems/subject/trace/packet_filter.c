@@ -6,7 +6,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/writes.h"
 
 static const char *const direction_words[BLOCK_BOTH_WAYS] = { "inbound", "outbound" };

@@ -3,8 +3,8 @@
 
 #include "core/base/node.h"
 #include "core/trace/command.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/packet_filter.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/writes.h"
 
 static bool is_rule_of(const struct packet_rule *rule, const struct command *command) {

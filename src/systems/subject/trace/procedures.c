@@ -5,10 +5,10 @@
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
-#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 
 /* The rows that consist of one fault, in the order in which their procedures run.  The cluster must
  * be back before a node can rejoin it. */

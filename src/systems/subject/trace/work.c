@@ -25,7 +25,7 @@
 #include "core/trace/leaders.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/open_jobs.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
 /* The idle timeout is twice the longest normal gap plus this margin: 0.6 s at ten lines per

@@ -9,7 +9,7 @@
 #include "core/trace/summary.h"
 #include "core/trace/summary_source.h"
 #include "systems/subject/trace/jobs.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/subject/trace/client_summary.h"

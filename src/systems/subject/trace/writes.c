@@ -24,8 +24,8 @@
 #include "core/trace/kinds.h"
 #include "core/trace/leaders.h"
 #include "core/trace/summary_source.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/system_commands.h"
 
 enum { ALL_CLIENTS = CLIENTS_MAX }; /* pseudo-client that selects the per-node spans */
 

@@ -10,9 +10,9 @@
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/system_commands.h"
 
 /* The action that the command `resign` calls. */
 #define VERB_RESIGN "resign"

@@ -1,5 +1,5 @@
 /* Draws the headline, status line, write bars and title of a real system, such as Redis. */
-#include "systems/subject/tui/system.h"
+#include "systems/subject/tui/system_tui.h"
 
 #include <string.h>
 
@@ -19,11 +19,11 @@
 #include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/lag.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/writes.h"
-#include "systems/subject/tui/sandbox.h"
-#include "systems/subject/tui/service.h"
+#include "systems/subject/tui/sandbox_tui.h"
+#include "systems/subject/tui/service_tui.h"
 #include "tui/draw/strip.h"
 #include "tui/draw/style.h"
 #include "tui/pages/bars.h"

@@ -1,5 +1,5 @@
 /* Queries on the setup of a real system or service. */
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 
 #include <string.h>
 

@@ -1,11 +1,11 @@
 /* The table of system commands, with their parsers and printers. */
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/system_commands.h"
 
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/packet_filter.h"
 
 bool command_read_action_name(struct reader *in, char out[ACTION_NAME_BYTES]) {

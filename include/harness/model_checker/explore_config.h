@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-#include "core/election/config.h"
+#include "core/election/elect_config.h"
 #include "core/trace/property.h"
 
 /* symbol, setting name, default, help */

@@ -1,6 +1,6 @@
 /* Saves scenarios, reports and screenshots.  Never overwrites a file or leaves a partial one.  A
  * key script may write only below the working directory. */
-#include "tui/pages/save.h"
+#include "tui/pages/save_to_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,7 +26,7 @@
 #include "tui/themes.h"
 #include "report/command_line.h"
 #include "report/document.h"
-#include "report/files.h"
+#include "report/report_files.h"
 #include "report/reproduce.h"
 #include "report/run_record.h"
 #include "runtime/session/history.h"

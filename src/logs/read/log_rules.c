@@ -1,5 +1,5 @@
 /* Parses rule files, as described in assets/manual/log-rules.md. */
-#include "logs/read/rules.h"
+#include "logs/read/log_rules.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Applies the events of a real system or service to its part of the state. */
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -10,10 +10,10 @@
 #include "core/trace/header.h"
 #include "core/trace/subject_trace.h"
 #include "core/trace/voters.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/client_summary.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/header_fields.h"
@@ -21,7 +21,7 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"

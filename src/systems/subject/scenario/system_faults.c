@@ -1,5 +1,5 @@
 /* The fault table of real systems and services.  The survey reports faults in this order. */
-#include "systems/subject/scenario/faults.h"
+#include "systems/subject/scenario/system_faults.h"
 
 #include "core/scenario/faults.h"
 #include "systems/subject/trace/impact.h"

@@ -1,5 +1,5 @@
 /* Shell completions, from the tables of commands and options. */
-#include "cli/full/completion.h"
+#include "cli/full/shell_completion.h"
 
 #include <stdio.h>
 #include <string.h>

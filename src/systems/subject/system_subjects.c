@@ -1,6 +1,6 @@
 /* Subject tables of real systems and services.  Each part is defined in the directory of the same
  * name. */
-#include "systems/subject/subjects.h"
+#include "systems/subject/system_subjects.h"
 
 #include "core/trace/property.h"
 #include "core/trace/subject.h"
@@ -10,12 +10,12 @@
 #include "systems/subject/report/service_report.h"
 #include "systems/subject/report/system_report.h"
 #include "systems/subject/scenario/statements.h"
-#include "systems/subject/session/session.h"
+#include "systems/subject/session/system_session.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/describe/system_describe.h"
-#include "systems/subject/trace/state.h"
-#include "systems/subject/tui/service.h"
-#include "systems/subject/tui/system.h"
+#include "systems/subject/trace/system_state.h"
+#include "systems/subject/tui/service_tui.h"
+#include "systems/subject/tui/system_tui.h"
 
 /* Votes and leases are not observable from outside, so these properties cannot be checked. */
 #define UNOBSERVABLE_PROPERTIES                                                                    \

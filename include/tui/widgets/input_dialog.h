@@ -3,7 +3,7 @@
 
 #include "tui/model/dashboard.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 
 /* Opens `page`, a PAGE_INPUT, to edit *edited.  `changed` is called after each edit. */

@@ -1,5 +1,5 @@
 /* Draws the timeline: event marks, outages, split brains and the playhead. */
-#include "tui/pages/timeline.h"
+#include "tui/pages/timeline_row.h"
 
 #include "core/base/macros.h"
 #include "core/base/text.h"

@@ -13,7 +13,7 @@
 #include "core/election/timers.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/port_list.h"

@@ -1,14 +1,14 @@
 /* Parses action lists, and describes action and component events. */
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 
 #include <string.h>
 
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/system_commands.h"
 
 struct action_names action_list_split(const char *list) {
     struct action_names names = {};

@@ -1,11 +1,11 @@
 /* Detects the system.  Every line was matched against the rules of all systems, and the rules that
  * explain the most lines win. */
-#include "logs/analysis/system.h"
+#include "logs/analysis/system_detection.h"
 
 #include <stdlib.h>
 
 #include "core/base/text.h"
-#include "logs/read/rules.h"
+#include "logs/read/log_rules.h"
 
 /* How much of the logs the rules of one system explain. */
 struct score {

@@ -8,7 +8,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/addresses.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
@@ -19,7 +19,7 @@
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
@@ -40,8 +40,8 @@ struct system_node_state {
 };
 
 struct system_state {
-    /* Copied from the trace header; see setup.h.  has_work means that the nodes print their work
-     * (work.h). */
+    /* Copied from the trace header; see system_setup.h.  has_work means that the nodes print their
+     * work (work.h). */
     bool has_clients, has_store, has_work, has_roles_by_work, has_manager;
     struct node_set system_nodes, client_nodes;
     char leader_role_name[EVENT_WORD_BYTES];

@@ -1,5 +1,5 @@
 /* Checks and writes the files of --report. */
-#include "report/files.h"
+#include "report/report_files.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 /* Reads the user's configuration file. */
-#include "tui/model/config.h"
+#include "tui/model/user_config.h"
 
 #include <limits.h>
 #include <string.h>

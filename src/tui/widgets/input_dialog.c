@@ -1,10 +1,10 @@
 /* Line editing for the text input dialog. */
-#include "tui/widgets/input.h"
+#include "tui/widgets/input_dialog.h"
 
 #include "tui/model/dashboard.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 
 static struct line *line;

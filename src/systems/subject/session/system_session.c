@@ -1,5 +1,5 @@
 /* Session hooks shared by real systems and services.  See also systems.c and stores.c. */
-#include "systems/subject/session/session.h"
+#include "systems/subject/session/system_session.h"
 
 #include <stddef.h>
 #include <string.h>
@@ -23,13 +23,13 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/session/adapter_file.h"
 #include "systems/subject/session/systems.h"
-#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/app_jobs.h"
-#include "systems/subject/trace/commands.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/writes.h"
 

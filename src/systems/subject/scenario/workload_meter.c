@@ -1,6 +1,6 @@
 /* Workload conditions.  Writes and work are reported with a delay, so they are checked after the
  * fact. */
-#include "systems/subject/scenario/workload.h"
+#include "systems/subject/scenario/workload_meter.h"
 
 #include <stddef.h>
 
@@ -15,10 +15,10 @@
 #include "core/trace/state.h"
 #include "systems/subject/scenario/conditions.h"
 #include "systems/subject/scenario/watch.h"
-#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/stale.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_commands.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 

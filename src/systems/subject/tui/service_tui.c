@@ -1,5 +1,5 @@
 /* Draws the status line, panels and work bars of a service. */
-#include "systems/subject/tui/service.h"
+#include "systems/subject/tui/service_tui.h"
 
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -18,10 +18,10 @@
 #include "systems/subject/describe/system_view.h"
 #include "systems/subject/describe/work_log.h"
 #include "systems/subject/trace/jobs.h"
-#include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_setup.h"
+#include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"
-#include "systems/subject/tui/sandbox.h"
+#include "systems/subject/tui/sandbox_tui.h"
 #include "tui/draw/appearance.h"
 #include "tui/draw/strip.h"
 #include "tui/draw/style.h"

@@ -1,6 +1,6 @@
 /* Compares replicas.  Nodes are read independently, so one that hangs delays only its own
  * result. */
-#include "systems/workload/comparison.h"
+#include "systems/workload/replica_comparison.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Tests comparing the data of B and C with that of the leader A, while a client writes. */
-#include "systems/workload/comparison.h"
+#include "systems/workload/replica_comparison.h"
 
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"

@@ -4,7 +4,7 @@
  * of nodes, d the delay of a hop, R the longest round of the ring, H the interval of heartbeats and
  * L the lease.
  */
-#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_config.h"
 
 #include <stdckdint.h>
 #include <stddef.h>

@@ -3,7 +3,7 @@
  *
  * Names are interned, so they are compared as pointers.
  */
-#include "logs/read/reader.h"
+#include "logs/read/log_reader.h"
 
 #include <stdlib.h>
 

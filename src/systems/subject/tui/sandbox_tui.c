@@ -1,5 +1,5 @@
 /* Event glyphs, the fault menu, undoing faults, and `:exec`. */
-#include "systems/subject/tui/sandbox.h"
+#include "systems/subject/tui/sandbox_tui.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -16,15 +16,15 @@
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/system_setup.h"
 #include "tui/draw/appearance.h"
 #include "tui/draw/style.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/subject_tui.h"
-#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/system_state.h"
 
 const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
     [SYSTEM_EVENT_STALE] = { STYLE_BAD, "✗", 8, "stale reads" },

@@ -1,5 +1,5 @@
 /* A line of text with a cursor. */
-#include "tui/widgets/line.h"
+#include "tui/widgets/line_editor.h"
 
 #include <string.h>
 
