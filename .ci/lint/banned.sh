@@ -19,7 +19,7 @@ u?sleep | - | wait in poll, with a deadline
 assert | - | REQUIRE of core/base/require.h stays on in every build
 (secure_)?getenv | src/(runtime/(io|session)|cli|tui|harness/worker_pool)/|src/systems/(node/(sandbox_io|member)|subject/session/adapter_file)[.]c | read the environment in io, session, cli or tui
 (v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|harness/worker_pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: untrusted text may contain escape sequences
-(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|harness/worker_pool/|tui/|web/)|src/systems/(node/(container|foreground|sandbox_io|member|member_exec|supervisor)|clock/member_clock|network/forwarder)[.]c | return an error, or REQUIRE'
+(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/(io/interrupt|threads/memory)|runtime/session/|cli/|harness/worker_pool/|tui/|web/)|src/systems/(node/(container|foreground|sandbox_io|member|member_exec|supervisor)|clock/member_clock|network/forwarder)[.]c | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '

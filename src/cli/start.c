@@ -19,6 +19,7 @@
 #include "runtime/io/version.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 #include "tui/tui_main.h"
 
 /* Assertion handler: restores the terminal, then prints `text` and how to report the bug.
@@ -54,6 +55,7 @@ int start_run_command(int argc, char **argv) {
     struct options options;
     struct err_info info = {};
     require_on_failure = on_require_failed;
+    memory_set_terminal_restorer(tui_restore_terminal);
 
     /* Make write() fail on a closed pipe or the file size limit, instead of raising a signal. */
     const struct sigaction ignore = { .sa_handler = SIG_IGN };
