@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""tests/oracles/logs/cases.py [CASE...] - checks the result of `ringleader explain` against cases/CASE/expect.
+"""tests/oracles/logs/cases.py [CASE...] - checks the result of `ringleader explain` for cases/CASE.txtar.
+tests/oracles/logs/cases.py --extract [CASE...] - writes the files of each case into the directory CASE.
 
-Each line of `expect` is a statement about the result for the case's *.log and *.log.gz:
+A case begins with a description.  Its files follow, each after a line `-- NAME --`: `expect`, and the logs.
+Each line of `expect` is a statement about the result for these logs:
 
     system = patroni                                     a field has this value
     leaders: node = pg1, until ~ T19:50:0[6-9]           some entry of a list has all of these
@@ -19,6 +21,7 @@ import json
 import re
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 CASES = Path(__file__).resolve().parents[2] / "data/logs/cases"
@@ -54,21 +57,39 @@ def holds(response, statement):
     return any(all(satisfies(entry, one) for one in conditions) for entry in response[name])
 
 
-def explain(case, *options):
-    logs = sorted(file.name for pattern in ("*.log", "*.log.gz") for file in case.glob(pattern))
-    return subprocess.check_output(["ringleader", "explain", *options, *logs], cwd=case, text=True)
+def extract(name, directory):
+    _, *parts = re.split(rb"(?m)^-- ([\w.@-]+) --\n", (CASES / f"{name}.txtar").read_bytes())
+    directory.mkdir(exist_ok=True)
+    for file, content in zip(parts[::2], parts[1::2]):
+        (directory / file.decode()).write_bytes(content)
 
 
-def failures(case):
-    response = json.loads(explain(case, "--format", "json"))
-    response["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
-    statements = (case / "expect").read_text().splitlines()
+def explain(directory, *options):
+    logs = sorted(file.name for file in directory.iterdir() if file.name != "expect")
+    return subprocess.check_output(["ringleader", "explain", *options, *logs], cwd=directory, text=True)
+
+
+def failures(name):
+    with tempfile.TemporaryDirectory() as temporary:
+        directory = Path(temporary)
+        extract(name, directory)
+        response = json.loads(explain(directory, "--format", "json"))
+        response["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(directory))
+        statements = (directory / "expect").read_text().splitlines()
     return [one for one in statements if one and one[0] != "#" and not holds(response, one)]
 
 
 def main():
-    names = sys.argv[1:] or sorted(case.name for case in CASES.iterdir() if case.is_dir())
-    problems = [f"{name}: NOT {one}" for name in names for one in failures(CASES / name)]
+    only_extracts = sys.argv[1:2] == ["--extract"]
+    names = sys.argv[1 + only_extracts:] or sorted(case.stem for case in CASES.glob("*.txtar"))
+    if not names:
+        sys.exit(f"{CASES} has no cases")
+    if only_extracts:
+        for name in names:
+            extract(name, Path(name))
+        return False
+
+    problems = [f"{name}: NOT {one}" for name in names for one in failures(name)]
     print("\n".join(problems) or "all statements hold")
     return bool(problems)
 
